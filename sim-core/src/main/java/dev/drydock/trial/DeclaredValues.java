@@ -2,6 +2,7 @@ package dev.drydock.trial;
 
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.Measure;
+import dev.drydock.record.MeasureCatalogue;
 import dev.drydock.record.MeasureRange;
 import dev.drydock.sim.measure.Part;
 import java.util.Map;
@@ -18,6 +19,7 @@ final class DeclaredValues {
      * @throws InputException if it sets one that is not its own, or to a value that it cannot have
      */
     static void add(PartKind<?> kind, Part part, Map<String, Double> measures) {
+        kind.measures().forEach(measure -> MeasureCatalogue.removeReplaced(measure, measures));
         Map<String, Double> after = new TreeMap<>(measures);
         part.measure(after);
         after.forEach((name, value) -> {

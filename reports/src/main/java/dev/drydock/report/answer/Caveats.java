@@ -109,6 +109,7 @@ final class Caveats {
     static Stream<String> causes(RunRecord run, String answer) {
         return Variants.measures(run).stream()
                 .filter(measure -> CAUSES.contains(measure.plainName()) && !answer.contains(measure.phrase()))
+                .filter(Measures.catalogue()::declares)
                 .filter(measure -> Blame.of(measure, run.variants())
                         .filter(blame -> answer.contains(blame.cause().cause().reason()))
                         .isEmpty())

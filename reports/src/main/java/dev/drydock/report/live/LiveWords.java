@@ -33,6 +33,7 @@ final class LiveWords {
             return "Leaderless time, median";
         }
         return Measures.named(compared.name())
+                .filter(measure -> measure.unit() == compared.unit())
                 .map(Measure::title)
                 .orElseGet(() -> Character.isDigit(compared.name().charAt(0))
                         ? "Leaderless in all after the " + ordinal(compared)

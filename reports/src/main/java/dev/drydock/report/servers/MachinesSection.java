@@ -12,12 +12,14 @@ import dev.drydock.record.SectionProvider;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.wording.Quantities;
+import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Section with the replicas on each machine in the first trial, at the end and before the first change, and how busy the cores were. */
 public final class MachinesSection implements SectionProvider {
@@ -55,7 +57,11 @@ public final class MachinesSection implements SectionProvider {
             return List.of();
         }
         TrialRecord trial = variant.trials().getFirst();
-        double mean = trial.measures().getOrDefault(Measures.MACHINES_CPU_MEAN, 0.0);
+        boolean measured = Stream.of(Measures.MACHINES_CPU_MEAN, Measures.MACHINES_CPU_MAX)
+                .allMatch(name -> Variants.summary(variant, name)
+                        .filter(summary -> Measures.catalogue().declares(summary.measure()))
+                        .isPresent());
+        double mean = measured ? trial.measures().getOrDefault(Measures.MACHINES_CPU_MEAN, 0.0) : 0;
         List<Block> blocks = new ArrayList<>(replicas(trial.machines(), mean > 0 ? 1 : 2));
         if (mean > 0) {
             String all = Quantities.format(mean, Measure.Unit.SHARE);

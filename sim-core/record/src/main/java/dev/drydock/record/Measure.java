@@ -23,7 +23,10 @@ import java.util.function.UnaryOperator;
  */
 public record Measure(String name, Unit unit, Better better, String about, String owner, Traits traits) {
     public Measure {
-        owner = owner == null ? Measures.serviceOf(name).orElse("") : owner;
+        if (owner == null) {
+            // A plug-in's cache.cpu is stored with its traits, and is not the cpu of a workload called cache.
+            owner = traits == null ? Measures.serviceOf(name).orElse("") : "";
+        }
         traits = traits == null ? Measures.traitsOf(name, owner) : traits;
     }
 

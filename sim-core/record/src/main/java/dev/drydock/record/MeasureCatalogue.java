@@ -32,9 +32,10 @@ public final class MeasureCatalogue {
     }
 
     /**
-     * Returns this catalogue with further measures.
+     * Returns this catalogue with the measures of plug-ins. Each replaces Drydock's own of that name, so that a new
+     * version cannot take a name from a plug-in.
      *
-     * @throws InputException if a name is invalid or taken
+     * @throws InputException if a name is invalid, reserved, or taken by another plug-in
      */
     public MeasureCatalogue with(List<Measure> more) {
         MeasureCatalogue all = new MeasureCatalogue(declared.values(), wording);
@@ -45,13 +46,37 @@ public final class MeasureCatalogue {
                         "the name of a measure must be words separated by dots, such as views.changed, not '" + name
                                 + "'");
             }
-            if (all.named(name).filter(taken -> !taken.owner().contains(".")).isPresent()) {
+            if (all.isTaken(name)) {
                 throw new InputException(
                         "the name of a measure must be new, but '" + name + "' is taken; choose another");
             }
-            all.declared.put(name, measure);
+            all.declared.remove(name);
+            all.declared.put(name, ofPlugIn(measure));
         }
         return all;
+    }
+
+    private boolean isTaken(String name) {
+        Optional<Measure> taken = named(name).filter(measure -> !measure.owner().contains("."));
+        return taken.isPresent() && (!taken.equals(Measures.named(name)) || ReservedMeasures.contains(taken.get()));
+    }
+
+    /** Drops the owner and the traits that the short constructor of a measure took from Drydock's own of that name. */
+    private static Measure ofPlugIn(Measure measure) {
+        String name = measure.name();
+        return Measures.catalogue().declares(measure)
+                ? new Measure(name, measure.unit(), measure.better(), measure.about(), "", Traits.titled(name))
+                : measure;
+    }
+
+    /** Removes the values of those of Drydock's own measures that the measure of a plug-in replaces. */
+    public static void removeReplaced(Measure provided, Map<String, Double> values) {
+        values.remove(provided.name());
+        if (ofPlugIn(provided).traits().ownable()) {
+            values.keySet().removeIf(name -> Measures.named(name)
+                    .filter(own -> own.plainName().equals(provided.name()))
+                    .isPresent());
+        }
     }
 
     /** Returns this catalogue with other words for some measures, such as those of one owner. */
@@ -73,6 +98,13 @@ public final class MeasureCatalogue {
                 .map(wording);
     }
 
+    /** Returns true if it has this measure, and not only another one of the same name. */
+    public boolean declares(Measure measure) {
+        return named(measure.name())
+                .filter(own -> own.traits().equals(measure.traits()))
+                .isPresent();
+    }
+
     private Optional<Measure> ofPlace(String name) {
         return PlaceMeasures.placeOf(name)
                 .map(place -> PlaceMeasures.of(place, declared.get(PlaceMeasures.plainName(name))));
@@ -82,6 +114,10 @@ public final class MeasureCatalogue {
     private Optional<Measure> owned(String name) {
         for (int dot = name.indexOf('.'); dot > 0; dot = name.indexOf('.', dot + 1)) {
             Measure plain = declared.get(name.substring(dot + 1));
+            if (plain != null && !plain.traits().ownable()) {
+                // Beside a plug-in's cpu, web.cpu is still Drydock's.
+                plain = Measures.catalogue().declared.get(plain.name());
+            }
             if (plain != null && plain.traits().ownable()) {
                 return Optional.of(plain.of(name.substring(0, dot)));
             }

@@ -1,8 +1,11 @@
 package dev.drydock.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.cli.Done;
+import dev.drydock.record.Measure;
+import dev.drydock.record.Measures;
 import dev.drydock.scenario.run.SmallPlugIns;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -125,5 +128,31 @@ class PlugInMeasureTest {
         assertThat(List.of(taken.status(), negative.status())).containsOnly(2);
         assertThat(taken.err()).contains("'errors' is taken");
         assertThat(negative.err()).contains("negative must be from 0 to 1", "returned -1.0");
+    }
+
+    @Test
+    void aPlugInKeepsANameThatDrydockTookLater() throws IOException {
+        Path plugin = PlugIns.folder(folder, PlugIns.Cpu.class, PlugIns.CacheThrottled.class, PlugIns.Hottest.class);
+
+        Answered run = Answered.by(folder, "run", """
+            duration: 5s
+            measure: { trials: 2 }
+            machines: { count: 2 }
+            nodes: { orchestrator: kubernetes, containers: { web: { replicas: 2, cpu: 0.2, cpuLimit: 1 } } }
+            services:
+              api: { traffic: { arrivals: { constant: 10/s } }, work: 30ms, servers: { containers: web } }
+            expect: [ cpu = 7ms, cache.throttled = 12, web.cpu < 0.5, web.throttled < 50% ]
+            """, "--plugin", plugin);
+
+        assertThat(run.status()).isZero();
+        assertThat(run.mean("web.cpu")).isPositive();
+        assertThat(run.page()).contains("Delayed lookups").doesNotContain("cache: Delayed", "Hottest processor");
+    }
+
+    @Test
+    void twoPlugInsCannotShareSuchAName() {
+        Measure cpu = new PlugIns.Cpu().measure();
+
+        assertThatThrownBy(() -> Measures.catalogue().with(List.of(cpu, cpu))).hasMessageContaining("'cpu' is taken");
     }
 }

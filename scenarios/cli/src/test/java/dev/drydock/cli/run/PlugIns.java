@@ -247,4 +247,38 @@ public final class PlugIns {
             };
         }
     }
+
+    /** Has a name that Drydock took later, and no traits of its own. */
+    public static final class Cpu implements MeasureProvider {
+        @Override
+        public Measure measure() {
+            return new Measure("cpu", Measure.Unit.NANOSECONDS, Measure.Better.LOWER, "Time spent on picks.");
+        }
+
+        @Override
+        public OptionalDouble value(MeasuredTrial trial) {
+            return OptionalDouble.of(7e6);
+        }
+    }
+
+    /** Looks like the measure of a workload. */
+    public static final class CacheThrottled implements MeasureProvider {
+        @Override
+        public Measure measure() {
+            return Measure.count("cache.throttled", "Delayed lookups", "Lookups that had to wait.");
+        }
+
+        @Override
+        public OptionalDouble value(MeasuredTrial trial) {
+            return OptionalDouble.of(12);
+        }
+    }
+
+    /** Has no value, where Drydock's own measure has one. */
+    public static final class Hottest implements MeasureProvider {
+        @Override
+        public Measure measure() {
+            return Measure.count("machines.cpu.max", "Hottest processor", "In degrees.");
+        }
+    }
 }

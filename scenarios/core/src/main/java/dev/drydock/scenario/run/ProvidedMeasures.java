@@ -2,6 +2,7 @@ package dev.drydock.scenario.run;
 
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.Measure;
+import dev.drydock.record.MeasureCatalogue;
 import dev.drydock.record.MeasureProvider;
 import dev.drydock.record.MeasureRange;
 import dev.drydock.record.MeasuredTrial;
@@ -26,6 +27,7 @@ final class ProvidedMeasures {
                 : window.durationNanos();
         MeasuredTrial trial = new MeasuredTrial(outcome, window.warmupNanos(), end);
         SortedMap<String, Double> values = new TreeMap<>(outcome.record().measures());
+        providers.forEach(provider -> MeasureCatalogue.removeReplaced(provider.measure(), values));
         for (MeasureProvider provider : providers) {
             Measure measure = provider.measure();
             provider.value(trial).ifPresent(value -> {
