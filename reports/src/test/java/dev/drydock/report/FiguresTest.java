@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.record.FigureOptions;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.RunRecordBuilder;
-import dev.drydock.record.files.PendingRun;
+import dev.drydock.record.files.PendingFolder;
+import dev.drydock.record.files.RunFile;
 import dev.drydock.record.files.RunFolder;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
@@ -70,10 +71,10 @@ class FiguresTest {
         write(run);
         RunFolder folder = RunFolder.create(temp);
         folder.write(run);
-        try (PendingRun page = PendingRun.in(folder)) {
+        try (PendingFolder page = PendingFolder.in(folder, warning -> {})) {
             Reports.write(
                     RunRecordBuilder.builder(run).title("Another").figures(WIDE).build(), page.files());
-            page.commitPage();
+            page.commit(RunFile.FIGURE::has);
         }
 
         assertThat(temp.resolve("figures/course.txt")).content().startsWith("Another. Trial 1 over time.");

@@ -96,7 +96,7 @@ public final class StoringRace {
                 throw problem;
             });
             stored.write(folder.file(RunFolder.STORED_TRIALS));
-            stored.dropUnfinished();
+            stored.dropUnfinished(file -> true);
         }
     }
 }

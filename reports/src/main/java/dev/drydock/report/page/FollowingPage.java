@@ -51,9 +51,4 @@ public final class FollowingPage {
     public static String news(long edition, String notice) {
         return NEWS_START + "{ detail: { edition: " + edition + ", notice: '" + notice + "' } }));\n";
     }
-
-    /** Returns true for a text of {@link #news}. */
-    public static boolean isNews(String text) {
-        return text.startsWith(NEWS_START);
-    }
 }

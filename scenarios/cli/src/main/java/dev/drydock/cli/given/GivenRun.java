@@ -67,7 +67,7 @@ public record GivenRun(RunFolder folder, RunRecord record) {
 
     /** Returns true if it was measured, not simulated. */
     public boolean isLive() {
-        return Files.exists(folder.file(LiveFiles.LIVE));
+        return new LiveFiles(folder).isLive();
     }
 
     /** Returns true if the run was started in the current folder, so that its command can be repeated as it is. */

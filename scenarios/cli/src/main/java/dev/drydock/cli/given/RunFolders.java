@@ -2,9 +2,21 @@ package dev.drydock.cli.given;
 
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.files.FullDisk;
-import dev.drydock.record.files.PendingRun;
+import dev.drydock.record.files.OwnFiles;
+import dev.drydock.record.files.PendingFolder;
 import dev.drydock.record.files.RecordFileException;
+import dev.drydock.record.files.RunFile;
 import dev.drydock.record.files.RunFolder;
+import dev.drydock.scenario.run.RunInputs;
+import dev.drydock.scenario.run.ScenarioRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Checks output folders before a long run starts. */
 public final class RunFolders {
@@ -12,22 +24,54 @@ public final class RunFolders {
 
     private RunFolders() {}
 
-    /** Throws an exception if the folder is not writable. Leaves the folder unchanged. */
-    public static void checkWritable(RunFolder folder) {
-        try (PendingRun probe = PendingRun.in(folder)) {
+    /** Throws an exception if the folder is not writable, or if files of these kinds would replace one of the user's. */
+    public static void checkFree(RunFolder folder, Collection<RunFile> kinds) {
+        refuse(inTheWay(folder, kinds));
+    }
+
+    /** Like {@link #checkFree}, but returns the user's file. Leaves the folder unchanged. */
+    public static Optional<Path> inTheWay(RunFolder folder, Collection<RunFile> kinds) {
+        try (PendingFolder probe = PendingFolder.in(folder, warning -> {})) {
             probe.files().write("probe", out -> out.write(new byte[PROBE]));
+            return probe.inspect(own -> own.inTheWay(kinds));
         } catch (RecordFileException e) {
             FullDisk.check(folder.path(), e.getCause());
             throw new InputException(e.getMessage() + "; choose another folder with --out");
         }
     }
 
-    /** Throws an exception also if the run would replace files that Drydock did not write. */
-    public static void checkFree(RunFolder folder) {
-        checkWritable(folder);
-        folder.inTheWay().ifPresent(file -> {
-            throw new InputException(
-                    file + " was not written by Drydock and would be replaced; choose another folder with --out");
+    /** Throws an exception if a file of the user is in the way. */
+    public static void refuse(Optional<Path> inTheWay) {
+        inTheWay.ifPresent(file -> {
+            throw new InputException(OwnFiles.whyKept(file) + "; move it, or choose another folder with --out");
         });
+    }
+
+    /**
+     * Throws an exception if a scenario reads a file that an earlier command wrote and this one would replace or remove.
+     *
+     * @param replaced tests the names of files in the folder
+     */
+    public static void checkInputs(RunFolder folder, Predicate<String> replaced, GivenScenario given, ScenarioRun run) {
+        List<Path> inputs = new ArrayList<>(RunInputs.paths(run));
+        inputs.add(given.file());
+        OwnFiles own = OwnFiles.in(folder.path());
+        for (String name : own.listed()) {
+            // A stored run is repeated from its copies, and writes them again.
+            boolean goes = replaced.test(name) && !(given.run().isPresent() && RunFile.INPUT.has(name));
+            if (goes && inputs.stream().anyMatch(input -> isSame(input, folder.file(name))) && own.isOwn(name)) {
+                throw new InputException(folder.file(name) + " is an input of this command, which would replace it;"
+                        + " use a copy with another name, or choose another folder with --out");
+            }
+        }
+    }
+
+    /** Returns true if two paths lead to one existing file or folder. */
+    public static boolean isSame(Path one, Path other) {
+        try {
+            return Files.isSameFile(one, other);
+        } catch (IOException missing) {
+            return false;
+        }
     }
 }

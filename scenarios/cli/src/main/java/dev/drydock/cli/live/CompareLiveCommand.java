@@ -14,7 +14,8 @@ import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.LiveFiles;
-import dev.drydock.record.files.PendingRun;
+import dev.drydock.record.files.PendingFolder;
+import dev.drydock.record.files.RunFile;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.Reports;
 import dev.drydock.report.TextReport;
@@ -32,6 +33,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -97,25 +99,31 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
         RunFolder folder = GivenRun.folder(record);
         RunFolder model = simulated == null ? new LiveFiles(folder).simulated() : GivenRun.folder(simulated);
         RunRecord measured = folder.read();
-        RunFolders.checkFree(folder);
+        boolean copies = !RunFolders.isSame(model.path(), folder.file(LiveFiles.SIMULATED));
+        List<RunFile> written = copies
+                ? List.of(RunFile.REPORT, RunFile.COMPARISON, RunFile.SIMULATED)
+                : List.of(RunFile.REPORT, RunFile.COMPARISON);
+        RunFolders.inTheWay(folder, written).ifPresent(file -> {
+            throw PendingFolder.clash(file);
+        });
         if (simulated != null) {
             checkModel(measured, model);
         }
         LiveComparison comparison;
-        try (PendingRun files = PendingRun.in(folder)) {
+        try (PendingFolder files = PendingFolder.in(folder, warning -> Console.warn(spec.commandLine(), warning))) {
             LiveResults beside =
                     LiveComparisons.renew(folder, model, files.files(), Protocols.builtIn(), wanted(measured));
             comparison = beside.comparison().orElseThrow();
             Reports.write(measured, Optional.of(beside), files.files())
                     .ifPresent(warning -> Console.warn(spec.commandLine(), warning));
-            files.commitPage();
+            files.commit(name -> RunFile.FIGURE.has(name) || (copies && RunFile.SIMULATED.has(name)));
         }
         print(measured, comparison, folder);
         return comparison.holds() ? Exit.OK : Exit.FAILED;
     }
 
     private void checkModel(RunRecord measured, RunFolder model) {
-        if (Files.exists(model.file(LiveFiles.LIVE))) {
+        if (new LiveFiles(model).isLive()) {
             throw new InputException("--simulated must be the folder of a simulated run, but " + simulated
                     + " is a live run; its simulation, if it has one, is in " + simulated.resolve(LiveFiles.SIMULATED));
         }

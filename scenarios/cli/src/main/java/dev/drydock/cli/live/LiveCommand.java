@@ -14,6 +14,7 @@ import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Interruption;
 import dev.drydock.live.system.StoreSystem;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.files.RunFile;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.live.SystemChoice;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
@@ -21,6 +22,7 @@ import dev.drydock.scenario.run.RunIdentity;
 import dev.drydock.scenario.run.ScenarioRun;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -118,6 +120,12 @@ public final class LiveCommand implements Callable<Integer> {
             interruption.exiting(PlacedLive.STOPPING);
             return placed(loaded, protocols, typed);
         }
+        RunPlace place = RunPlace.of(identity(given, sides, protocols, typed), out);
+        Set<RunFile> written = EnumSet.of(RunFile.LIVE, RunFile.MONITOR, RunFile.COMPARISON, RunFile.SIMULATED);
+        if (typed.names().contains("--trace")) {
+            written.add(RunFile.TRACE);
+        }
+        place.checkFree(given, modelled, written);
         return new LiveRun(
                         given.file().toString(),
                         options,
@@ -126,7 +134,7 @@ public final class LiveCommand implements Callable<Integer> {
                         results.junit(),
                         new RunResults(spec, results.json(), results.quiet()),
                         sides,
-                        RunPlace.of(identity(given, sides, protocols, typed), out),
+                        place,
                         new LiveStop(interruption))
                 .run();
     }

@@ -1,6 +1,7 @@
 package dev.drydock.cli.live;
 
 import dev.drydock.cli.given.RecordedScenario;
+import dev.drydock.cli.given.RunFolders;
 import dev.drydock.live.comparison.LiveComparer;
 import dev.drydock.live.comparison.Tolerances;
 import dev.drydock.record.BusyNote;
@@ -71,7 +72,7 @@ final class LiveComparisons {
         LiveComparison comparison = LiveComparer.of(both, tolerances);
         LiveFiles renewed = new LiveFiles(to);
         renewed.write(comparison);
-        if (!simulated.path().equals(files.simulated().path())) {
+        if (!RunFolders.isSame(simulated.path(), files.simulated().path())) {
             RunFolder.create(renewed.simulated().path()).write(model);
         }
         return new LiveResults(live, Optional.of(model), Optional.of(comparison));

@@ -17,7 +17,7 @@ import dev.drydock.record.LiveComparison;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.MonitorFiles;
-import dev.drydock.record.files.PendingRun;
+import dev.drydock.record.files.PendingFolder;
 import dev.drydock.record.files.RecordFileException;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.files.TraceWriter;
@@ -73,8 +73,6 @@ record LiveRun(
             throw new InputException("all variants of a live run must have the same container limits: remove"
                     + " live from the sweep, and start a separate run for each value");
         }
-        MonitorOutput.checkFree(place.home());
-        place.trialsAtStake().ifPresent(sentence -> Console.warn(results.spec().commandLine(), sentence));
         LiveMonitor monitor = new LiveMonitor(new MonitorFiles(place.home()), sides.live(), file, results::note);
         LiveTrials live = new LiveTrials(this::open, options.live(loaded.scenario(), system), monitor, results::note);
         loaded.variants()
@@ -183,12 +181,12 @@ record LiveRun(
         try {
             if (compares) {
                 // Saves the measurements before the slow simulation starts.
-                try (PendingRun files = measured(record, runner, seen)) {
+                try (PendingFolder files = measured(record, runner, seen)) {
                     RunFolder safe = place.keep(files, record.interrupted());
                     left = "the measurements are in " + safe.path() + ", without a comparison and a report";
                 }
             }
-            try (PendingRun files = measured(record, runner, seen)) {
+            try (PendingFolder files = measured(record, runner, seen)) {
                 LiveFiles live = new LiveFiles(files.files());
                 Optional<LiveComparison> comparison = compares ? compared(record, seen, live) : Optional.empty();
                 comparison.ifPresent(live::write);
@@ -207,8 +205,8 @@ record LiveRun(
         }
     }
 
-    private PendingRun measured(RunRecord record, Runner runner, HostMeasurements seen) {
-        PendingRun files = place.begin();
+    private PendingFolder measured(RunRecord record, Runner runner, HostMeasurements seen) {
+        PendingFolder files = place.begin(results::warnAlways);
         LiveFiles live = new LiveFiles(files.files());
         seen.record().ifPresent(live::write);
         seen.writeConfigurations(live);

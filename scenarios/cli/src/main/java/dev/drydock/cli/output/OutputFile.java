@@ -6,6 +6,7 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.record.files.Digest;
 import dev.drydock.record.files.PendingFile;
 import dev.drydock.record.files.RecordFileException;
+import dev.drydock.record.files.RunFile;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.CsvReport;
 import java.io.File;
@@ -185,7 +186,9 @@ public final class OutputFile {
         for (Path folder = real.getParent(); folder != null; folder = folder.getParent()) {
             boolean isRun = (Files.exists(folder.resolve(RunFolder.RUN)) && !real.equals(folder.resolve(RunFolder.RUN)))
                     || coming.stream().map(OutputFile::real).anyMatch(folder::equals);
-            if (isRun && RunFolder.usesName(folder.relativize(real).toString().replace('\\', '/'))) {
+            if (isRun
+                    && RunFile.of(folder.relativize(real).toString().replace('\\', '/'))
+                            .isPresent()) {
                 throw taken("a name that the run's folder needs");
             }
         }

@@ -142,7 +142,8 @@ public final class CompareCommand implements Callable<Integer> {
                 stored(second),
                 measure == null ? List.of() : List.of(measure.strip().split("\\s*,\\s*", -1)),
                 margin == null ? RunPair.USUAL_MARGIN : margin);
-        Optional<Path> page = Optional.ofNullable(options.out).map(runs::writePage);
+        Optional<Path> page = Optional.ofNullable(options.out)
+                .map(folder -> runs.writePage(folder, warning -> Console.warn(spec.commandLine(), warning)));
         PrintWriter out = spec.commandLine().getOut();
         if (options.results.json()) {
             out.println(runs.json());

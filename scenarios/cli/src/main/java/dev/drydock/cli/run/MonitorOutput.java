@@ -31,14 +31,6 @@ public final class MonitorOutput {
         this.export = new MonitorExport(record, live, options);
     }
 
-    /** Throws an exception if the files would replace some that Drydock did not write. */
-    public static void checkFree(RunFolder folder) {
-        new MonitorFiles(folder).inTheWay().ifPresent(file -> {
-            throw new InputException(
-                    file + " was not written by Drydock and would be replaced; choose another folder with --out");
-        });
-    }
-
     /**
      * Returns the settings of a stored run. Only its block {@code monitor} is read, so its plug-ins and data files are not needed.
      *

@@ -12,7 +12,6 @@ import dev.drydock.scenario.program.LogLine;
 import dev.drydock.scenario.run.NodeLogs;
 import dev.drydock.scenario.run.RunPrograms;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -30,12 +29,12 @@ record NodeLogFiles(NodeLogs logs, List<Variant> variants) {
     }
 
     /**
-     * Writes a file for each node, and returns their folder.
+     * Writes a file for each node.
      *
      * @throws RecordFileException if one cannot be written
      */
-    Path write(RunFolder run, String name) {
-        NodeLogFolder folder = NodeLogFolder.emptied(run, name);
+    void write(RunFolder run, String name) {
+        NodeLogFolder folder = new NodeLogFolder(run, name);
         logs.byNode().forEach((node, log) -> {
             StringBuilder text = new StringBuilder();
             log.head().forEach(line -> text.append(stamped(line, "")).append('\n'));
@@ -45,7 +44,6 @@ record NodeLogFiles(NodeLogs logs, List<Variant> variants) {
             log.tail().forEach(line -> text.append(stamped(line, "")).append('\n'));
             folder.write("n" + node, described(node) + " in " + trial() + ", with simulated time", text.toString());
         });
-        return folder.path();
     }
 
     /** Prints the lines of all nodes in the order of their times. */

@@ -3,7 +3,6 @@ package dev.drydock.cli.run;
 import dev.drydock.cli.given.GivenRun;
 import dev.drydock.cli.given.GivenScenario;
 import dev.drydock.cli.given.Names;
-import dev.drydock.cli.given.RunFolders;
 import dev.drydock.cli.given.RunNames;
 import dev.drydock.cli.given.RunPlugins;
 import dev.drydock.cli.given.ScenarioOptions;
@@ -112,7 +111,7 @@ public final class ReplayCommand implements Callable<Integer> {
             GivenRun run = simulated(given.run().get());
             replay.checkIsIn(run.record());
             RunFolder folder = out == null ? run.folder() : RunFolder.open(out);
-            RunFolders.checkWritable(folder);
+            TrialReplay.checkFree(folder, given, read);
             return replay.run(loaded.variants(), protocols, folder, Optional.of(run.record()), interruption);
         }
         RunIdentity run = RunIdentity.of(
@@ -120,7 +119,7 @@ public final class ReplayCommand implements Callable<Integer> {
                 RunIdentity.parts(read));
         RunPlace place = RunPlace.of(run, null);
         RunFolder folder = out == null ? place.home() : RunFolder.open(out);
-        RunFolders.checkWritable(folder);
+        TrialReplay.checkFree(folder, given, read);
         return replay.run(loaded.variants(), protocols, folder, place.record(), interruption);
     }
 
@@ -138,7 +137,7 @@ public final class ReplayCommand implements Callable<Integer> {
     /** Returns the simulation in the same folder, because a live trial cannot be repeated. */
     private GivenRun simulated(GivenRun run) {
         RunFolder simulated = new LiveFiles(run.folder()).simulated();
-        if (!Files.exists(simulated.file(RunFolder.RUN))) {
+        if (!run.isLive() || !Files.exists(simulated.file(RunFolder.RUN))) {
             return run;
         }
         note("a live trial cannot be repeated; this is a trial of its simulation");

@@ -9,7 +9,8 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.record.Reuse;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShortStory;
-import dev.drydock.record.files.PendingRun;
+import dev.drydock.record.files.PendingFolder;
+import dev.drydock.record.files.RunFile;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.files.RunHead;
 import dev.drydock.report.Reports;
@@ -98,23 +99,23 @@ public final class ReportCommand implements Callable<Integer> {
                 settings.stream().map(Setting::parse).collect(Collectors.partitioningBy(RunFigures::isOfFigures));
         RunRecord run = RunFigures.changed(from.read(), ofFigures.get(true));
         RunFolder to = out == null ? from : RunFolder.open(out);
-        RunFolders.checkFree(to);
+        boolean monitors = monitor || !ofFigures.get(false).isEmpty();
+        RunFolders.checkFree(to, monitors ? List.of(RunFile.REPORT, RunFile.MONITOR) : List.of(RunFile.REPORT));
         if (!to.path().equals(from.path()) && isOther(from, to)) {
             throw new InputException(to.path()
                     + " contains another run, whose report would be replaced; choose another folder" + " with --out");
         }
         Optional<LiveResults> live = LiveResults.in(from);
         Optional<MonitorOutput> output = Optional.empty();
-        if (monitor || !ofFigures.get(false).isEmpty()) {
+        if (monitors) {
             output = Optional.of(new MonitorOutput(run, live, MonitorOutput.stored(run, from, ofFigures.get(false))));
             output.get().checkSize();
-            MonitorOutput.checkFree(to);
         }
-        try (PendingRun page = PendingRun.in(to)) {
+        try (PendingFolder page = PendingFolder.in(to, warning -> Console.warn(spec.commandLine(), warning))) {
             Reports.write(run, live, page.files()).ifPresent(warning -> Console.warn(spec.commandLine(), warning));
             ShortStory.of(run)
                     .filter(ShortStory::isTold)
-                    .ifPresent(story -> page.files().writeScript(RunFolder.nameFor(story), story.script()));
+                    .ifPresent(story -> page.write(RunFolder.nameFor(story), story.script()));
             if (lab != null) {
                 Reports.linkTo(lab, page.files());
             }
@@ -122,7 +123,7 @@ public final class ReportCommand implements Callable<Integer> {
                     .ifPresent(failure -> {
                         throw failure;
                     });
-            page.commitPage();
+            page.commit(name -> RunFile.FIGURE.has(name) || (monitors && RunFile.MONITOR.has(name)));
         }
         spec.commandLine().getErr().flush();
         RunResults results = new RunResults(spec, json, quiet);

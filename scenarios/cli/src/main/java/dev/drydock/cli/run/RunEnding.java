@@ -8,9 +8,11 @@ import dev.drydock.record.CommandLineText;
 import dev.drydock.record.Reuse;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShortStory;
-import dev.drydock.record.files.PendingRun;
+import dev.drydock.record.files.PendingFile;
+import dev.drydock.record.files.PendingFolder;
 import dev.drydock.record.files.RecordFileException;
 import dev.drydock.record.files.RunFolder;
+import dev.drydock.record.files.RunHead;
 import dev.drydock.record.monitor.Monitoring;
 import dev.drydock.report.Reports;
 import dev.drydock.scenario.failure.ShortStories;
@@ -116,7 +118,7 @@ record RunEnding(
         Optional<MonitorOutput> monitor = monitoring.map(wanted -> new MonitorOutput(record, Optional.empty(), wanted));
         List<RecordFileException> missing = new ArrayList<>();
         RunFolder folder;
-        try (PendingRun files = place.begin()) {
+        try (PendingFolder files = place.begin(results::warnAlways)) {
             missing.addAll(Records.write(
                     record,
                     place.fingerprint(),
@@ -134,9 +136,8 @@ record RunEnding(
             more.accept(files.files());
             RunFolder home = place.home();
             folder = origin.complete(record, files.files(), place).keep(files, record.interrupted());
-            if (folder.equals(home)) {
-                store.replaced();
-            } else {
+            if (!folder.equals(home)
+                    && RunHead.of(home).filter(there -> !there.interrupted()).isPresent()) {
                 results.note("The complete run in " + home.path() + " was kept.");
             }
         } catch (RecordFileException e) {
@@ -153,7 +154,7 @@ record RunEnding(
 
     /** Adds the story and the report to a saved run. Figures take long, and are left out for a user who is waiting. */
     private void amend(RunRecord record, Saved saved, boolean hurries) {
-        try (PendingRun more = PendingRun.in(saved.folder())) {
+        try (PendingFolder more = PendingFolder.in(saved.folder(), results::warnAlways)) {
             RunFolder files = more.files();
             writeTold(record, store.reused(), files);
             if (options.results.withReport() && hurries) {
@@ -175,7 +176,7 @@ record RunEnding(
         files.write(record, place.fingerprint(), DrydockVersion.build(), reused.orElse(null));
         ShortStory.of(record)
                 .filter(ShortStory::isTold)
-                .ifPresent(story -> files.writeScript(RunFolder.nameFor(story), story.script()));
+                .ifPresent(story -> PendingFile.writeText(files.file(RunFolder.nameFor(story)), story.script()));
     }
 
     private int print(RunRecord record, Runner runner, Saved saved, boolean answered, boolean withoutFigures) {

@@ -3,12 +3,14 @@ package dev.drydock.cli.run;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.guest.GuestFailure;
 import dev.drydock.record.files.NodeLogFolder;
+import dev.drydock.record.files.OwnFiles;
+import dev.drydock.record.files.PendingFolder;
 import dev.drydock.record.files.RecordFileException;
+import dev.drydock.record.files.RunFile;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.run.NodeLogs;
 import dev.drydock.scenario.run.Runner;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -34,15 +36,17 @@ record RunLogs(boolean prints, RunResults results) {
 
     /** Says where a saved run has them, if it has any. */
     void mention(RunFolder folder) {
-        if (Files.isDirectory(folder.file(NodeLogFolder.ALL))) {
+        if (OwnFiles.in(folder.path()).listed().stream().anyMatch(RunFile.NODE_LOG::has)) {
             results.note(where(folder.file(NodeLogFolder.ALL)));
         }
     }
 
     /** Writes the logs of a trial that has stopped the run, which therefore has no record. Returns what to end it with. */
     InputException stopped(InputException cause, NodeLogs logs, List<Variant> variants, RunFolder home) {
-        try {
-            Path folder = printed(logs, variants).write(home, NodeLogFolder.STOPPED);
+        try (PendingFolder pending = PendingFolder.in(home, results::warnAlways)) {
+            printed(logs, variants).write(pending.files(), NodeLogFolder.STOPPED);
+            Path folder = home.file(NodeLogFolder.ALL).resolve(NodeLogFolder.STOPPED);
+            pending.commit(name -> home.file(name).startsWith(folder));
             if (GuestFailure.in(cause).isPresent()) {
                 return new FailedNode(cause, folder);
             }

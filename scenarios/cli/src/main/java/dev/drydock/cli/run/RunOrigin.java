@@ -3,6 +3,7 @@ package dev.drydock.cli.run;
 import dev.drydock.cli.given.GivenOptions;
 import dev.drydock.cli.given.GivenRun;
 import dev.drydock.cli.given.GivenScenario;
+import dev.drydock.cli.given.RunFolders;
 import dev.drydock.cli.junit.TestCase;
 import dev.drydock.cli.junit.TestSuite;
 import dev.drydock.cli.stored.Repetition;
@@ -20,11 +21,9 @@ import dev.drydock.report.TextReport;
 import dev.drydock.report.block.Screen;
 import dev.drydock.report.json.JsonTree;
 import dev.drydock.report.text.TextStyle;
-import dev.drydock.scenario.run.RunIdentity;
 import dev.drydock.scenario.run.RunInputs;
 import dev.drydock.scenario.run.RunPrograms;
 import dev.drydock.scenario.run.ScenarioRun;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,7 +93,7 @@ final class RunOrigin {
                 && !record.interrupted()
                 && Files.exists(home.file(RunFolder.RUN))
                 && (options.out == null
-                        || isSameFolder(
+                        || RunFolders.isSame(
                                 home.path(), original.orElseThrow().folder().path()));
         if (!replacesOriginal) {
             return place;
@@ -102,8 +101,7 @@ final class RunOrigin {
         Path path = home.path().normalize();
         Path named =
                 path.toString().matches("[./\\\\]*") ? path.toAbsolutePath().normalize() : path;
-        Path beside = Path.of(named + AGAIN);
-        return RunPlace.of(new RunIdentity(beside.getFileName().toString(), place.fingerprint()), beside);
+        return place.movedTo(Path.of(named + AGAIN));
     }
 
     /** Returns the files from which the run is computed. */
@@ -120,14 +118,6 @@ final class RunOrigin {
         return repetition
                 .filter(each -> each.outcome() != Repetition.Outcome.SAME)
                 .isPresent();
-    }
-
-    private static boolean isSameFolder(Path one, Path other) {
-        try {
-            return Files.isSameFile(one, other);
-        } catch (IOException unknown) {
-            return true;
-        }
     }
 
     /** Prints the results, after saying whether they are those of the original. */

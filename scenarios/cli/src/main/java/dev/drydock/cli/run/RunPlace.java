@@ -1,20 +1,28 @@
 package dev.drydock.cli.run;
 
+import dev.drydock.cli.given.GivenScenario;
 import dev.drydock.cli.given.RunFolders;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.LatestRun;
-import dev.drydock.record.files.PendingRun;
+import dev.drydock.record.files.PendingFolder;
+import dev.drydock.record.files.RunFile;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.files.RunHead;
-import dev.drydock.record.files.TrialFiles;
 import dev.drydock.scenario.run.RunIdentity;
+import dev.drydock.scenario.run.RunInputs;
+import dev.drydock.scenario.run.ScenarioRun;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -40,7 +48,7 @@ public final class RunPlace {
     }
 
     /**
-     * Finds the folder of a run and checks early that it is writable.
+     * Finds the folder of a run.
      *
      * @param out the folder named by the user; null for the default
      */
@@ -69,15 +77,14 @@ public final class RunPlace {
      * @param runs parent folder for runs without a folder named by the user
      */
     public static RunPlace of(RunIdentity run, Path out, Path runs) {
-        RunPlace place = out != null
+        return out != null
                 ? new RunPlace(run, runs, RunFolder.open(out).path(), true)
                 : new RunPlace(run, runs, runs.resolve(run.name()), false);
-        if (out == null) {
-            RunFolders.checkWritable(place.home());
-        } else {
-            RunFolders.checkFree(place.home());
-        }
-        return place;
+    }
+
+    /** Returns a place for this run that the user has not named, so that no other run there is replaced. */
+    RunPlace movedTo(Path other) {
+        return new RunPlace(run, runs, other, false);
     }
 
     /** Returns the place of a run that is watched, whose folder each save replaces. */
@@ -128,7 +135,7 @@ public final class RunPlace {
     }
 
     private boolean holdsThisRun(Path path) {
-        return RunHead.of(new RunFolder(path)).filter(this::isThisRun).isPresent();
+        return RunHead.of(RunFolder.open(path)).filter(this::isThisRun).isPresent();
     }
 
     private boolean isFree(Path path) {
@@ -151,19 +158,25 @@ public final class RunPlace {
         return names;
     }
 
-    /** Warns a run that stores no trials, such as a live one, of those that it would delete; empty if there are none. */
-    public Optional<String> trialsAtStake() {
-        return new TrialFiles(home())
-                .complete().stream()
-                        .findFirst()
-                        .map(
-                                file -> "this run will replace the one in " + home().path()
-                                        + " and delete its stored trials; to keep them, press Ctrl-C now and choose another --out");
+    /**
+     * Refuses, before any work, a run that could not be saved or that would replace one of its own inputs.
+     *
+     * @param more what it writes besides the files of every run and the copies of its inputs
+     */
+    public void checkFree(GivenScenario given, ScenarioRun scenario, Collection<RunFile> more) {
+        Set<RunFile> kinds = EnumSet.copyOf(RunFile.OF_EVERY_RUN);
+        kinds.addAll(more);
+        if (!RunInputs.paths(scenario).isEmpty()) {
+            kinds.add(RunFile.INPUT);
+        }
+        RunFolder home = home();
+        RunFolders.checkFree(home, kinds);
+        RunFolders.checkInputs(home, RunFile::goesWithRun, given, scenario);
     }
 
     /** Starts writing the files of the run. */
-    public PendingRun begin() {
-        return PendingRun.in(home());
+    public PendingFolder begin(Consumer<String> warnings) {
+        return PendingFolder.in(home(), warnings);
     }
 
     /**
@@ -172,7 +185,7 @@ public final class RunPlace {
      * @param interrupted whether the run was stopped before all trials were finished
      * @return the final folder
      */
-    public RunFolder keep(PendingRun files, boolean interrupted) {
+    public RunFolder keep(PendingFolder files, boolean interrupted) {
         RunFolder home = home();
         Predicate<RunHead> renewed = there -> isNamed || isThisRun(there);
         if (!interrupted) {
@@ -185,10 +198,13 @@ public final class RunPlace {
         return kept(files, home.path().resolveSibling(home.path().getFileName() + "-interrupted"), alsoStopped);
     }
 
-    private RunFolder kept(PendingRun files, Path wanted, Predicate<RunHead> mayReplace) {
+    private RunFolder kept(PendingFolder files, Path wanted, Predicate<RunHead> mayReplace) {
         for (Path name : names(wanted)) {
             RunFolder candidate = new RunFolder(name);
-            if (files.commit(candidate, mayReplace)) {
+
+            boolean isFolder = Files.isDirectory(name) || !Files.exists(name, LinkOption.NOFOLLOW_LINKS);
+            if (isFolder
+                    && files.commit(candidate, name.equals(wanted) ? mayReplace : mayReplace.and(this::isThisRun))) {
                 return latest(candidate);
             }
         }

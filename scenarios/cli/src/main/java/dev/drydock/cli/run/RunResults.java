@@ -152,6 +152,11 @@ public record RunResults(CommandSpec spec, boolean json, boolean quiet) {
         note(Console.error(sentence));
     }
 
+    /** Prints a warning that a file is not where a script expects it, even if the output is quiet. */
+    public void warnAlways(String sentence) {
+        Console.warn(spec.commandLine(), sentence);
+    }
+
     /** Tells how to draw the figures, which are skipped for interrupted runs because they take long. */
     void withoutFigures(RunFolder folder) {
         note("Figures were skipped to save time; to draw them:" + (Console.wraps() ? "\n  " : " ") + "drydock report "

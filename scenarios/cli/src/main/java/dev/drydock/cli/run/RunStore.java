@@ -1,5 +1,6 @@
 package dev.drydock.cli.run;
 
+import dev.drydock.cli.given.RunFolders;
 import dev.drydock.cli.terminal.Interruption;
 import dev.drydock.cli.terminal.ProgressLine;
 import dev.drydock.protocol.EnvironmentException;
@@ -53,7 +54,6 @@ final class RunStore implements AutoCloseable {
     private String progress = "";
     private boolean hasSaid;
     private boolean hasRestarted;
-    private boolean dropsTrials;
 
     /**
      * Opens the store of a run.
@@ -83,6 +83,7 @@ final class RunStore implements AutoCloseable {
             throw new InputException(options.store.given().orElseThrow() + " needs stored trials. Those of a program"
                     + " are stored only if it runs in virtual time, and nodes.program.files lists its files");
         }
+        RunFolders.refuse(home.inTheWay(options.store.shard().map(shard -> home.shard(shard.number(), shard.count()))));
         boolean reuses = keepsTrials && others != null && !options.store.restart;
         String attempt = options.store
                 .shard()
@@ -275,14 +276,16 @@ final class RunStore implements AutoCloseable {
     void write(RunFolder files) {
         if (keepsTrials) {
             last.write(files.file(RunFolder.STORED_TRIALS));
+            if (watched.isEmpty()) {
+                last.spare(home.folder().file(RunFolder.STORED_TRIALS));
+            }
         }
-        dropsTrials = watched.filter(WatchedTrials::ownsFolder).isEmpty()
-                && last.spare(home.folder().file(RunFolder.STORED_TRIALS));
     }
 
     /** Writes the trials of the last run, which is a complete shard, and returns their file. */
     Path write(Shard shard) {
         Path file = home.shard(shard.number(), shard.count());
+        RunFolders.refuse(home.inTheWay(Optional.of(file)));
         try {
             last.spare(file);
             last.write(file);
@@ -292,16 +295,10 @@ final class RunStore implements AutoCloseable {
         return file;
     }
 
-    /** Says so if the run, which has been saved in its own folder, has cost the trials of another one. */
-    void replaced() {
-        if (dropsTrials) {
-            results.note("This run has replaced another in " + home.folder().path() + ", whose trials are deleted.");
-        }
-    }
-
     /** Removes the unfinished files, once their trials are in a complete one. */
     void dropUnfinished() {
-        if (last.dropUnfinished() && watched.isEmpty()) {
+        if (last.dropUnfinished(file -> watched.stream().noneMatch(trials -> trials.isForeign(file)))
+                && watched.isEmpty()) {
             results.note(
                     home.folder().file(TrialFiles.UNFINISHED)
                             + " keeps trials that are not part of this run, for a later one. Delete it if you do not need them.");
@@ -312,7 +309,7 @@ final class RunStore implements AutoCloseable {
     public void close() {
         try (store) {
             if (!keepsTrials && last != null) {
-                last.dropUnfinished();
+                last.dropUnfinished(file -> false);
             }
             restart.ifPresent(each -> each.contradictedBy(store).forEach(this::deleteOutdated));
         }

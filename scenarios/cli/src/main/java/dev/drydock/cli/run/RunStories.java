@@ -86,9 +86,7 @@ record RunStories(ScenarioRun run, RunResults results, Duration limit, Interrupt
 
     private Optional<Path> save(ShortStory story, RunFolder folder) {
         try {
-            return story.isTold()
-                    ? RunFolder.create(folder.path()).writeScript(RunFolder.EXCEPTION, story.script())
-                    : Optional.empty();
+            return story.isTold() ? folder.writeScript(RunFolder.EXCEPTION, story.script()) : Optional.empty();
         } catch (RecordFileException problem) {
             results.warn(problem.getMessage());
             return Optional.empty();

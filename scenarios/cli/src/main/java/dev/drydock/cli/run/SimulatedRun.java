@@ -11,6 +11,7 @@ import dev.drydock.cli.terminal.Interruption;
 import dev.drydock.cli.watch.WatchOption;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
+import dev.drydock.record.files.RunFile;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.monitor.Monitoring;
 import dev.drydock.scenario.Protocols;
@@ -114,12 +115,14 @@ final class SimulatedRun {
                     Optional.empty(),
                     spec.commandLine());
             given.run().map(GivenRun::record).ifPresent(replay::checkIsIn);
+            TrialReplay.checkFree(place.home(), given, run);
             return replay.run(loaded.variants(), protocols, place.home(), place.record(), interruption);
         }
         Optional<Monitoring> monitoring = loaded.scenario()
                 .monitor()
                 .or(() -> Optional.of(Monitoring.DEFAULTS).filter(usual -> options.monitor));
-        monitoring.ifPresent(wanted -> MonitorOutput.checkFree(place.home()));
+        place.checkFree(given, run, monitoring.isPresent() ? List.of(RunFile.MONITOR) : List.of());
+        watched.ifPresent(each -> each.trials().collect(place.home()));
         boolean again = isRepetition(given) && !typed.names().contains("--find");
         RunOrigin origin = new RunOrigin(given, run, again, options, results);
         watched.ifPresent(WatchedRun::hasRead);

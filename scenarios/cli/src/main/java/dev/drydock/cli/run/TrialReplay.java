@@ -1,5 +1,7 @@
 package dev.drydock.cli.run;
 
+import dev.drydock.cli.given.GivenScenario;
+import dev.drydock.cli.given.RunFolders;
 import dev.drydock.cli.output.OutputFile;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
@@ -11,6 +13,8 @@ import dev.drydock.record.TraceEvent;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.files.PendingFolder;
+import dev.drydock.record.files.RunFile;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.files.TraceWriter;
 import dev.drydock.report.block.Screen;
@@ -23,6 +27,7 @@ import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.run.Records;
 import dev.drydock.scenario.run.ReplayedTrial;
 import dev.drydock.scenario.run.RunPrograms;
+import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.run.TrialSeeds;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,6 +50,12 @@ record TrialReplay(int variant, int trial, TraceFilter filter, Optional<OutputFi
         if (trial < 1) {
             throw new InputException("--trial must be at least 1, not " + trial);
         }
+    }
+
+    /** Refuses a folder in which the trace would replace a file of the user, or an input. */
+    static void checkFree(RunFolder folder, GivenScenario given, ScenarioRun scenario) {
+        RunFolders.checkFree(folder, List.of(RunFile.TRACE));
+        RunFolders.checkInputs(folder, RunFile.TRACE::has, given, scenario);
     }
 
     /**
@@ -88,14 +99,16 @@ record TrialReplay(int variant, int trial, TraceFilter filter, Optional<OutputFi
         }
         TrialOutcome outcome;
         Path trace;
-        try (TraceWriter writer = folder.trace()) {
+        try (PendingFolder pending = PendingFolder.in(folder, warning -> Console.warn(command, warning));
+                TraceWriter writer = pending.files().trace()) {
             TracePrinter printer = new TracePrinter(command.getOut(), filter);
             Consumer<TraceEvent> both = writer.andThen(printer);
             long seed = TrialSeeds.of(chosen.scenario().seed(), trial);
             outcome = ReplayedTrial.run(
                     chosen.scenario().trial(protocols), seed, trial, both, unwanted, history.isPresent());
             writer.commit();
-            trace = writer.path();
+            pending.commit(RunFile.TRACE::has);
+            trace = folder.path().resolve(writer.path().getFileName());
             printer.finish("the trace file");
             filter.unknown().ifPresent(unreadable -> {
                 throw new InputException(unreadable);

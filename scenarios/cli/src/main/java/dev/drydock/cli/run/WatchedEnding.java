@@ -7,7 +7,7 @@ import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Reuse;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.files.PendingRun;
+import dev.drydock.record.files.PendingFolder;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.HtmlReport;
 import dev.drydock.report.Reports;
@@ -78,7 +78,7 @@ record WatchedEnding(RunEnding usual, Pass pass, SinceLast answers, WatchedTrial
     }
 
     private void add(RunFolder folder, Consumer<RunFolder> writer) {
-        try (PendingRun more = PendingRun.in(folder)) {
+        try (PendingFolder more = PendingFolder.in(folder, usual.results()::warnAlways)) {
             writer.accept(more.files());
             if (!more.commitTo(usual.place().fingerprint())) {
                 throw new EnvironmentException(

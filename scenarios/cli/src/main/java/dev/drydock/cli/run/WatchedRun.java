@@ -6,7 +6,6 @@ import dev.drydock.cli.stored.SinceLast;
 import dev.drydock.cli.watch.Pass;
 import dev.drydock.cli.watch.WatchOption;
 import dev.drydock.protocol.InputException;
-import dev.drydock.record.files.RunFolder;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.run.RunIdentity;
 import dev.drydock.scenario.run.RunPrograms;
@@ -77,9 +76,7 @@ final class WatchedRun implements AutoCloseable {
     /** Returns the place of a pass. The first that gets this far names the folder for all. */
     RunPlace place(RunIdentity identity) {
         RunPlace place = folder == null ? RunPlace.ofWatched(identity) : RunPlace.of(identity, folder);
-        RunFolder home = place.home();
-        folder = home.path();
-        trials.collect(home);
+        folder = place.home().path();
         return place;
     }
 

@@ -30,10 +30,10 @@ final class WatchedTrials implements AutoCloseable {
     /** Those of them that another process has written. */
     private final Set<Path> inherited = new HashSet<>();
 
-    /** Unfinished trials in a folder that the user has named, which are not ours to move. */
+    /** The trials that were in a folder which the user has named. */
     private final Set<Path> foreign = new HashSet<>();
 
-    private boolean ownsFolder;
+    private final boolean ownsFolder;
     private boolean hasBegun;
     private Path temporary;
 
@@ -42,9 +42,9 @@ final class WatchedTrials implements AutoCloseable {
         this.ownsFolder = ownsFolder;
     }
 
-    /** Returns true if the trials in the folder of the run are those of a pass, and may be replaced. */
-    boolean ownsFolder() {
-        return ownsFolder;
+    /** Returns true for a file with trials from before the first pass, which no pass may remove. */
+    synchronized boolean isForeign(Path file) {
+        return foreign.contains(file);
     }
 
     /** Returns the files, the newest first. */
@@ -62,6 +62,8 @@ final class WatchedTrials implements AutoCloseable {
     /** Takes the trials that cancelled passes have left in the folder of the run. */
     synchronized void collect(RunFolder home) {
         if (!hasBegun && !ownsFolder) {
+            TrialFiles files = new TrialFiles(home);
+            files.complete().forEach(file -> files.spare(file, "run"));
             foreign.addAll(unfinished(home));
         }
         for (Path file : unfinished(home)) {
@@ -80,10 +82,7 @@ final class WatchedTrials implements AutoCloseable {
 
     /** Takes the trials of a pass that was saved in the folder. */
     synchronized void completed(RunFolder home, String fingerprint) {
-        if (!ownsFolder) {
-            foreign.addAll(unfinished(home));
-            ownsFolder = true;
-        }
+
         new TrialFiles(home).complete().forEach(file -> keep(file, fingerprint + ".bin"));
     }
 

@@ -1,6 +1,7 @@
 package dev.drydock.cli.stored;
 
 import dev.drydock.cli.given.GivenRun;
+import dev.drydock.cli.given.RunFolders;
 import dev.drydock.cli.junit.TestSuite;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.protocol.InputException;
@@ -8,6 +9,8 @@ import dev.drydock.record.Block;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Section;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.files.PendingFolder;
+import dev.drydock.record.files.RunFile;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.block.BlockPage;
 import dev.drydock.report.block.BlockText;
@@ -20,12 +23,10 @@ import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.wording.ShownMeasures;
 import dev.drydock.scenario.run.DrydockVersion;
 import dev.drydock.verdict.Variants;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Compares two stored runs and gives the answer in each form. It simulates nothing and loads no plug-in. */
@@ -109,27 +110,19 @@ public final class PairedRuns {
      *
      * @throws InputException if it would replace a file that Drydock did not write
      */
-    public Path writePage(Path folder) {
-        RunFolder to = RunFolder.create(folder);
-        if (Files.exists(to.file(PAGE)) && !isPage(to.file(PAGE))) {
-            throw new InputException(to.file(PAGE)
-                    + " was not written by Drydock and would be replaced; choose another folder with --out");
-        }
+    public Path writePage(Path folder, Consumer<String> warnings) {
+        RunFolder to = new RunFolder(folder);
+        RunFolders.checkFree(to, List.of(RunFile.PAIR_PAGE));
         String page = BlockPage.render(
                 pair.b().scenario() + ": B against A",
                 status(),
                 pair.answer(),
                 new PairSections(pair, any -> true, Integer.MAX_VALUE).all(),
                 DrydockVersion.number());
-        to.write(PAGE, out -> out.write(page.getBytes(StandardCharsets.UTF_8)));
-        return to.file(PAGE);
-    }
-
-    private static boolean isPage(Path file) {
-        try {
-            return Files.readString(file).contains("– Drydock</title>");
-        } catch (IOException noText) {
-            return false;
+        try (PendingFolder pending = PendingFolder.in(to, warnings)) {
+            pending.write(PAGE, page);
+            pending.commit(name -> false);
         }
+        return to.file(PAGE);
     }
 }

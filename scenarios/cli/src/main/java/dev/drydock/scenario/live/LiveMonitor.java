@@ -83,14 +83,25 @@ public final class LiveMonitor implements AutoCloseable {
                     Metric.CPU_USAGE, Metric.CPU_PERIODS, Metric.CPU_THROTTLED_PERIODS, Metric.CPU_THROTTLED_TIME));
             targets.add(target(at, "containers", "controller", labels));
         });
-        if (options.write().contains(Output.DASHBOARD)) {
-            files.write(
-                    MonitorFiles.DASHBOARD,
-                    new Dashboard(List.of(run), loaded.scenario().title(), metrics, options.liveIntervalNanos())
-                            .following());
-        }
-        if (options.write().contains(Output.CONFIGURATION)) {
-            PrometheusFiles.write(files, options.liveIntervalNanos(), targets, token);
+        boolean configures = options.write().contains(Output.CONFIGURATION);
+        files.update(
+                pending -> {
+                    if (options.write().contains(Output.DASHBOARD)) {
+                        pending.write(
+                                MonitorFiles.DASHBOARD,
+                                new Dashboard(
+                                                List.of(run),
+                                                loaded.scenario().title(),
+                                                metrics,
+                                                options.liveIntervalNanos())
+                                        .following());
+                    }
+                    if (configures) {
+                        PrometheusFiles.write(pending, options.liveIntervalNanos(), targets, token);
+                    }
+                },
+                progress);
+        if (configures) {
             progress.accept("metrics of all processes: prometheus --config.file="
                     + CommandLineText.quoted(
                             files.file(MonitorFiles.CONFIGURATION).toString()));

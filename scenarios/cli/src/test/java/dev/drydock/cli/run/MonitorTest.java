@@ -10,6 +10,8 @@ import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.MonitorFiles;
+import dev.drydock.record.files.OwnFiles;
+import dev.drydock.record.files.RunFile;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.monitor.PrometheusFiles;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
@@ -378,16 +380,18 @@ class MonitorTest {
         MonitorFiles files = new MonitorFiles(new RunFolder(out()));
 
         Runnable restore = files.borrow();
-        PrometheusFiles.write(
-                files,
-                1_000_000_000,
-                List.of(new PrometheusFiles.Target("127.0.0.1:1", Map.of("process", "n1"))),
-                "secret");
+        files.update(
+                pending -> PrometheusFiles.write(
+                        pending,
+                        1_000_000_000,
+                        List.of(new PrometheusFiles.Target("127.0.0.1:1", Map.of("process", "n1"))),
+                        "secret"),
+                warning -> {});
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file(MonitorFiles.TOKEN))))
                 .isEqualTo("rw-------");
         assertThat(Files.readString(file(MonitorFiles.CONFIGURATION)) + Files.readString(file(MonitorFiles.TARGETS)))
                 .doesNotContain("secret");
-        assertThat(files.inTheWay()).isEmpty();
+        assertThat(OwnFiles.in(out()).inTheWay(List.of(RunFile.MONITOR))).isEmpty();
         restore.run();
 
         assertThat(file(MonitorFiles.CONFIGURATION)).content().isEqualTo(before);

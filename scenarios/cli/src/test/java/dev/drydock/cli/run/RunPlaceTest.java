@@ -3,7 +3,9 @@ package dev.drydock.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.drydock.record.files.PendingRun;
+import dev.drydock.cli.given.RunFolders;
+import dev.drydock.record.files.PendingFolder;
+import dev.drydock.record.files.RunFile;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.files.RunHead;
 import dev.drydock.scenario.run.RunIdentity;
@@ -26,15 +28,16 @@ class RunPlaceTest {
 
     private Path keep(RunIdentity run, Path out, boolean interrupted, String note) {
         RunPlace place = RunPlace.of(run, out, runs);
-        try (PendingRun files = place.begin()) {
+        try (PendingFolder files = place.begin(warning -> {})) {
             files.files()
                     .write(
                             RunFolder.RUN,
-                            to -> to.write(("{\n  \"format\": 1,\n  \"title\": \"" + note
-                                            + "\", \"interrupted\": " + interrupted + ", \"fingerprint\": \""
-                                            + run.fingerprint()
-                                            + "\"}")
-                                    .getBytes(StandardCharsets.UTF_8)));
+                            to -> to.write(
+                                    ("{\n  \"format\": 1, \"version\": \"\", \"file\": \"\",\n  \"title\": \"" + note
+                                                    + "\", \"interrupted\": " + interrupted + ", \"fingerprint\": \""
+                                                    + run.fingerprint()
+                                                    + "\"}")
+                                            .getBytes(StandardCharsets.UTF_8)));
             return place.keep(files, interrupted).path();
         }
     }
@@ -57,12 +60,21 @@ class RunPlaceTest {
     }
 
     @Test
-    void aLiveRunIsWarnedOfTheStoredTrialsThatItWouldDelete() throws IOException {
+    void aRunThatStoresNoTrialsLeavesThoseOfTheRunBefore() throws IOException {
         Path mine = keep(PLAIN, runs.resolve("mine"), false, "simulated");
-        assertThat(RunPlace.of(EDITED, mine, runs).trialsAtStake()).isEmpty();
-        Files.writeString(mine.resolve(RunFolder.STORED_TRIALS), "DDT1");
-        assertThat(RunPlace.of(EDITED, mine, runs).trialsAtStake().orElseThrow())
-                .contains(mine.toString(), "delete its stored trials");
+        Path trials = Files.writeString(mine.resolve(RunFolder.STORED_TRIALS), "DDT1");
+
+        assertThat(note(keep(EDITED, mine, false, "live"))).isEqualTo("live");
+        assertThat(trials).hasContent("DDT1");
+    }
+
+    @Test
+    void aLinkOfTheUserNamedLatestStays(@TempDir Path elsewhere) throws IOException {
+        Path link = Files.createSymbolicLink(runs.resolve("latest"), elsewhere);
+
+        keep(PLAIN, null, false, "first");
+
+        assertThat(Files.readSymbolicLink(link)).isEqualTo(elsewhere);
     }
 
     @Test
@@ -106,15 +118,16 @@ class RunPlaceTest {
         Path mine = Files.createDirectories(runs.resolve("mine"));
         Files.writeString(mine.resolve("history.edn"), "{:type :invoke}");
 
-        assertThatThrownBy(() -> RunPlace.of(PLAIN, mine, runs))
-                .hasMessage(mine.resolve("history.edn")
-                        + " was not written by Drydock and would be replaced; choose another folder with --out");
+        assertThatThrownBy(() -> RunFolders.checkFree(new RunFolder(mine), RunFile.OF_EVERY_RUN))
+                .hasMessage(
+                        mine.resolve("history.edn")
+                                + " was not written by Drydock, or has been changed since; move it, or choose another folder with --out");
         assertThat(mine.resolve("history.edn")).hasContent("{:type :invoke}");
     }
 
     @Test
     void tryingAFolderOutLeavesNothing() {
-        RunPlace.of(PLAIN, runs.resolve("new"), runs);
+        RunFolders.checkFree(new RunFolder(runs.resolve("new")), RunFile.OF_EVERY_RUN);
 
         assertThat(runs.resolve("new")).doesNotExist();
     }

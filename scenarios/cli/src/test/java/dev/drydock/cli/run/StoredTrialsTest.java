@@ -85,8 +85,8 @@ class StoredTrialsTest {
         for (String changed : List.of("Helper.class", "settings.txt")) {
             Files.writeString(plugin.resolve(changed), "changed");
             assertThat(run("a", "--plugin", plugin).err())
-                    .contains("has replaced another", "whose trials are deleted")
-                    .doesNotContain("stored", "keeps", "out of date");
+                    .contains("keeps trials")
+                    .doesNotContain("stored", "out of date");
         }
     }
 
@@ -96,20 +96,24 @@ class StoredTrialsTest {
         assertThat(run("a", "--trials", 1).err()).contains("keeps trials that are not part of this run");
         assertThat(run("a", "--seed", 2).err()).contains("keeps trials");
 
-        assertThat(run("a").err()).contains("All 8 trials are already stored").doesNotContain("keeps");
+        assertThat(run("a").err()).contains("All 8 trials are already stored");
+        assertThat(folder.resolve("a/unfinished").toFile().list())
+                .as("the trials of seed 2")
+                .hasSize(1);
 
         run("b");
-        RunFiles.assertSame(folder.resolve("a"), folder.resolve("b"));
+        RunFiles.assertSameRun(folder.resolve("a"), folder.resolve("b"));
     }
 
     @Test
-    void theTrialsOfALargerRunAreKeptAlsoIfItHasNoVariantInCommon() {
+    void theTrialsOfAnotherRunAreKeptAlsoIfItHasNoVariantInCommon() {
         run("a");
         assertThat(run("a", "--trials", 1, "--set", "duration=2s").err())
                 .contains("keeps trials")
                 .doesNotContain("deleted");
 
-        assertThat(run("a").err()).contains("All 8 trials are already stored", "whose trials are deleted");
+        assertThat(run("a").err()).contains("All 8 trials are already stored", "keeps trials");
+        assertThat(run("a", "--trials", 1, "--set", "duration=2s").err()).contains("All 2 trials are already stored");
     }
 
     @Test

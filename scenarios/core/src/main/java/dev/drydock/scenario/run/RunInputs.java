@@ -73,6 +73,15 @@ public final class RunInputs {
         }
     }
 
+    /** Returns where the files of a run are, without reading them. */
+    public static List<Path> paths(ScenarioRun run) {
+        NotedFiles noted = (NotedFiles) run.text().files();
+        return Stream.concat(
+                        run.protocols().jars().stream(),
+                        noted.all().stream().map(file -> noted.source().locate(file.name(), file.kind())))
+                .toList();
+    }
+
     /**
      * The resolved scenario has the values of data files and of the model in place of their names. That is not enough for a
      * sweep over such a value, nor for any sweep under a model, which scales each variant's load anew.

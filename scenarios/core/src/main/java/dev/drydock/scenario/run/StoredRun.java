@@ -5,14 +5,12 @@ import dev.drydock.record.Reuse;
 import dev.drydock.record.files.PendingFile;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.files.TrialBytes;
-import dev.drydock.record.files.TrialContents;
 import dev.drydock.record.files.TrialFiles;
 import dev.drydock.record.files.TrialKey;
 import dev.drydock.record.files.TrialStore;
 import dev.drydock.record.files.TrialsHead;
 import java.nio.file.Path;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -325,31 +323,11 @@ public final class StoredRun {
         });
     }
 
-    /**
-     * Keeps the further trials of a file that this run's is about to replace, if a later run may want them: those of the same
-     * study, of a larger run of the same code, and of any other shard, which may not have been merged yet.
-     *
-     * @return true if the file has further trials that it does not keep
-     */
-    public boolean spare(Path file) {
-        Map<Long, Integer> highest = highest();
-        if (!store.hasFurther(file, highest)) {
-            return false;
-        }
-        boolean wanted = shard.count() > 1
-                || TrialContents.head(file)
-                        .filter(head -> !Collections.disjoint(head.series(), highest.keySet())
-                                || (RunPrint.parse(head.run()).code().equals(code)
-                                        && TrialContents.count(file) > size()))
-                        .isPresent();
-        if (wanted) {
+    /** Keeps a file that this run's is about to replace, if it has trials that this run lacks. */
+    public void spare(Path file) {
+        if (store.hasFurther(file, highest())) {
             store.spare(file);
         }
-        return !wanted;
-    }
-
-    private long size() {
-        return rounds.stream().mapToLong(begun -> begun.round().size()).sum();
     }
 
     /**
@@ -357,8 +335,8 @@ public final class StoredRun {
      *
      * @return true if some with other trials are left
      */
-    public boolean dropUnfinished() {
-        return store.dropUnfinished(highest());
+    public boolean dropUnfinished(Predicate<Path> mayGo) {
+        return store.dropUnfinished(highest(), mayGo);
     }
 
     private Map<Long, Integer> highest() {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /** Lists and deletes files in a folder while other runs may create and delete files there. */
 public final class FileTree {
@@ -20,12 +21,11 @@ public final class FileTree {
     /**
      * Lists the files in a folder, sorted and relative to it, with {@code /} between folders.
      *
-     * @param depth number of levels to search; 1 for the folder's own files
      * @param hidden prefix of the names of folders to skip
      */
-    static List<String> files(Path folder, int depth, String hidden) throws IOException {
+    static List<String> files(Path folder, String hidden) throws IOException {
         List<String> files = new ArrayList<>();
-        Files.walkFileTree(folder, EnumSet.noneOf(FileVisitOption.class), depth, new Visitor() {
+        Files.walkFileTree(folder, new Visitor() {
             @Override
             public FileVisitResult preVisitDirectory(Path each, BasicFileAttributes attributes) {
                 boolean isHidden =
@@ -43,6 +43,17 @@ public final class FileTree {
         });
         files.sort(null);
         return files;
+    }
+
+    /** Lists whatever is this many levels below a folder, in the same form; nothing of a folder that cannot be read. */
+    static List<String> names(Path folder, int depth) {
+        return Stream.ofNullable(folder.toAbsolutePath().toFile().list())
+                .flatMap(Stream::of)
+                .sorted()
+                .flatMap(name -> depth == 1
+                        ? Stream.of(name)
+                        : names(folder.resolve(name), depth - 1).stream().map(below -> name + "/" + below))
+                .toList();
     }
 
     /**

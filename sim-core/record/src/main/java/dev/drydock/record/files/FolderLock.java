@@ -4,10 +4,15 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -23,11 +28,10 @@ final class FolderLock implements AutoCloseable {
     private static final ReentrantLock PROCESS = new ReentrantLock();
 
     private final Path file;
-    private final FileChannel channel;
+    private final List<FileChannel> channels = new ArrayList<>();
 
-    private FolderLock(Path file, FileChannel channel) {
+    private FolderLock(Path file) {
         this.file = file;
-        this.channel = channel;
     }
 
     /**
@@ -36,45 +40,68 @@ final class FolderLock implements AutoCloseable {
      * @throws IOException if the folder is not writable
      */
     static FolderLock of(Path folder) throws IOException {
-        Path file = folder.resolve(NAME);
+        FolderLock lock = new FolderLock(folder.resolve(NAME));
         PROCESS.lock();
-        boolean locked = false;
         try {
-            while (true) {
-                FileChannel channel = FileChannel.open(
-                        file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-                if (holds(channel, file)) {
-                    locked = true;
-                    return new FolderLock(file, channel);
-                }
-                channel.close();
+            while (!lock.acquire()) {
+                lock.closeChannels();
             }
-        } finally {
-            if (!locked) {
-                PROCESS.unlock();
-            }
+            return lock;
+        } catch (IOException | RuntimeException problem) {
+            lock.release();
+            throw problem;
         }
     }
 
-    /**
-     * Locks the channel; returns false if its file was deleted meanwhile, so that another process may hold the lock of
-     * a newer file.
-     */
-    private static boolean holds(FileChannel channel, Path file) throws IOException {
+    /** Locks the file; returns false if it was deleted meanwhile, so that another process may hold the lock of a newer one. */
+    private boolean acquire() throws IOException {
+        FileChannel channel = open(
+                StandardOpenOption.CREATE,
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                LinkOption.NOFOLLOW_LINKS);
+        if (!content(channel).matches("|[-0-9a-f\\x00]{36}")) {
+            throw new FileSystemException(file.toString(), null, "its file " + NAME + " was not written by Drydock");
+        }
         try {
             // Lock a byte beyond the content, because some systems do not let others read a locked range.
             channel.lock(LONGEST_TOKEN, 1, false);
         } catch (IOException unsupported) {
             return true;
         }
-        byte[] token = UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII);
-        channel.write(ByteBuffer.wrap(token), 0);
-        return Files.exists(file) && Arrays.equals(Files.readAllBytes(file), token);
+        String token = UUID.randomUUID().toString();
+        channel.write(StandardCharsets.US_ASCII.encode(token), 0);
+        try {
+            return content(open(StandardOpenOption.READ)).equals(token);
+        } catch (NoSuchFileException deleted) {
+            return false;
+        }
     }
 
-    /** Returns the locked folder. */
-    Path folder() {
-        return file.getParent();
+    /** Each channel stays open as long as the lock, because POSIX ends the lock when any of them is closed. */
+    private FileChannel open(OpenOption... options) throws IOException {
+        channels.add(FileChannel.open(file, options));
+        return channels.getLast();
+    }
+
+    private static String content(FileChannel channel) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(LONGEST_TOKEN);
+        FileChannels.read(channel, bytes, 0);
+        return StandardCharsets.US_ASCII.decode(bytes.flip()).toString();
+    }
+
+    private void closeChannels() throws IOException {
+        while (!channels.isEmpty()) {
+            channels.removeLast().close();
+        }
+    }
+
+    private void release() throws IOException {
+        try {
+            closeChannels();
+        } finally {
+            PROCESS.unlock();
+        }
     }
 
     @Override
@@ -82,8 +109,7 @@ final class FolderLock implements AutoCloseable {
         try {
             Files.deleteIfExists(file);
         } finally {
-            channel.close();
-            PROCESS.unlock();
+            release();
         }
     }
 }

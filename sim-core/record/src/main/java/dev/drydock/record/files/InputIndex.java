@@ -25,7 +25,6 @@ public record InputIndex(List<Entry> files, List<String> absent, boolean fromSou
 
     private static final int DIGITS = 12;
     private static final int LONGEST_NAME = 80;
-    private static final Pattern COPY = Pattern.compile("sha256-[0-9a-f]{" + DIGITS + "}-[\\w.-]+");
     private static final Pattern SHA_256 = Pattern.compile("[0-9a-f]{64}");
 
     public InputIndex {
@@ -91,11 +90,6 @@ public record InputIndex(List<Entry> files, List<String> absent, boolean fromSou
     /** Returns the plug-ins, in the order in which they were given. */
     public List<Entry> plugins() {
         return files.stream().filter(file -> file.kind() == Kind.PLUGIN).toList();
-    }
-
-    /** Returns true if Drydock gives this name to a file in {@value #FOLDER}. */
-    static boolean isName(String name) {
-        return name.equals(INDEX) || COPY.matcher(name).matches();
     }
 
     /**

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -46,10 +47,13 @@ public final class LatestRun {
         }
     }
 
+    /** Drydock's link leads to a run beside it, which may have been deleted. */
     private static boolean isForeign(Path link) {
+        Path run = followed(link);
         return Files.exists(link, LinkOption.NOFOLLOW_LINKS)
-                && !Files.isSymbolicLink(link)
-                && followed(link).equals(link);
+                && (run.equals(link)
+                        || !link.getParent().equals(run.getParent())
+                        || (Files.exists(run) && !Files.exists(run.resolve(RunFolder.RUN))));
     }
 
     /** Returns the folder to which a path named {@value #NAME} points; any other path unchanged. */
@@ -68,7 +72,7 @@ public final class LatestRun {
                 return Files.isDirectory(named) ? named : path;
             }
             return path;
-        } catch (IOException unreadable) {
+        } catch (IOException | InvalidPathException unreadable) {
             return path;
         }
     }

@@ -46,6 +46,14 @@ public record LiveFiles(RunFolder folder) {
     private static final double NANOS_PER_MILLISECOND = 1e6;
     private static final double NANOS_PER_SECOND = 1e9;
 
+    /** Returns true if the run was measured. The folder of a simulated one may have a {@value #LIVE} of the user's. */
+    public boolean isLive() {
+        return FileSignatures.matches(folder.path(), LIVE)
+                || (Files.exists(folder.file(LIVE))
+                        && FileList.in(folder.path()).stream()
+                                .allMatch(list -> list.files().containsKey(LIVE)));
+    }
+
     /** Returns the folder of the simulated run. */
     public RunFolder simulated() {
         return new RunFolder(folder.file(SIMULATED));
@@ -134,12 +142,12 @@ public record LiveFiles(RunFolder folder) {
     }
 
     /**
-     * Reads {@value #LIVE}; empty if the file does not exist.
+     * Reads {@value #LIVE}; empty for a simulated run.
      *
      * @throws RecordFileException if it cannot be read or is damaged
      */
     public Optional<LiveRecord> live() {
-        return readJson(LIVE, LiveRecord.class, LaterComponents::fillLive);
+        return isLive() ? readJson(LIVE, LiveRecord.class, LaterComponents::fillLive) : Optional.empty();
     }
 
     /**

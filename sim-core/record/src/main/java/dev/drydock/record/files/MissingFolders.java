@@ -45,11 +45,13 @@ record MissingFolders(List<Path> paths) {
         }
     }
 
-    /** Deletes a folder if it is empty; returns true if it no longer exists. */
+    /** Deletes a folder if it is empty, but never a file or a link of its name; returns true if it no longer exists. */
     static boolean removeIfEmpty(Path folder) throws IOException {
         try {
-            Files.deleteIfExists(folder);
-            return true;
+            if (Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
+                Files.deleteIfExists(folder);
+            }
+            return !Files.exists(folder, LinkOption.NOFOLLOW_LINKS);
         } catch (DirectoryNotEmptyException kept) {
             return false;
         }

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The files for Prometheus and Grafana, which are in a folder {@value #MONITOR} within that of a run. */
 public record MonitorFiles(RunFolder run) {
@@ -22,25 +23,12 @@ public record MonitorFiles(RunFolder run) {
     /** Part of the first lines of the configuration and the dashboard, by which they are recognised. */
     public static final String MARK = "Written by Drydock";
 
-    static final List<String> NAMES = List.of(OPENMETRICS, CONFIGURATION, TARGETS, TOKEN, DASHBOARD);
-
     public Path folder() {
         return run.file(MONITOR);
     }
 
     public Path file(String name) {
         return folder().resolve(name);
-    }
-
-    /** Returns a file that Drydock did not write but that has the name of one of these, or of their folder. */
-    public Optional<Path> inTheWay() {
-        if (Files.exists(folder()) && !Files.isDirectory(folder())) {
-            return Optional.of(folder());
-        }
-        DrydockFiles own = DrydockFiles.in(run.path());
-        return NAMES.stream()
-                .flatMap(name -> own.inTheWay(MONITOR + "/" + name).stream())
-                .findFirst();
     }
 
     /**
@@ -76,6 +64,14 @@ public record MonitorFiles(RunFolder run) {
         }
     }
 
+    /** Replaces some of the files while a live run lasts. One that the user has changed meanwhile stays, with a warning. */
+    public void update(Consumer<MonitorFiles> writer, Consumer<String> warnings) {
+        try (PendingFolder pending = PendingFolder.in(run, warnings)) {
+            writer.accept(new MonitorFiles(pending.files()));
+            pending.commit(name -> false);
+        }
+    }
+
     /**
      * Remembers the files that a live run replaces while it lasts. Those of an earlier run must outlive one that fails.
      *
@@ -85,7 +81,6 @@ public record MonitorFiles(RunFolder run) {
     public Runnable borrow() {
         MissingFolders missing = MissingFolders.of(folder());
         Map<String, Optional<String>> before = new LinkedHashMap<>();
-        // The configuration is last: without it, the targets and the token are not recognised.
         for (String name : List.of(TARGETS, DASHBOARD, TOKEN, CONFIGURATION)) {
             try {
                 before.put(
@@ -98,16 +93,21 @@ public record MonitorFiles(RunFolder run) {
     }
 
     private void restore(Map<String, Optional<String>> before, MissingFolders missing) {
-        try {
-            for (Map.Entry<String, Optional<String>> each : before.entrySet()) {
-                if (each.getValue().isEmpty()) {
-                    Files.deleteIfExists(file(each.getKey()));
-                } else if (each.getKey().equals(TOKEN)) {
-                    writeToken("");
-                } else {
-                    write(each.getKey(), each.getValue().get());
+        try (PendingFolder pending = PendingFolder.in(run, warning -> {})) {
+            MonitorFiles files = new MonitorFiles(pending.files());
+            before.forEach((name, text) -> {
+                if (text.isEmpty() || !pending.inspect(own -> own.isOwn(MONITOR + "/" + name))) {
+                    return;
                 }
-            }
+                if (name.equals(TOKEN)) {
+                    files.writeToken("");
+                } else {
+                    files.write(name, text.get());
+                }
+            });
+            pending.commit(name -> RunFile.MONITOR.has(name) && !name.endsWith(OPENMETRICS));
+        }
+        try {
             missing.removeIfEmpty();
         } catch (IOException problem) {
             throw RecordFileException.writing(folder(), problem);

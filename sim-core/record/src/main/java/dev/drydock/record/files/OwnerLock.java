@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * ends the lock with the process. Where files cannot be locked, it shows nothing.
  */
 final class OwnerLock implements AutoCloseable {
-    private static final String FILE = PendingRun.HIDDEN + "owner/lock";
+    private static final String FILE = PendingFolder.HIDDEN + "owner/lock";
 
     /** The folders of this process, by their unique names. Opening and closing a file would end its lock on it. */
     private static final Set<Path> OWN = ConcurrentHashMap.newKeySet();

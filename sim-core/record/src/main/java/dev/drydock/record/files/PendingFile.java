@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -106,6 +107,11 @@ public final class PendingFile implements AutoCloseable {
             throw RecordFileException.writing(target, problem);
         }
         write(target, content);
+    }
+
+    /** Writes a text in UTF-8 as {@link #writeWithFolders} does. */
+    public static void writeText(Path target, String text) {
+        writeWithFolders(target, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Returns the buffered stream for its content. */

@@ -29,7 +29,7 @@ public final class RecordFileException extends EnvironmentException {
         boolean noFolder = cause instanceof NoSuchFileException
                 && !Files.exists(file.toAbsolutePath().resolveSibling("."));
         return new RecordFileException(
-                "cannot write " + PendingRun.shown(file) + ": "
+                "cannot write " + PendingFolder.shown(file) + ": "
                         + (noFolder ? "its folder does not exist" : reason(cause)),
                 cause);
     }
@@ -37,7 +37,7 @@ public final class RecordFileException extends EnvironmentException {
     /** Returns the error for a file that could not be copied. */
     public static RecordFileException copying(String name, Path copy, IOException cause) {
         return new RecordFileException(
-                "cannot copy " + name + " to " + PendingRun.shown(copy) + ": " + reason(cause), cause);
+                "cannot copy " + name + " to " + PendingFolder.shown(copy) + ": " + reason(cause), cause);
     }
 
     static RecordFileException reading(Path file, IOException cause) {

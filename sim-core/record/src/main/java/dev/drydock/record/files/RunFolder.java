@@ -4,11 +4,9 @@ import dev.drydock.record.Reuse;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShortStory;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.databind.JsonNode;
@@ -95,17 +93,12 @@ public record RunFolder(Path path) {
         Path file = path.getFileName();
         boolean isRunFile = file != null && file.toString().equals(RUN) && !Files.isDirectory(path);
         Path folder = LatestRun.followed(isRunFile ? path.toAbsolutePath().getParent() : path);
-        PendingRun.finish(folder);
+        FolderUpdate.finish(folder);
         return new RunFolder(folder);
     }
 
     public Path file(String name) {
         return path.resolve(name);
-    }
-
-    /** Returns true if runs use this file name; {@code /} separates folders. */
-    public static boolean usesName(String name) {
-        return DrydockFiles.isName(name);
     }
 
     /** Returns the folder in which the run was started; file names in its record are relative to it. */
@@ -115,10 +108,7 @@ public record RunFolder(Path path) {
 
     /** Returns a file that Drydock did not write but that has the name of a run's file. */
     public Optional<Path> inTheWay() {
-        DrydockFiles own = DrydockFiles.in(path);
-        return Stream.of(RUN, LATENCIES, HISTORY, HISTORY_START, REPORT, MEASURES, TRIALS, STORED_TRIALS)
-                .flatMap(name -> own.inTheWay(name).stream())
-                .findFirst();
+        return OwnFiles.in(path).inTheWay(RunFile.OF_EVERY_RUN);
     }
 
     /**
@@ -188,11 +178,14 @@ public record RunFolder(Path path) {
      * @throws RecordFileException if it cannot be written
      */
     public Optional<Path> writeScript(String name, String script) {
-        if (DrydockFiles.in(path).inTheWay(name).isPresent()) {
-            return Optional.empty();
+        try (PendingFolder pending = PendingFolder.in(this, warning -> {})) {
+            if (pending.inspect(own -> own.inTheWay(name)).isPresent()) {
+                return Optional.empty();
+            }
+            pending.write(name, script);
+            pending.commit(other -> false);
+            return Optional.of(file(name));
         }
-        write(name, out -> out.write(script.getBytes(StandardCharsets.UTF_8)));
-        return Optional.of(file(name));
     }
 
     /**

@@ -72,10 +72,13 @@ final class TraceFile extends OutputStream {
         if (file == null) {
             GZIPInputStream unpacked = new GZIPInputStream(new ByteArrayInputStream(held.toByteArray()));
             RunFolder.create(folder.path()).write(RunFolder.TRACE, unpacked::transferTo);
-            Files.deleteIfExists(folder.file(RunFolder.COMPRESSED_TRACE));
+
         } else {
             file.commit();
-            Files.deleteIfExists(folder.file(RunFolder.TRACE));
+        }
+        String other = file == null ? RunFolder.COMPRESSED_TRACE : RunFolder.TRACE;
+        if (FileSignatures.matches(folder.path(), other)) {
+            Files.delete(folder.file(other));
         }
     }
 

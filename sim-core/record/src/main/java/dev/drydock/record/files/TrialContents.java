@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /** Says what a file of trials contains. One that cannot be read contains nothing: another run may just have replaced it. */
@@ -29,13 +28,6 @@ public final class TrialContents {
                 .ifPresentOrElse(
                         head -> series.addAll(head.series()), () -> keys(file, key -> series.add(key.series())));
         return series;
-    }
-
-    /** Returns the number of its trials. */
-    public static long count(Path file) {
-        AtomicLong count = new AtomicLong();
-        keys(file, key -> count.incrementAndGet());
-        return count.get();
     }
 
     private static void keys(Path file, Consumer<TrialKey> keys) {

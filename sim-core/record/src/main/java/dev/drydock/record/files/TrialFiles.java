@@ -2,9 +2,11 @@ package dev.drydock.record.files;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -69,11 +71,49 @@ public record TrialFiles(RunFolder folder) {
         return folder.file(UNFINISHED).resolve(attempt + "-" + UUID.randomUUID() + ENDING);
     }
 
-    /** Deletes files of trials. */
+    /** Gives a complete file a second name among the unfinished ones, and returns that; empty if the file is gone. */
+    public Optional<Path> spare(Path file, String attempt) {
+        Path kept = next(attempt);
+        try {
+            Files.createDirectories(kept.getParent());
+            try {
+                return Optional.of(Files.createLink(kept, file));
+            } catch (IOException | UnsupportedOperationException noLinks) {
+                return Optional.of(Files.copy(file, kept));
+            }
+        } catch (NoSuchFileException replaced) {
+            return Optional.empty();
+        } catch (IOException problem) {
+            throw RecordFileException.writing(kept, problem);
+        }
+    }
+
+    /**
+     * Returns a file of the user that keeps a run from storing its trials.
+     *
+     * @param shard the file of the shard to be written; empty for a whole run
+     */
+    public Optional<Path> inTheWay(Optional<Path> shard) {
+        Stream<Path> folders = Stream.concat(Stream.of(folder.file(UNFINISHED)), shard.map(Path::getParent).stream());
+        // Other runs may create and remove the folders meanwhile.
+        return Stream.concat(
+                        folders.filter(each ->
+                                Files.isRegularFile(each) || (Files.isSymbolicLink(each) && !Files.isDirectory(each))),
+                        shard.filter(file -> Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !isOwn(file)).stream())
+                .findFirst();
+    }
+
+    private static boolean isOwn(Path file) {
+        return !Files.isSymbolicLink(file) && TrialFrame.begins(file);
+    }
+
+    /** Deletes files of trials, but nothing else that has such a name. */
     public static void delete(List<Path> files) {
         for (Path file : files) {
             try {
-                Files.deleteIfExists(file);
+                if (isOwn(file)) {
+                    Files.deleteIfExists(file);
+                }
             } catch (IOException problem) {
                 throw RecordFileException.writing(file, problem);
             }

@@ -1,8 +1,11 @@
 package dev.drydock.record.files;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.ObjLongConsumer;
 import java.util.zip.CRC32C;
@@ -30,6 +33,19 @@ record TrialFrame(TrialKey key, ByteBuffer content) {
         CRC32C sum = new CRC32C();
         sum.update(bytes, 0, length);
         return (int) sum.getValue();
+    }
+
+    /** Returns true for a file of frames, also if a crash has cut it off before the end of its first mark. */
+    static boolean begins(Path file) {
+        if (!Files.isRegularFile(file)) {
+            return false;
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] start = in.readNBytes(Integer.BYTES);
+            return ByteBuffer.allocate(Integer.BYTES).putInt(MARK).put(0, start).getInt(0) == MARK;
+        } catch (IOException unreadable) {
+            return false;
+        }
     }
 
     /** Reads the frame at a position; empty if no whole one begins there. */

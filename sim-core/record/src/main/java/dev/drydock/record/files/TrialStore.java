@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 
 /**
  * The trials that a process can use: those in the {@link TrialFiles} that it was given, and those that it stores itself.
@@ -249,23 +249,16 @@ public final class TrialStore implements AutoCloseable {
 
     /** Keeps a complete file that is about to be replaced among the unfinished ones. */
     public synchronized void spare(Path file) {
-        Path kept = files.next(attempt);
-        try {
-            Files.createDirectories(kept.getParent());
-            try {
-                Files.createLink(kept, file);
-            } catch (IOException | UnsupportedOperationException noLinks) {
-                Files.copy(file, kept);
-            }
-            unused(kept);
-        } catch (NoSuchFileException replaced) {
-            return;
-        } catch (IOException problem) {
-            throw RecordFileException.writing(kept, problem);
-        }
+        files.spare(file, attempt).ifPresent(this::unused);
     }
 
     private boolean isCovered(Source source, Map<Long, Integer> highest) {
+        // The trials of other runs are kept until the user deletes them, and must not be read again by each run.
+        if (TrialContents.head(source.path)
+                .filter(head -> !highest.keySet().containsAll(head.series()))
+                .isPresent()) {
+            return false;
+        }
         scan(source);
         return source.highest.entrySet().stream()
                 .allMatch(series -> series.getValue() <= highest.getOrDefault(series.getKey(), 0));
@@ -275,13 +268,14 @@ public final class TrialStore implements AutoCloseable {
      * Deletes its own file, and the other unfinished files of its folder that have nothing beyond a complete file.
      *
      * @param highest the number of trials of each series in the complete file
+     * @param mayGo tests the other files
      * @return true if files with other trials are left
      */
-    public synchronized boolean dropUnfinished(Map<Long, Integer> highest) {
+    public synchronized boolean dropUnfinished(Map<Long, Integer> highest, Predicate<Path> mayGo) {
         boolean left = false;
         for (Source source : sources) {
             if (files.folder().file(TrialFiles.UNFINISHED).equals(source.path.getParent())) {
-                boolean covered = source.equals(own) || isCovered(source, highest);
+                boolean covered = source.equals(own) || (mayGo.test(source.path) && isCovered(source, highest));
                 if (covered) {
                     TrialFiles.delete(List.of(source.path));
                 }
@@ -307,9 +301,7 @@ public final class TrialStore implements AutoCloseable {
                 }
             }
             scratch.close();
-            if (Files.isDirectory(files.folder().file(TrialFiles.UNFINISHED))) {
-                MissingFolders.removeIfEmpty(files.folder().file(TrialFiles.UNFINISHED));
-            }
+            MissingFolders.removeIfEmpty(files.folder().file(TrialFiles.UNFINISHED));
             created.removeIfEmpty();
         } catch (IOException problem) {
             throw RecordFileException.writing(files.folder().path(), problem);

@@ -20,7 +20,7 @@ final class WorkingFolder {
     static String from(Path run) {
         Path working = real(Path.of(""));
         try {
-            return PendingRun.shown(real(run)).relativize(working).toString().replace('\\', '/');
+            return PendingFolder.shown(real(run)).relativize(working).toString().replace('\\', '/');
         } catch (IllegalArgumentException anotherDrive) {
             return working.toString();
         }

@@ -126,10 +126,11 @@ class TrialStoreTest {
     void unfinishedFilesAreOnlyDeletedIfACompleteOneHasAllTheirTrials() {
         Path file = stored();
         try (TrialStore store = open()) {
-            assertThat(store.dropUnfinished(Map.of(-7L, TRIALS - 1))).isTrue();
-            assertThat(store.dropUnfinished(Map.of(8L, TRIALS))).isTrue();
+            assertThat(store.dropUnfinished(Map.of(-7L, TRIALS - 1), any -> true))
+                    .isTrue();
+            assertThat(store.dropUnfinished(Map.of(8L, TRIALS), any -> true)).isTrue();
             assertThat(file).exists();
-            assertThat(store.dropUnfinished(Map.of(-7L, TRIALS))).isFalse();
+            assertThat(store.dropUnfinished(Map.of(-7L, TRIALS), any -> true)).isFalse();
         }
         assertThat(folder.resolve("run")).isEmptyDirectory();
     }

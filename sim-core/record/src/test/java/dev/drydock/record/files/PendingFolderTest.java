@@ -6,13 +6,17 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-class PendingRunTest {
+class PendingFolderTest {
     private static final List<String> LIVE = List.of(
             "run.json",
             "latencies.hlog",
@@ -23,19 +27,25 @@ class PendingRunTest {
             "figures/course.png");
     private static final List<String> SIMULATED = List.of("run.json", "latencies.hlog", "report.html");
 
+    private static final String LATENCIES = "#[Drydock latencies ";
+
+    private final List<String> warnings = new ArrayList<>();
+
     @TempDir
     private Path temp;
 
     private static void fill(Path folder, List<String> names, String text) throws IOException {
         for (String name : names) {
             Files.createDirectories(folder.resolve(name).getParent());
-            String start = name.endsWith("run.json") ? "{\n  \"format\": 1, \"of\": \"" + text + "\"}" : text;
-            Files.writeString(folder.resolve(name), start);
+            String start = name.endsWith("run.json")
+                    ? "{\n  \"format\": 1, \"version\": \"\", \"file\": \"" + text + "\"}"
+                    : text;
+            Files.writeString(folder.resolve(name), name.endsWith(".hlog") ? LATENCIES + text : start);
         }
     }
 
     private boolean commit(List<String> names, String text) throws IOException {
-        try (PendingRun run = PendingRun.in(new RunFolder(temp))) {
+        try (PendingFolder run = PendingFolder.in(new RunFolder(temp), warnings::add)) {
             fill(run.files().path(), names, text);
             return run.commit(new RunFolder(temp), there -> true);
         }
@@ -43,7 +53,7 @@ class PendingRunTest {
 
     private List<String> names() throws IOException {
         try (Stream<Path> files = Files.walk(temp)) {
-            return files.filter(Files::isRegularFile)
+            return files.filter(file -> Files.isRegularFile(file) && !file.endsWith(FileList.NAME))
                     .map(file -> temp.relativize(file).toString().replace('\\', '/'))
                     .sorted()
                     .toList();
@@ -80,15 +90,16 @@ class PendingRunTest {
         assertThat(names()).containsExactly("figures/course.pdf", "figures/latency.pdf", "run.json");
         assertThat(temp.resolve("figures/course.pdf")).content().endsWith("mine");
         assertThat(temp.resolve("figures/latency.pdf")).content().endsWith("new");
+        assertThat(warnings).singleElement().asString().contains("course.pdf was not written by Drydock");
     }
 
     @Test
     void whatIsNotCommittedLeavesTheOldRun() throws IOException {
         commit(LIVE, "old");
-        try (PendingRun run = PendingRun.in(new RunFolder(temp))) {
+        try (PendingFolder run = PendingFolder.in(new RunFolder(temp), warnings::add)) {
             fill(run.files().path(), SIMULATED, "new");
         }
-        try (PendingRun run = PendingRun.in(new RunFolder(temp))) {
+        try (PendingFolder run = PendingFolder.in(new RunFolder(temp), warnings::add)) {
             fill(run.files().path(), SIMULATED, "new");
             assertThat(run.commit(new RunFolder(temp), there -> there.interrupted()))
                     .isFalse();
@@ -107,7 +118,7 @@ class PendingRunTest {
         assertThat(RunFolder.open(temp).path()).isEqualTo(temp);
 
         assertThat(names()).containsExactlyInAnyOrderElementsOf(SIMULATED);
-        assertThat(temp.resolve("latencies.hlog")).hasContent("new");
+        assertThat(temp.resolve("latencies.hlog")).hasContent(LATENCIES + "new");
     }
 
     @Test
@@ -136,9 +147,9 @@ class PendingRunTest {
     @Test
     void aPageReplacesThePageAlone() throws IOException {
         commit(LIVE, "live");
-        try (PendingRun page = PendingRun.in(new RunFolder(temp))) {
+        try (PendingFolder page = PendingFolder.in(new RunFolder(temp), warnings::add)) {
             fill(page.files().path(), List.of("report.html"), "again");
-            assertThat(page.commitPage()).isTrue();
+            page.commit(RunFile.FIGURE::has);
         }
 
         assertThat(names())
@@ -172,7 +183,8 @@ class PendingRunTest {
             }
         });
 
-        String last = Files.readString(temp.resolve("latencies.hlog"), StandardCharsets.UTF_8);
+        String last = Files.readString(temp.resolve("latencies.hlog"), StandardCharsets.UTF_8)
+                .substring(LATENCIES.length());
         assertThat(names())
                 .containsExactlyInAnyOrderElementsOf(Integer.parseInt(last.substring(3)) % 2 == 0 ? LIVE : SIMULATED);
         assertThat(temp.resolve("report.html")).hasContent(last);
@@ -181,9 +193,9 @@ class PendingRunTest {
 
     @Test
     void messagesNameTheFileThatAUserKnows() {
-        assertThat(PendingRun.shown(Path.of("/a/runs/x/.drydock-123/figures/y.png")))
+        assertThat(PendingFolder.shown(Path.of("/a/runs/x/.drydock-123/figures/y.png")))
                 .isEqualTo(Path.of("/a/runs/x/figures/y.png"));
-        assertThat(PendingRun.shown(Path.of("runs/x/.drydock-123/run.json"))).isEqualTo(Path.of("runs/x/run.json"));
+        assertThat(PendingFolder.shown(Path.of("runs/x/.drydock-123/run.json"))).isEqualTo(Path.of("runs/x/run.json"));
     }
 
     @Test
@@ -193,12 +205,96 @@ class PendingRunTest {
         Path starting = Files.createDirectories(run.resolve(".drydock-2/.drydock-owner"));
         Files.write(starting.resolve("lock"), new byte[0]);
 
-        try (PendingRun alive = PendingRun.in(new RunFolder(run))) {
-            PendingRun.in(new RunFolder(run)).close();
+        try (PendingFolder alive = PendingFolder.in(new RunFolder(run), warnings::add)) {
+            PendingFolder.in(new RunFolder(run), warnings::add).close();
 
             assertThat(alive.files().path()).exists();
             assertThat(starting).exists();
             assertThat(ended.getParent()).doesNotExist();
         }
+    }
+
+    @Test
+    void aNameOfARunsFileMakesNoFileItsOwn() throws IOException {
+        commit(SIMULATED, "old");
+        List<String> mine = List.of("trace.jsonl", "figures/latency.png", "live.json", "simulated/run.json", "monitor");
+        fill(temp, mine, "mine");
+
+        assertThat(commit(SIMULATED, "new")).isTrue();
+
+        assertThat(names()).containsAll(mine);
+        assertThat(new LiveFiles(new RunFolder(temp)).live()).isEmpty();
+    }
+
+    @Test
+    void anEditOfTheSameLengthMakesAFileTheUsers() throws IOException {
+        commit(SIMULATED, "old");
+        fill(temp, List.of("report.html"), "odd");
+
+        assertThat(commit(SIMULATED, "new")).isFalse();
+
+        assertThat(temp.resolve("report.html")).hasContent("odd");
+        assertThat(warnings).singleElement().asString().contains("report.html");
+    }
+
+    @Test
+    void withoutAListWhatOnlyLooksLikeDrydocksIsMovedAside() throws IOException {
+        String annotated = "variant,measure,unit,trials,mean,my notes";
+        fill(temp, List.of("run.json", "latencies.hlog", "times.csv", "replaced/measures.csv"), "old");
+        fill(temp, List.of("measures.csv"), annotated);
+
+        assertThat(commit(List.of("run.json", "measures.csv"), "new")).isTrue();
+        assertThat(commit(List.of("run.json", "measures.csv"), "newer")).isTrue();
+
+        assertThat(names())
+                .containsExactly(
+                        "measures.csv", "replaced-2/measures.csv", "replaced/measures.csv", "run.json", "times.csv");
+        assertThat(temp.resolve("replaced-2/measures.csv")).hasContent(annotated);
+        assertThat(warnings).singleElement().asString().contains("replaced-2");
+    }
+
+    @Test
+    void aListCannotNameFilesOutsideItsFolder(@TempDir Path outside) throws IOException {
+        commit(SIMULATED, "old");
+        Path file = Files.writeString(outside.resolve("thesis.tex"), "mine");
+        Files.createSymbolicLink(temp.resolve("link"), outside);
+        FileList list = FileList.in(temp).orElseThrow();
+        for (Path name : List.of(file, temp.relativize(file), Path.of("link/thesis.tex"))) {
+            list.add(temp, name.toString(), false);
+        }
+        list.writeTo(temp);
+
+        try (PendingFolder nothing = PendingFolder.in(new RunFolder(temp), warnings::add)) {
+            nothing.commit(name -> true);
+        }
+
+        assertThat(file).hasContent("mine");
+        assertThat(temp.toFile().list()).containsExactly("link");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4})
+    void aCrashAfterAnyMoveEndsInTheNewRunAndSparesWhatTheUserAddedSince(int moves) throws IOException {
+        commit(SIMULATED, "old");
+        Path hidden = temp.resolve(".drydock-written-listed");
+        List<String> files = List.of("latencies.hlog", "report.html", "run.json", "times.csv");
+        fill(hidden, files, "new");
+        FileList next = new FileList();
+        for (String name : files) {
+            next.add(hidden, name, false);
+        }
+        next.writeTo(hidden);
+        for (String name : List.of("latencies.hlog", "report.html", "run.json", FileList.NAME)
+                .subList(0, moves)) {
+            Files.move(hidden.resolve(name), temp.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+        }
+        fill(temp, List.of("times.csv"), "mine");
+
+        RunFolder.open(temp);
+
+        assertThat(names()).isEqualTo(files);
+        assertThat(temp.resolve("report.html")).hasContent("new");
+        assertThat(commit(SIMULATED, "newer")).isTrue();
+        assertThat(temp.resolve("times.csv")).hasContent("mine");
     }
 }
