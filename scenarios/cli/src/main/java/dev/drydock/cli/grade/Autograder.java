@@ -1,8 +1,6 @@
 package dev.drydock.cli.grade;
 
 import dev.drydock.cli.output.OutputFile;
-import dev.drydock.course.grade.Check;
-import dev.drydock.course.grade.Method;
 import dev.drydock.course.grade.Points;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
@@ -39,7 +37,7 @@ final class Autograder {
         if (!file.path().toString().endsWith(".zip")) {
             throw new InputException("--autograder must name a file that ends in .zip, not " + file.path());
         }
-        List<String> named = points.checks().stream().flatMap(Autograder::files).toList();
+        List<String> named = points.checks().stream().flatMap(check -> check.file().stream()).toList();
         for (String name : named) {
             if (Path.of(name).isAbsolute() || Path.of(name).normalize().startsWith("..")) {
                 throw new InputException("the zip can only have files from the folder of " + points.file()
@@ -60,14 +58,6 @@ final class Autograder {
             all.addDrydock();
             zip.finish();
         });
-    }
-
-    private static Stream<String> files(Check check) {
-        return switch (check.method()) {
-            case Method.Scenario scenario -> Stream.of(scenario.file());
-            case Method.Script script -> Stream.of(script.file());
-            default -> Stream.empty();
-        };
     }
 
     private static byte[] script(String name, String options) throws IOException {

@@ -13,6 +13,7 @@ import dev.drydock.course.grade.Check;
 import dev.drydock.course.grade.Grade;
 import dev.drydock.course.grade.Points;
 import dev.drydock.course.grade.examine.Review;
+import dev.drydock.course.grade.session.GradeFolder;
 import dev.drydock.course.grade.submission.Submission;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.text.CountText;
@@ -252,7 +253,8 @@ public final class GradeCommand implements Callable<Integer> {
 
     /** Grades one submission. Its text is made later, because it depends on the rows that are left on the screen. */
     private Function<TextStyle, String> one(Grading grading, Points points, List<Check> checks, List<Check> chosen) {
-        Path build = results();
+        GradeFolder build = folderAt(results(), points);
+        build.checkFree(folder, checks);
         String name = String.valueOf(folder.toAbsolutePath().normalize().getFileName());
         grading.grade(name, folder, build, "", gradescope != null, soFar -> {
             writeFiles(new GradeTable(points, checks, List.of(soFar)));
@@ -287,6 +289,9 @@ public final class GradeCommand implements Callable<Integer> {
     private Function<TextStyle, String> all(Grading grading, Points points, List<Check> checks) {
         Path results = results();
         Roster roster = Roster.of(folder, points, results);
+        for (Path submission : roster.submissions()) {
+            folderAt(results.resolve(submission.getFileName()), points).checkFree(submission, checks);
+        }
         int count = roster.submissions().size();
         for (int i = 0; i < count && !grading.isStopped(); i++) {
             Path submission = roster.submissions().get(i);
@@ -295,7 +300,7 @@ public final class GradeCommand implements Callable<Integer> {
             if (!quiet && !Console.showsProgress()) {
                 Console.note(spec.commandLine(), "Grading " + Visible.of(place));
             }
-            grading.grade(name, submission, results.resolve(name), place + ": ", true, grade -> {});
+            grading.grade(name, submission, folderAt(results.resolve(name), points), place + ": ", true, grade -> {});
             writeFiles(new GradeTable(points, checks, grading.grades()));
         }
         List<String> notes = new ArrayList<>();
@@ -305,8 +310,12 @@ public final class GradeCommand implements Callable<Integer> {
         if (!roster.leftOut().isEmpty()) {
             notes.add("Left out: " + String.join(", ", roster.leftOut()) + ".");
         }
-        String reports = "Reports: " + results.resolve("NAME").resolve(Grading.REPORT);
+        String reports = "Reports: " + results.resolve("NAME").resolve(GradeFolder.REPORT);
         return style -> new GradeTable(points, checks, grading.grades()).text(style, notes, reports);
+    }
+
+    private GradeFolder folderAt(Path path, Points points) {
+        return new GradeFolder(points, path, sentence -> Console.warn(spec.commandLine(), sentence));
     }
 
     private void writeFiles(GradeTable table) {

@@ -7,14 +7,10 @@ import dev.drydock.course.grade.Outcome;
 import dev.drydock.course.grade.Points;
 import dev.drydock.course.grade.examine.Examination;
 import dev.drydock.course.grade.session.ChildExaminer;
+import dev.drydock.course.grade.session.GradeFolder;
 import dev.drydock.course.grade.session.Grader;
-import dev.drydock.protocol.EnvironmentException;
-import dev.drydock.record.files.PendingFile;
 import dev.drydock.scenario.text.Visible;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,9 +20,6 @@ import java.util.function.Consumer;
 
 /** Grades submissions one after the other, each in its own child JVM, until it is stopped. */
 final class Grading {
-    /** The file with all that a student needs to know. */
-    static final String REPORT = "report.txt";
-
     private final Grader grader;
     private final List<Check> chosen;
     private final boolean startsPrograms;
@@ -80,14 +73,14 @@ final class Grading {
      * @param place begins the line of progress
      * @param isSent whether the report is for a student on another machine
      */
-    void grade(String name, Path submission, Path out, String place, boolean isSent, Consumer<Grade> afterEach) {
+    void grade(String name, Path submission, GradeFolder out, String place, boolean isSent, Consumer<Grade> afterEach) {
         int number = grades.size();
         try {
             grader.grade(name, submission, out, soFar -> {
                 Grade grade = soFar.counting(chosen);
                 grades.subList(number, grades.size()).clear();
                 grades.add(grade);
-                write(out.resolve(REPORT), new GradeText(new Feedback(grade, Feedback.PLAIN, isSent)).full());
+                out.writeReport(new GradeText(new Feedback(grade, Feedback.PLAIN, isSent)).full());
                 afterEach.accept(grade);
                 show(place + next(grade));
             });
@@ -114,19 +107,5 @@ final class Grading {
             err.print("\r\u001b[K" + line.substring(0, Math.min(line.length(), Console.width() - 1)));
             err.flush();
         });
-    }
-
-    /** Replaces a file at once, and creates its folder. */
-    static void write(Path file, String text) {
-        try {
-            Files.createDirectories(file.toAbsolutePath().getParent());
-            // A link that came with a submission must not redirect the result.
-            if (file.endsWith(REPORT) && Files.isSymbolicLink(file)) {
-                Files.delete(file);
-            }
-        } catch (IOException e) {
-            throw new EnvironmentException("cannot write " + file + ": " + e + "; choose another folder with --out", e);
-        }
-        PendingFile.write(file, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -8,6 +8,7 @@ import dev.drydock.course.grade.Outcome;
 import dev.drydock.course.grade.Outcome.Status;
 import dev.drydock.course.grade.Points;
 import dev.drydock.course.grade.examine.Examiner;
+import dev.drydock.course.grade.session.GradeFolder;
 import dev.drydock.course.grade.session.Grader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,7 +52,7 @@ final class ChecksTest {
     private Grade grade(Optional<Long> seed, String... checks) throws IOException {
         Points points = Points.read(Labs.points(folder, "", checks));
         return new Grader(points, points.checks(), seed, true, Examiner::new)
-                .grade("student", folder, folder.resolve("build"), soFar -> {});
+                .grade("student", folder, new GradeFolder(points, folder.resolve("build"), warning -> {}), soFar -> {});
     }
 
     private List<Outcome> outcomes(String... checks) throws IOException {

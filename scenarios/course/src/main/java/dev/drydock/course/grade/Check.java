@@ -3,6 +3,7 @@ package dev.drydock.course.grade;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * One check of a file of points. It earns all of its points or none.
@@ -38,5 +39,14 @@ public record Check(
     /** Returns its number and name. */
     public String label() {
         return number + " " + name;
+    }
+
+    /** Returns the scenario or script that it reads, as the file of points names it. */
+    public Optional<String> file() {
+        return switch (method) {
+            case Method.Scenario scenario -> Optional.of(scenario.file());
+            case Method.Script script -> Optional.of(script.file());
+            default -> Optional.empty();
+        };
     }
 }

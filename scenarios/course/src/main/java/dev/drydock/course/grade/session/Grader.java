@@ -10,12 +10,11 @@ import dev.drydock.course.grade.examine.Examination;
 import dev.drydock.course.grade.submission.Submission;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
-import dev.drydock.record.files.PendingFile;
+import dev.drydock.record.files.FileTree;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -39,9 +38,6 @@ public record Grader(
         Optional<Long> seed,
         boolean playsSaved,
         Function<Examination.Job, Examination> examinations) {
-    private static final String CLASSES = "classes";
-    private static final String PROGRAM = "program";
-    private static final String FAILED = "failed";
 
     /** Creates a grader that runs all checks without a seed of the teacher's. */
     public Grader(Points points, Function<Examination.Job, Examination> examinations) {
@@ -52,40 +48,56 @@ public record Grader(
      * Grades one submission.
      *
      * @param root a folder, or a single file
-     * @param build gets the folders {@code classes} and {@code failed}, and {@code program} for one that is a single file
      * @param soFar gets the grade before the build, after it, and after every check
      * @throws java.util.concurrent.CancellationException if the examination was stopped
      */
-    public Grade grade(String name, Path root, Path build, Consumer<Grade> soFar) {
+    public Grade grade(String name, Path root, GradeFolder build, Consumer<Grade> soFar) {
+        Path handedIn = build.inFolder(root);
         Submission submission;
         try {
-            submission = Submission.find(points, Submission.inFolder(points, root, build.resolve(PROGRAM)));
+            submission = Submission.find(points, handedIn);
         } catch (InputException unfit) {
             Grade none = new Grade(
                     points, name, Outcome.failed(unfit.getMessage()), Optional.empty(), Optional.empty(), unbuilt());
             soFar.accept(none);
             return none;
         }
-        for (Path folder : List.of(build, build.resolve(CLASSES), build.resolve(FAILED))) {
-            if (Files.isSymbolicLink(folder)) {
-                throw new InputException(folder + " must be a folder, not a link; remove it");
-            }
-        }
-        Path classes = build.resolve(CLASSES);
-        Progress progress = new Progress(name, submission, classes, soFar);
+        Progress progress = new Progress(name, submission, build.classes(), soFar);
         progress.report();
-        try (Examination examination = examinations.apply(new Examination.Job(points, submission, classes))) {
+        try (Compiled classes = Compiled.create();
+                Examination examination = examinations.apply(new Examination.Job(points, submission, classes.folder()))) {
             progress.built = shown(examination.build(), submission);
+            build.writeClasses(classes.folder());
             if (!progress.built.isPassed()) {
                 progress.marks = unbuilt();
                 return progress.report();
             }
             for (int i = 0; i < checks.size(); i++) {
                 progress.report();
-                Mark mark = mark(examination, checks.get(i), progress.marks, build.resolve(FAILED));
+                Mark mark = mark(examination, checks.get(i), progress.marks, build);
                 progress.marks.set(i, mark.withOutcome(shown(mark.outcome(), submission)));
             }
             return progress.report();
+        }
+    }
+
+    /** Checks load classes from a temporary folder, so that no other class in the folder of results can earn points. */
+    private record Compiled(Path folder) implements AutoCloseable {
+        static Compiled create() {
+            try {
+                return new Compiled(Files.createTempDirectory("drydock-classes"));
+            } catch (IOException e) {
+                throw new EnvironmentException("cannot create a temporary folder for the classes: " + e, e);
+            }
+        }
+
+        @Override
+        public void close() {
+            try {
+                FileTree.remove(folder);
+            } catch (IOException locked) {
+                // It is in the system's temporary folder.
+            }
         }
     }
 
@@ -129,17 +141,15 @@ public record Grader(
                 .toList();
     }
 
-    private Mark mark(Examination examination, Check check, List<Mark> marks, Path failed) {
+    private Mark mark(Examination examination, Check check, List<Mark> marks, GradeFolder build) {
         for (Mark other : marks) {
             if (check.needs().contains(other.check().name()) && !other.outcome().isPassed()) {
                 return Mark.needing(check, other.check());
             }
         }
-        Optional<Path> saved = Optional.of(failed.resolve(check.stem() + ".txt"))
-                .filter(file -> playsSaved && check.method() instanceof Method.Searches)
-                .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS));
+        Optional<Path> saved = build.savedScript(check).filter(file -> playsSaved && check.method() instanceof Method.Searches);
         Outcome outcome = examination.examine(check, seed.map(hidden -> seedOf(check, hidden)), saved);
-        return new Mark(check, outcome, save(check, outcome, failed));
+        return new Mark(check, outcome, build.writeScript(check, outcome));
     }
 
     /** A failure shows the seed of its check, so each has its own, from which the teacher's cannot be computed. */
@@ -150,22 +160,6 @@ public record Grader(
             return ByteBuffer.wrap(digest).getInt() & Integer.MAX_VALUE;
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
-        }
-    }
-
-    /** Replaces the script of a check. */
-    private static Optional<Path> save(Check check, Outcome outcome, Path failed) {
-        try {
-            Files.deleteIfExists(failed.resolve(check.stem() + ".txt"));
-            Files.deleteIfExists(failed.resolve(check.stem() + ".yaml"));
-            if (outcome.script().isEmpty()) {
-                return Optional.empty();
-            }
-            Path file = Files.createDirectories(failed).resolve(check.stem() + outcome.ending());
-            PendingFile.write(file, out -> out.write(outcome.script().getBytes(StandardCharsets.UTF_8)));
-            return Optional.of(file);
-        } catch (IOException e) {
-            throw new EnvironmentException("cannot save a script in " + failed + ": " + e, e);
         }
     }
 }

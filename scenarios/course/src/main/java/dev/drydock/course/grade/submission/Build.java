@@ -37,7 +37,7 @@ public final class Build {
     /**
      * Builds it. If that fails, the reason has the compiler's own words.
      *
-     * @param classes loses the classes that it has; not used for a program
+     * @param classes a new or empty folder; not used for a program
      * @throws EnvironmentException if there is no compiler, or the classes cannot be written
      */
     public static Outcome run(Points points, Submission submission, Path classes) {
@@ -64,23 +64,12 @@ public final class Build {
     }
 
     private Outcome sources(Path classes) throws IOException {
-        clear(Files.createDirectories(classes));
+        Files.createDirectories(classes);
         Path staged = Files.createTempDirectory("drydock-sources");
         try {
             return compile(staged, classes);
         } finally {
             FileTree.remove(staged);
-        }
-    }
-
-    /** Removes only what a build writes, in case the folder was named by mistake, and links that could redirect it. */
-    private static void clear(Path classes) throws IOException {
-        try (Stream<Path> all = Files.walk(classes)) {
-            for (Path file : all.toList()) {
-                if (Files.isSymbolicLink(file) || (file.toString().endsWith(".class") && Files.isRegularFile(file))) {
-                    Files.delete(file);
-                }
-            }
         }
     }
 

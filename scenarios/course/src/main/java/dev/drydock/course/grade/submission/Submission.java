@@ -1,7 +1,6 @@
 package dev.drydock.course.grade.submission;
 
 import dev.drydock.course.grade.Points;
-import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.scenario.text.Nearest;
 import java.io.File;
@@ -9,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -107,25 +105,11 @@ public record Submission(Path root, Map<String, Path> files, List<Path> helpers,
                 .findFirst();
     }
 
-    /**
-     * Copies a program that is a single file into a folder, with the name that its commands use.
-     *
-     * @return that folder; for any other submission, the submission
-     */
-    public static Path inFolder(Points points, Path root, Path folder) {
-        Optional<Points.Program> program = programOf(points, root);
-        if (program.isEmpty() || !Files.isRegularFile(root, LinkOption.NOFOLLOW_LINKS)) {
-            return root;
-        }
-        try {
-            Files.copy(
-                    root,
-                    Files.createDirectories(folder).resolve(program.get().file()),
-                    StandardCopyOption.REPLACE_EXISTING);
-            return folder;
-        } catch (IOException e) {
-            throw new EnvironmentException("cannot copy " + root + " into " + folder + ": " + e, e);
-        }
+    /** Returns the name that its commands use for a program that is a single file; empty for any other submission. */
+    public static Optional<String> programName(Points points, Path root) {
+        return programOf(points, root)
+                .filter(any -> Files.isRegularFile(root, LinkOption.NOFOLLOW_LINKS))
+                .map(Points.Program::file);
     }
 
     /** Returns a text in which the files of a program are named from its folder, as the student knows them. */
