@@ -17,6 +17,7 @@ import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.run.RunIdentity;
+import dev.drydock.scenario.run.RunInputs;
 import dev.drydock.scenario.run.ScenarioRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,6 +106,8 @@ public final class ReplayCommand implements Callable<Integer> {
         Loaded loaded = read.loaded();
         Optional<OutputFile> historyFile =
                 Optional.ofNullable(history).map(file -> OutputFile.of(OutputKind.HISTORY, file, spec.commandLine()));
+        historyFile.ifPresent(
+                file -> RunInputs.paths(read).forEach(input -> file.checkApartFrom(input, "an input of the scenario")));
         TrialReplay replay = new TrialReplay(variant, trial, filter, historyFile, spec.commandLine());
         boolean asItWas = given.run().isPresent() && seed == null && !scenario.changesScenario();
         if (asItWas) {

@@ -45,7 +45,7 @@ final class OutputFileTest {
         return Files.writeString(folder.resolve(name), text);
     }
 
-    /** A word that begins with @ is a path in the test's folder. */
+    /** A word that begins with an at sign is a path in the test's folder. */
     private Done drydock(String line) {
         return Done.drydock(Stream.of(line.split(" "))
                 .map(word -> word.startsWith("@") ? folder.resolve(word.substring(1)).toString() : word)
