@@ -13,9 +13,10 @@ import java.util.Map;
  */
 final class CallReading implements Vocabulary {
     static final String APPEND = "append";
+    private static final String GET_AND_APPEND = "get-and-append";
 
     /** The functions of a string, by their numbers in Porcupine's key-value model and in MIT's labs. */
-    static final List<String> NUMBERED = List.of("get", "put", APPEND, "get-and-append");
+    static final List<String> NUMBERED = List.of("get", "put", APPEND, GET_AND_APPEND);
 
     private static final String TRANSACTION = "txn";
 
@@ -38,11 +39,11 @@ final class CallReading implements Vocabulary {
 
     /** Returns the function of a string that appends and has this name; null if there is none. */
     static String append(String name) {
-        return NUMBERED.stream()
-                .filter(function ->
-                        function.endsWith(APPEND) && Field.letters(function).equals(Field.letters(name)))
-                .findFirst()
-                .orElse(null);
+        return switch (Field.letters(name)) {
+            case APPEND -> APPEND;
+            case "getandappend" -> GET_AND_APPEND;
+            default -> null;
+        };
     }
 
     @Override

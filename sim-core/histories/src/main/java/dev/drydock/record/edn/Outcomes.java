@@ -4,6 +4,8 @@ import java.util.regex.Pattern;
 
 /** Finds the outcome of an operation in its output, status and error, where Jepsen has a type. */
 final class Outcomes {
+    private static final Pattern BAD_STATUS = Pattern.compile("(?i)error|failed|[1345]\\d\\d");
+    private static final Pattern GOOD_STATUS = Pattern.compile("2\\d\\d");
     private static final Pattern NO_ERROR = Pattern.compile("(?i)[\":]?(ok|success|none|<nil>|0)\"?");
     private static final Pattern NO_ANSWER = Pattern.compile("(?i)time[d _-]*out|deadline|unknown");
     private static final Pattern EMPTY = Pattern.compile("(?i)(?<![a-z])empty\"?$");
@@ -25,9 +27,9 @@ final class Outcomes {
         }
         EdnValue status = draft.status == null ? EdnValue.Scalar.NIL : draft.status;
         String problem = draft.error;
-        if (status.name().matches("(?i)error|failed|[1345]\\d\\d")) {
+        if (BAD_STATUS.matcher(status.name()).matches()) {
             problem = problem == null || status.name().equals("404") ? status.name() : problem;
-        } else if (!status.isNil() && !status.isBoolean() && !status.name().matches("2\\d\\d")) {
+        } else if (!status.isNil() && !status.isBoolean() && !GOOD_STATUS.matcher(status.name()).matches()) {
             EventType type = named(status, draft);
             return known ? type : EventType.INFO;
         }
