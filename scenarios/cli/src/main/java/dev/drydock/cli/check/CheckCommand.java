@@ -171,12 +171,11 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
         junit.check();
         pageFile = Optional.ofNullable(page).map(path -> OutputFile.of(OutputKind.HISTORY_PAGE, path, spec.commandLine()));
         try {
-            ModelChoice asked = ModelChoice.of(model, plugins, failedCas, initial);
-            asked = ignoreMissingKeys ? asked.ignoringMissingKeys() : asked;
-            asked = consistency == null ? asked : asked.at(consistency);
-            HistoryFile history = HistoryFile.open(file, asked);
+            ModelChoice asked = modelChoice();
+            HistoryFile history = HeapWatch.call(() -> HistoryFile.open(file, asked));
             return history.content() instanceof HistoryContent.OfTransactions found
-                    ? answer(TransactionDecision.of(history, found.transactions(), asked, Deadline.in(timeout)))
+                    ? answer(HeapWatch.call(
+                            () -> TransactionDecision.of(history, found.transactions(), asked, Deadline.in(timeout))))
                     : check(history);
         } catch (OutOfMemoryError e) {
             long mebibytes = Runtime.getRuntime().maxMemory() >> 20;
@@ -186,6 +185,12 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
                             + " MiB available: set " + TooLittleMemory.setting() + " for more, or check a part of it",
                     e);
         }
+    }
+
+    private ModelChoice modelChoice() {
+        ModelChoice asked = ModelChoice.of(model, plugins, failedCas, initial);
+        asked = ignoreMissingKeys ? asked.ignoringMissingKeys() : asked;
+        return consistency == null ? asked : asked.at(consistency);
     }
 
     /** The command line as typed, to be repeated with another option. */
@@ -223,7 +228,7 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
     /** Writes the page if one was asked for. Returns the problem if it cannot, because that must not hide the verdict. */
     private Optional<String> writePage(Supplier<String> text) {
         try {
-            pageFile.ifPresent(output -> output.write(text.get()));
+            pageFile.ifPresent(output -> output.write(HeapWatch.call(text)));
             return Optional.empty();
         } catch (EnvironmentException | InputException e) {
             return Optional.of(e.getMessage());

@@ -147,7 +147,7 @@ final class CheckedCalls<S> implements Checked {
 
     /** Searches in a thread of its own, so that the time limit also holds if a step of the model never ends. */
     private HistoryVerdict decided(Deadline deadline, Supplier<HistoryVerdict> search) {
-        FutureTask<HistoryVerdict> task = new FutureTask<>(search::get);
+        FutureTask<HistoryVerdict> task = new FutureTask<>(() -> HeapWatch.call(search));
         Thread.ofPlatform().daemon().name("search").start(task);
         try {
             return task.get(Math.max(0, deadline.left().toMillis()) + GRACE.toMillis(), TimeUnit.MILLISECONDS);
@@ -201,8 +201,7 @@ final class CheckedCalls<S> implements Checked {
     }
 
     private static boolean isMemoryLow() {
-        Runtime runtime = Runtime.getRuntime();
-        return runtime.totalMemory() - runtime.freeMemory() > 0.9 * runtime.maxMemory();
+        return HeapWatch.usedShare() > 0.9;
     }
 
     private String name(Call call) {

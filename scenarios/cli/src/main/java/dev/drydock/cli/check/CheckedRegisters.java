@@ -123,7 +123,7 @@ record CheckedRegisters(RecordedHistory recorded, CheckOptions options, Recorded
 
     @Override
     public HistoryVerdict verdict(Deadline deadline) {
-        return checker.verdict(deadline);
+        return HeapWatch.call(() -> checker.verdict(deadline));
     }
 
     @Override

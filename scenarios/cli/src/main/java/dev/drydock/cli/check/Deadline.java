@@ -30,9 +30,10 @@ record Deadline(long startNanos, Duration limit) implements BooleanSupplier {
         return in(Duration.ofNanos(Math.clamp(left().toNanos(), MIN_TO_EXPLAIN.toNanos(), MAX_TO_EXPLAIN.toNanos())));
     }
 
-    /** Returns true if the time is up. */
+    /** Returns true if the time is up, or {@link HeapWatch} has given up this thread's work. */
     @Override
     public boolean getAsBoolean() {
-        return System.nanoTime() - startNanos > limit.toNanos();
+        return System.nanoTime() - startNanos > limit.toNanos()
+                || Thread.currentThread().isInterrupted();
     }
 }
