@@ -1,6 +1,7 @@
 package dev.drydock.regression.turns;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.memory.ChildOptions;
 import dev.drydock.regression.BrokenBenchmark;
 import dev.drydock.turns.Connection;
 import dev.drydock.turns.JmhHost;
@@ -79,7 +80,8 @@ final class JmhProcess implements AutoCloseable {
                 JmhHost.class.getName());
         try {
             Files.createDirectories(marked);
-            ChildProcess child = ChildProcess.start(side.name(), command, conductor.environment(index), transcript);
+            ChildProcess child = ChildProcess.start(
+                    side.name(), ChildOptions.fitted(command, System.getenv()), conductor.environment(index), transcript);
             return new JmhProcess(side, marked, child, conductor.host(index));
         } catch (IOException e) {
             throw new BrokenBenchmark("cannot start Java for " + side.name() + ": " + e.getMessage());

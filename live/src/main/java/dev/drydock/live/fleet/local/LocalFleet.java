@@ -1,8 +1,8 @@
 package dev.drydock.live.fleet.local;
 
-import dev.drydock.live.fleet.Capabilities;
 import dev.drydock.live.fleet.Capabilities.Feature;
 import dev.drydock.live.fleet.Capabilities.Kind;
+import dev.drydock.live.fleet.Capabilities;
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.FleetProcess;
 import dev.drydock.live.fleet.FleetProcessSpec;
@@ -16,6 +16,7 @@ import dev.drydock.live.plan.Plans;
 import dev.drydock.live.plan.ProxyPart;
 import dev.drydock.live.plan.SystemPart;
 import dev.drydock.live.program.Main;
+import dev.drydock.protocol.memory.ChildOptions;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -119,7 +120,7 @@ public final class LocalFleet implements ProcessFleet {
         } catch (IOException e) {
             throw new FleetException("cannot write the plan of " + spec.name() + ": " + e.getMessage(), e);
         }
-        List<String> command = new ArrayList<>(command(spec, plan));
+        List<String> command = new ArrayList<>(ChildOptions.fitted(command(spec, plan), System.getenv()));
         spec.programs()
                 .ifPresent(programs -> command.addAll(
                         1, Installation.javaOptions(link(programs, own).toString())));

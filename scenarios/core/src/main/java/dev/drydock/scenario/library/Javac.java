@@ -1,6 +1,7 @@
 package dev.drydock.scenario.library;
 
 import dev.drydock.protocol.EnvironmentException;
+import dev.drydock.protocol.memory.ChildOptions;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 public final class Javac {
     private static final String NAME = File.separatorChar == '\\' ? "javac.exe" : "javac";
     private static final List<String> JVM =
-            List.of("-J-Xmx192m", "-J-XX:+UseSerialGC", "-J-XX:TieredStopAtLevel=1", "-J-Duser.language=en");
+            List.of("-Xmx192m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Duser.language=en");
 
     private Javac() {}
 
@@ -40,7 +41,7 @@ public final class Javac {
             Tool.Result version = Tool.run(List.of(javac.toString(), "-version"), folder);
             if (version.status() == 0 && version.text().matches("(?s).*javac (2[1-9]|[3-9]\\d)\\b.*")) {
                 List<String> command = new ArrayList<>(List.of(javac.toString()));
-                command.addAll(JVM);
+                ChildOptions.fitted(JVM, System.getenv()).forEach(option -> command.add("-J" + option));
                 command.addAll(arguments);
                 return Tool.run(command, folder);
             }

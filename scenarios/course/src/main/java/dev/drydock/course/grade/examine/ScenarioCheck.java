@@ -4,6 +4,7 @@ import dev.drydock.course.grade.Method;
 import dev.drydock.course.grade.Outcome;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.guest.GuestFailure;
+import dev.drydock.protocol.memory.ChildOptions;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.ThrowSite;
 import dev.drydock.record.CommandLineText;
@@ -59,7 +60,7 @@ final class ScenarioCheck {
         });
         bench.job().submission().program().ifPresent(program -> {
             String run = "nodes.program.run="
-                    + program.run().stream().map(YamlPrinter::flow).collect(Collectors.joining(",", "[", "]"));
+                    + ChildOptions.fitted(program.run(), System.getenv()).stream().map(YamlPrinter::flow).collect(Collectors.joining(",", "[", "]"));
             settings.add(Setting.parse(run));
             settings.add(Setting.parse("nodes.program.folder="
                     + YamlPrinter.flow(bench.job().submission().folder().toString())));

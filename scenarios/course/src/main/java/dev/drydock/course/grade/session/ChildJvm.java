@@ -1,6 +1,7 @@
 package dev.drydock.course.grade.session;
 
 import dev.drydock.course.grade.examine.Examination;
+import dev.drydock.protocol.memory.ChildOptions;
 import dev.drydock.record.files.FileTree;
 import dev.drydock.scenario.library.JarFiles;
 import java.io.File;
@@ -70,7 +71,7 @@ final class ChildJvm implements AutoCloseable {
         command.addAll(main);
         Stream.of(folder, job.points().file(), job.submission().root(), job.classes())
                 .forEach(path -> command.add(path.toAbsolutePath().toString()));
-        process = new ProcessBuilder(command)
+        process = new ProcessBuilder(ChildOptions.fitted(command, System.getenv()))
                 .directory(work.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(Redirect.DISCARD)
