@@ -63,14 +63,29 @@ public final class Drydock implements Runnable {
 
     /** Runs a command line and ends the process with its exit status. */
     public static void main(String[] arguments) {
-        QuickStart.configure(arguments);
-        StandardOutput output = StandardOutput.install();
-        int result = execute(arguments);
-        System.out.flush();
-        int status = output.exitStatus(result, System.err);
-        // Without System.exit, threads that still work can finish.
-        if (status != Exit.OK) {
-            System.exit(status);
+        int status = Exit.FAULT;
+        try {
+            QuickStart.configure(arguments);
+            StandardOutput output = StandardOutput.install();
+            int result = execute(arguments);
+            System.out.flush();
+            status = output.exitStatus(result, System.err);
+        } catch (OutOfMemoryError e) {
+            status = Exit.ENVIRONMENT;
+            System.err.println("drydock: " + new TooLittleMemory("this", e).getMessage());
+        } catch (NoClassDefFoundError | ClassFormatError | VerifyError | IncompatibleClassChangeError e) {
+            status = Exit.ENVIRONMENT;
+            System.err.println("drydock: a jar is missing, damaged or of another version (" + e
+                    + "): install Drydock again, or rebuild the plug-in if you use one");
+        } catch (RuntimeException | Error e) {
+            System.err.println("drydock: internal error in Drydock or a plug-in; please report this output");
+            e.printStackTrace(System.err);
+        } finally {
+            // Even if the message could not be printed: Java's own status would be that of a failed check.
+            // Without System.exit, threads that still work can finish.
+            if (status != Exit.OK) {
+                System.exit(status);
+            }
         }
     }
 
@@ -81,12 +96,7 @@ public final class Drydock implements Runnable {
         // An argument such as @options names a file with arguments, except after bench, where the benchmark JVMs
         // read it.
         commandLine.setExpandAtFiles(arguments.length == 0 || !arguments[0].equals("bench"));
-        try {
-            return commandLine.execute(arguments);
-        } catch (OutOfMemoryError e) {
-            System.err.println("drydock: " + new TooLittleMemory("this", e).getMessage());
-            return Exit.ENVIRONMENT;
-        }
+        return commandLine.execute(arguments);
     }
 
     /** Returns the whole command line, with all commands; tests redirect its streams. */
