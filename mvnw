@@ -37,8 +37,15 @@ drydock_find_jdk || drydock_status=$?
 if [ "$drydock_status" -eq 0 ] && [ "$drydock_version" -ge 24 ]; then
   # Maven's own libraries still use what these releases warn about.
   MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS-}"
-  export MAVEN_OPTS
 fi
+# The user's own collector and heap win over those of .mvn/jvm.config.
+drydock_read_options "${MAVEN_OPTS-}"
+case $drydock_options in
+*+UseParallelGC*) ;;
+*) ! drydock_user_has_collector || MAVEN_OPTS="-XX:-UseParallelGC ${MAVEN_OPTS-}" ;;
+esac
+! drydock_user_has_heap || MAVEN_OPTS="-Xms0 ${MAVEN_OPTS-}"
+export MAVEN_OPTS
 
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x

@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # Finds Java for ./mvnw, ./drydock and start.sh, which source this (POSIX sh). drydock_find_jdk sets JAVA_HOME to the JDK that
-# DRYDOCK_JAVA_HOME names, or else to a JDK 21 or newer from JAVA_HOME, PATH or the usual folders.
+# DRYDOCK_JAVA_HOME names, or else to a JDK 21 or newer from JAVA_HOME, PATH or the usual folders. drydock_read_options finds the
+# user's options for it.
 
 # What is needed: a JDK; or "Java", which may be without a compiler.
 drydock_needs='a JDK'
@@ -92,4 +93,51 @@ drydock_require_jdk() {
   [ "$drydock_status" -ne 0 ] || return 0
   [ "$drydock_status" -eq 2 ] || echo "drydock: needs $drydock_needs 21 or newer: install one, or set DRYDOCK_JAVA_HOME to its folder" >&2
   exit 3
+}
+
+drydock_newline='
+'
+
+# Sets drydock_options to the user's JVM options, one per line, in the order in which Java reads them. $1 are those for the command line.
+drydock_read_options() {
+  drydock_options=
+  set -f
+  drydock_add_options "${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} $1 ${_JAVA_OPTIONS-}" ''
+  set +f
+}
+
+# Adds the words of $1, and of the files of options that they name. $2 has a dot for each enclosing file.
+drydock_add_options() {
+  drydock_words=$1
+  case $1 in
+    *[\"\']*) drydock_unquoted=$(printf '%s\n' "$1" | xargs printf '%s\n' 2>/dev/null) && drydock_words=$drydock_unquoted IFS=$drydock_newline ;;
+  esac
+  for drydock_word in $drydock_words; do
+    unset IFS
+    drydock_options=$drydock_options$drydock_word$drydock_newline
+    case $drydock_word in
+      @*) drydock_file=${drydock_word#@} ;;
+      -XX:VMOptionsFile=* | -XX:Flags=*) drydock_file=${drydock_word#*=} ;;
+      *) continue ;;
+    esac
+    [ "$2" = .. ] || [ ! -f "$drydock_file" ] || drydock_add_options "$(sed 's/#.*//' <"$drydock_file")" "$2."
+  done
+  unset IFS
+}
+
+# Whether those options choose a garbage collector. Java refuses to start with two.
+drydock_user_has_collector() {
+  case $drydock_options in
+    *+UseSerialGC* | *+UseParallelGC* | *+UseG1GC* | *+UseZGC* | *+UseShenandoahGC* | *+UseEpsilonGC* | *+AggressiveHeap*) return 0 ;;
+    *-UseSerialGC* | *-UseParallelGC*) return 0 ;;
+  esac
+  return 1
+}
+
+# Whether they limit the heap.
+drydock_user_has_heap() {
+  case $drydock_options in
+    *-Xmx* | *MaxHeapSize* | *MaxRAM*) return 0 ;;
+  esac
+  return 1
 }

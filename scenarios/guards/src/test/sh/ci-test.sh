@@ -80,7 +80,7 @@ expect "libraries=$(cksum <"$home/pom.xml" | tr ' ' -)" tail -n 1 output
 installed=$work/installed
 mkdir -p "$installed/bin" "$installed/lib" "$work/shims"
 cp "$home/scenarios/packages/src/main/bin/drydock" "$installed/bin/"
-cp "$home/scenarios/cli/src/main/sh/start.sh" "$home/.mvn/jdk.sh" "$installed/lib/"
+cp "$home"/scenarios/cli/src/main/sh/{start,archive}.sh "$home/.mvn/jdk.sh" "$installed/lib/"
 cat >"$work/jdk 30/bin/java" <<'STUB'
 #!/bin/sh
 echo "${JAVA_HOME-unset}"

@@ -31,7 +31,7 @@ echo pom >"$tree/pom.xml"
 cp "$home/drydock" "$tree/"
 cp "$home/.mvn/jdk.sh" "$tree/.mvn/"
 mkdir -p "$tree/scenarios/cli/src/main/sh"
-cp "$home/scenarios/cli/src/main/sh/start.sh" "$tree/scenarios/cli/src/main/sh/"
+cp "$home"/scenarios/cli/src/main/sh/*.sh "$tree/scenarios/cli/src/main/sh/"
 cp "$home"/scenarios/library/raft/*.yaml "$tree/scenarios/library/raft/"
 cat >"$tree/mvnw" <<STUB
 #!/bin/sh
@@ -41,7 +41,7 @@ echo built >>"$work/builds"
 case "\$*" in *scenarios/spark*) mkdir -p scenarios/spark/target/quick && : >scenarios/spark/target/quick/drydock-spark.jar ;; esac
 mkdir -p scenarios/target/quick/application
 cp "$home"/scenarios/target/app/*.jar scenarios/target/quick/application/
-[ ! -f "$work/no-archive" ] || : >"scenarios/target/quick/application/\$(cat "$work/no-archive")"
+[ ! -f "$work/no-archive" ] || mkdir "scenarios/target/quick/application/\$(cat "$work/no-archive").new"
 STUB
 chmod +x "$tree/mvnw" "$tree/drydock"
 : >"$work/builds"
@@ -81,12 +81,93 @@ ln -s "$tree/drydock" "$work/bin/first"
 (cd "$tree" && sh drydock list scenarios) | grep -q leader-crash || fail "as an argument of sh"
 [ "$(builds)" = 1 ] || fail "none of these builds"
 
-# Making an archive of classes takes seconds. Builds whose test is not about it get an empty one, which means none.
+# Making an archive of classes takes seconds. Builds whose test is not about it pretend that another process is making it.
 without_archive() {
   echo "$archive" >"$work/no-archive"
 }
-archive=$(basename "$tree"/scenarios/target/app/classes-*)
+archive=$(basename "$tree"/scenarios/target/app/classes-*.sum .sum)
 without_archive
+
+# starts STATUS PATTERN [VARIABLE=VALUE ...]: drydock --version ends with this status, and prints a matching line.
+starts() {
+  wanted=$1 pattern=$2 status=0
+  shift 2
+  env "$@" "$tree/drydock" --version >"$work/out" 2>&1 || status=$?
+  if [ "$status" != "$wanted" ] || ! grep -q -e "$pattern" "$work/out"; then
+    fail "with '$*', a start must have status $wanted and print /$pattern/, but has $status: $(cat "$work/out")"
+  fi
+}
+app=$tree/scenarios/target/app
+starts 0 'Using G1' JAVA_TOOL_OPTIONS=-XX:+UseG1GC DRYDOCK_OPTS=-Xlog:gc
+starts 3 'correct the options in DRYDOCK_OPTS' DRYDOCK_OPTS=-Xwrong
+starts 3 'correct the options in _JAVA_OPTIONS' _JAVA_OPTIONS=-Xmx1k
+mkdir "$app/$archive.new"
+for jar in "$app"/drydock-cli-*.jar "$app"/drydock-runner-*.jar; do
+  mv "$jar" "$work/jar"
+  starts 3 'install Drydock again'
+  mv "$work/jar" "$jar"
+done
+
+# A stand-in for Java prints its arguments, and writes them into the archive that they ask for.
+mkdir -p "$work/echo/bin"
+cat >"$work/echo/bin/java" <<'STUB'
+#!/bin/sh
+for word; do
+  case $word in
+    -XX:AOTCacheOutput=* | -XX:ArchiveClassesAtExit=* | -XX:AOTCache=*.new/classes) echo "$*" >"${word#*=}" ;;
+    *=*/damaged) echo "$*" | grep -q '[=:]off' || exit 1 ;;
+  esac
+done
+echo "$* ${_JAVA_OPTIONS-}"
+STUB
+chmod +x "$work/echo/bin/java"
+cp -p "$work/echo/bin/java" "$work/echo/bin/javac"
+(
+  export DRYDOCK_JAVA_HOME="$work/echo" XDG_CACHE_HOME="$work/caches"
+  lacks() {
+    ! grep -q -e "$1" "$work/out" || fail "a start must not print /$1/: $(cat "$work/out")"
+  }
+  # archives VERSION MAKE USE OFF: the options with which this Java makes an archive, uses one, and uses none.
+  archives() {
+    echo "JAVA_VERSION=\"$1\"" >"$work/echo/release"
+    rm -rf "$app"/classes-*
+    mkdir -p "$app/spark"
+    "$tree/drydock" run --engine spark >"$work/out" 2>&1
+    lacks Preparing
+    echo old >"$app/more.jar"
+    starts 0 Preparing
+    made=$app/$(basename "$app"/classes-*.sum .sum)
+    cp "$made" "$app/classes-unused.aot"
+    cp "$made.sum" "$app/classes-unused.aot.sum"
+    echo mine >"$app/classes-1-2.aot"
+    touch -t 200001010000 "$app/classes-unused.aot" "$app/classes-1-2.aot"
+    printf X 1<>"$made"
+    starts 0 Preparing
+    [ -f "$app/classes-1-2.aot" ] || fail "a user's file is kept"
+    [ ! -f "$app/classes-unused.aot" ] || fail "an unused archive is removed"
+    : >"$made"
+    starts 0 Preparing
+    starts 0 "$3=$made"
+    lacks Preparing
+    starts 0 Drydock DRYDOCK_OPTS="$2=$work/mine"
+    mv "$work/mine" "$work/my own"
+    starts 0 'VerifySharedSpaces$' _JAVA_OPTIONS="$3='$work/my own'"
+    echo more | cat "$work/my own" - >"$work/damaged"
+    starts 0 'starting without' DRYDOCK_OPTS="$3=$work/damaged"
+    echo new >"$app/more.jar"
+    starts 0 "$4\$" _JAVA_OPTIONS="$3='$work/my own'"
+    starts 0 Preparing
+  }
+  archives 21 -XX:ArchiveClassesAtExit -XX:SharedArchiveFile -Xshare:off
+  archives 25 -XX:AOTCacheOutput -XX:AOTCache -XX:AOTMode=off
+  echo '-XX:+UseZGC -Xmx1g' >"$work/options"
+  for variable in DRYDOCK_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; do
+    for value in '-XX:+UseG1GC -XX:MaxRAMPercentage=10' "-XX:VMOptionsFile=$work/options"; do
+      starts 0 Drydock "$variable=$value"
+      lacks 'UseSerialGC\|MaxRAMPercentage=50'
+    done
+  done
+)
 
 sleep 1
 touch "$tree/raft/src/main/Source.java"
@@ -145,7 +226,7 @@ chmod -R u+w "$tree"
 installed="$work/installiert für alle"
 mkdir -p "$installed/bin" "$installed/lib" "$installed/scenarios" "$work/cache"
 cp "$home/scenarios/packages/src/main/bin/drydock" "$installed/bin/"
-cp "$home/scenarios/cli/src/main/sh/start.sh" "$home/.mvn/jdk.sh" "$home"/scenarios/target/app/*.jar "$installed/lib/"
+cp "$home"/scenarios/cli/src/main/sh/*.sh "$home/.mvn/jdk.sh" "$home"/scenarios/target/app/*.jar "$installed/lib/"
 cp -R "$home/scenarios/library" "$installed/scenarios/"
 echo first >"$installed/lib/built"
 chmod -R a-w,a+rX "$installed"

@@ -23,8 +23,16 @@ if defined JAVA_HOME for %%I in ("%JAVA_HOME%\.") do set "drydock_user_jdk=%%~fI
 rem With Spark, Kryo needs the packages that Spark's own launcher opens.
 set "drydock_opens="
 if defined SPARK_HOME for %%P in (java.lang java.lang.invoke java.lang.reflect java.io java.net java.nio java.util java.util.concurrent java.util.concurrent.atomic jdk.internal.ref sun.nio.ch sun.nio.cs sun.util.calendar) do call :open %%P
-"%drydock_java%" %drydock_opens% -Xshare:auto -XX:-OmitStackTraceInFastThrow -XX:MaxRAMPercentage=50 -XX:+UseCompressedOops -Djava.awt.headless=true -Djdk.console=java.base -Ddrydock.terminal=auto "-Ddrydock.home=%drydock_home%" "-Ddrydock.app=%drydock_home%\lib" "-Ddrydock.user.java.home=%drydock_user_jdk%" %DRYDOCK_OPTS% -cp "%drydock_home%\lib\*" dev.drydock.cli.Drydock %*
-exit /b %errorlevel%
+rem The user's own heap wins.
+set "drydock_heap=-XX:MaxRAMPercentage=50 -XX:+UseCompressedOops"
+set | findstr /b /i "DRYDOCK_OPTS= JAVA_TOOL_OPTIONS= JDK_JAVA_OPTIONS= _JAVA_OPTIONS=" | findstr "Xmx MaxHeapSize MaxRAM" >nul && set "drydock_heap="
+"%drydock_java%" %drydock_opens% -Xshare:auto -XX:-OmitStackTraceInFastThrow %drydock_heap% -Djava.awt.headless=true -Djdk.console=java.base -Ddrydock.terminal=auto "-Ddrydock.home=%drydock_home%" "-Ddrydock.app=%drydock_home%\lib" "-Ddrydock.user.java.home=%drydock_user_jdk%" %DRYDOCK_OPTS% -cp "%drydock_home%\lib\*" dev.drydock.cli.Drydock %*
+if not %errorlevel%==1 exit /b %errorlevel%
+rem Status 1 means a failed check, but a Java that cannot start has it too. Agents and recordings must not run twice.
+set | findstr "agentlib: agentpath: javaagent: StartFlightRecording AOTCacheOutput ArchiveClassesAtExit" >nul && exit /b 1
+"%drydock_java%" %drydock_heap% %DRYDOCK_OPTS% -cp "%drydock_home%\lib\*" --dry-run dev.drydock.cli.Drydock <nul >nul 2>&1 && exit /b 1
+echo drydock: Java cannot start: correct its options, such as DRYDOCK_OPTS, or install Drydock again 1>&2
+exit /b 3
 
 :open
 set "drydock_opens=%drydock_opens% --add-opens=java.base/%1=ALL-UNNAMED"

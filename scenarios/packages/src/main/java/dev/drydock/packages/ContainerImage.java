@@ -79,7 +79,8 @@ record ContainerImage(
                 "-Xshare:auto",
                 "-XX:-OmitStackTraceInFastThrow",
                 "-Xlog:disable",
-                "-XX:+UseParallelGC",
+                // No collector is named: Java would refuse to start if the user named another.
+                "-Ddrydock.heap.variable=JDK_JAVA_OPTIONS",
                 "-Djava.awt.headless=true",
                 "-Djdk.console=java.base",
                 "-Ddrydock.terminal=auto",

@@ -65,6 +65,7 @@ record Installation(Path folder, String version, Instant date) {
                 Files.readString(folder.resolve("bin/drydock.cmd")).replace("\n", "\r\n"));
         copyScenarios(checkout, folder);
         copy(sources.resolve("cli/src/main/sh/start.sh"), library().resolve("start.sh"));
+        copy(sources.resolve("cli/src/main/sh/archive.sh"), library().resolve("archive.sh"));
         copy(checkout.resolve(".mvn/jdk.sh"), library().resolve("jdk.sh"));
         Path application = ClassPath.jar("drydock-scenarios-" + version + ".jar")
                 .orElseThrow()
@@ -97,7 +98,7 @@ record Installation(Path folder, String version, Instant date) {
         }
     }
 
-    /** Returns the name of this build, so that an archive of loaded classes is never used with other jars. */
+    /** Returns the name of this build, which is part of the name of its archive of loaded classes. */
     String build() throws IOException {
         ContentDigest digest = new ContentDigest();
         for (Path jar : jars()) {

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Archive of the classes that Drydock loads, for fast starts from the first one on. {@code start.sh} makes the same on
+ * Archive of the classes that Drydock loads, for fast starts from the first one on. {@code archive.sh} makes the same on
  * a user's machine where none is packaged.
  *
  * @param java a runtime
@@ -19,13 +19,13 @@ import java.util.stream.Collectors;
  */
 record LoadedClasses(Path java, Installation installation) {
 
-    /** Returns the path at which {@code start.sh} looks for the archive. */
+    /** Returns the path at which {@code archive.sh} looks for the archive. */
     Path file() throws IOException {
         return installation.library().resolve("classes-%s-%s.jsa".formatted(installation.build(), release()));
     }
 
     /**
-     * Writes the archive.
+     * Writes the archive, and the checksums without which the launcher does not use it.
      *
      * @param work folder for temporary files
      */
@@ -53,6 +53,11 @@ record LoadedClasses(Path java, Installation installation) {
                 "-XX:SharedArchiveFile=" + file(),
                 "-cp",
                 classPath);
+        String sums = "{ cksum -- *.jar | cksum && cksum <\"$0\"; } >\"$0.sum\"";
+        Program.run(
+                installation.library(),
+                List.of("sh", "-c", sums, file().getFileName().toString()),
+                log);
     }
 
     /**
@@ -66,7 +71,7 @@ record LoadedClasses(Path java, Installation installation) {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Returns the checksum by which {@code start.sh} tells one Java from another. */
+    /** Returns the checksum by which {@code archive.sh} tells one Java from another. */
     private String release() throws IOException {
         return Program.output(java, "cksum", "release").split(" ", -1)[0];
     }

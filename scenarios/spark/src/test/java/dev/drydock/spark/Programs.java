@@ -66,22 +66,16 @@ final class Programs implements AutoCloseable {
         install();
     }
 
-    private void install() throws IOException, InterruptedException {
+    private void install() throws IOException {
         Path scenarios = MODULE.getParent();
         for (Path jar : Jars.in(scenarios.resolve(MODULE.relativize(BUILD)).resolve("application"))) {
             copy(jar, lib);
         }
         copy(BUILD.resolve("drydock-spark.jar"), lib.resolve("spark"));
         copy(scenarios.resolve("cli/src/main/sh/start.sh"), lib);
+        copy(scenarios.resolve("cli/src/main/sh/archive.sh"), lib);
         copy(scenarios.resolveSibling(".mvn/jdk.sh"), lib);
         copy(scenarios.resolve("packages/src/main/bin/drydock"), lib.resolveSibling("bin"));
-        // An empty archive of classes keeps the launcher from making one.
-        String empty = ": >classes-0-$(cksum <\"$0/release\" | cut -d ' ' -f 1).jsa";
-        assertThat(new ProcessBuilder("sh", "-c", empty, JAVA_HOME)
-                        .directory(lib.toFile())
-                        .start()
-                        .waitFor())
-                .isZero();
     }
 
     private static void copy(Path file, Path to) throws IOException {
@@ -93,11 +87,11 @@ final class Programs implements AutoCloseable {
         Files.writeString(Files.createDirectories(folder.resolve("conf")).resolve("spark-defaults.conf"), text);
     }
 
-    /** Starts Drydock's launcher in a folder. */
+    /** Starts Drydock's launcher in a folder. With {@code -Xshare}, it makes no archive of classes. */
     Program drydock(Path here, String arguments) throws IOException {
         return start(
                 here,
-                Map.of("DRYDOCK_JAVA_HOME", JAVA_HOME, "DRYDOCK_OPTS", "-Xmx600m " + javaOptions),
+                Map.of("DRYDOCK_JAVA_HOME", JAVA_HOME, "DRYDOCK_OPTS", "-Xshare:auto -Xmx600m " + javaOptions),
                 List.of("sh", lib.resolveSibling("bin/drydock").toString()),
                 arguments);
     }
