@@ -1,5 +1,6 @@
 package dev.drydock.cli;
 
+import dev.drydock.record.files.PendingFolder;
 import static dev.drydock.cli.Done.drydock;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,13 +47,20 @@ class LiveRecordCommandsTest {
         scenario = folder.resolve("killed.yaml");
         live = folder.resolve("live");
         Files.writeString(scenario, SCENARIO);
-        assertThat(drydock("run", scenario, "--seed", 2, "--out", live, "--quiet", "--no-report")
+try (PendingFolder pending = PendingFolder.in(new RunFolder(live), warning -> {})) {
+writeRecord(pending.files().path());
+pending.commit(name -> false);
+}
+}
+
+private void writeRecord(Path to) {
+        assertThat(drydock("run", scenario, "--seed", 2, "--out", to, "--quiet", "--no-report")
                         .status())
                 .isZero();
-        assertThat(drydock("run", scenario, "--out", live.resolve(LiveFiles.SIMULATED), "--quiet", "--no-report")
+        assertThat(drydock("run", scenario, "--out", to.resolve(LiveFiles.SIMULATED), "--quiet", "--no-report")
                         .status())
                 .isZero();
-        new LiveFiles(new RunFolder(live))
+        new LiveFiles(new RunFolder(to))
                 .write(new LiveRecord(
                         "Docker 27",
                         List.of("pause: works"),
@@ -64,6 +72,7 @@ class LiveRecordCommandsTest {
                                 new Usage(6_000_000_000L, "n1", 900_000_000L, 0, 2 << 20, 1 << 20, 1 << 20),
                                 new Usage(12_000_000_000L, "n1", 2_000_000_000L, 0, 2 << 20, 2 << 20, 2 << 20)),
                         List.of("It was a test.")));
+
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.drydock.cli.given;
 
+import dev.drydock.record.files.FileTree;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.files.FullDisk;
 import dev.drydock.record.files.OwnFiles;
@@ -59,19 +60,11 @@ public final class RunFolders {
         for (String name : own.listed()) {
             // A stored run is repeated from its copies, and writes them again.
             boolean goes = replaced.test(name) && !(given.run().isPresent() && RunFile.INPUT.has(name));
-            if (goes && inputs.stream().anyMatch(input -> isSame(input, folder.file(name))) && own.isOwn(name)) {
+            if (goes && inputs.stream().anyMatch(input -> FileTree.isSame(input, folder.file(name))) && own.isOwn(name)) {
                 throw new InputException(folder.file(name) + " is an input of this command, which would replace it;"
                         + " use a copy with another name, or choose another folder with --out");
             }
         }
     }
 
-    /** Returns true if two paths lead to one existing file or folder. */
-    public static boolean isSame(Path one, Path other) {
-        try {
-            return Files.isSameFile(one, other);
-        } catch (IOException missing) {
-            return false;
-        }
-    }
 }

@@ -1,5 +1,6 @@
 package dev.drydock.cli.live;
 
+import dev.drydock.record.files.FileTree;
 import dev.drydock.cli.given.GivenRun;
 import dev.drydock.cli.given.RunFolders;
 import dev.drydock.cli.terminal.Console;
@@ -99,16 +100,15 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
         RunFolder folder = GivenRun.folder(record);
         RunFolder model = simulated == null ? new LiveFiles(folder).simulated() : GivenRun.folder(simulated);
         RunRecord measured = folder.read();
-        boolean copies = !RunFolders.isSame(model.path(), folder.file(LiveFiles.SIMULATED));
+        if (simulated != null) { checkModel(measured, model); }
+boolean copies = !FileTree.isSame(model.path(), folder.file(LiveFiles.SIMULATED));
         List<RunFile> written = copies
                 ? List.of(RunFile.REPORT, RunFile.COMPARISON, RunFile.SIMULATED)
                 : List.of(RunFile.REPORT, RunFile.COMPARISON);
         RunFolders.inTheWay(folder, written).ifPresent(file -> {
             throw PendingFolder.clash(file);
         });
-        if (simulated != null) {
-            checkModel(measured, model);
-        }
+        
         LiveComparison comparison;
         try (PendingFolder files = PendingFolder.in(folder, warning -> Console.warn(spec.commandLine(), warning))) {
             LiveResults beside =

@@ -1,5 +1,6 @@
 package dev.drydock.cli.live;
 
+import dev.drydock.record.files.FileTree;
 import dev.drydock.cli.given.RecordedScenario;
 import dev.drydock.cli.given.RunFolders;
 import dev.drydock.live.comparison.LiveComparer;
@@ -72,7 +73,7 @@ final class LiveComparisons {
         LiveComparison comparison = LiveComparer.of(both, tolerances);
         LiveFiles renewed = new LiveFiles(to);
         renewed.write(comparison);
-        if (!RunFolders.isSame(simulated.path(), files.simulated().path())) {
+        if (!FileTree.isSame(simulated.path(), files.simulated().path())) {
             RunFolder.create(renewed.simulated().path()).write(model);
         }
         return new LiveResults(live, Optional.of(model), Optional.of(comparison));

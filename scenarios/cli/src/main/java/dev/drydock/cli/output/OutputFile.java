@@ -1,5 +1,6 @@
 package dev.drydock.cli.output;
 
+import dev.drydock.record.files.FileTree;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
@@ -178,7 +179,7 @@ public final class OutputFile {
                 .toList();
     }
 
-    /** Looks at stored runs, and for {@code --junit} also at the one that the command is about to store. */
+    /** Looks at stored runs, and for {@code --junit} also at the one that the command is about to store. A history may replace the run's. */
     private void checkRunFolders() {
         OptionSpec out = command.getCommandSpec().findOption("--out");
         List<Path> coming = out == null || kind != OutputKind.JUNIT ? List.of() : paths(out);
@@ -187,8 +188,7 @@ public final class OutputFile {
             boolean isRun = (Files.exists(folder.resolve(RunFolder.RUN)) && !real.equals(folder.resolve(RunFolder.RUN)))
                     || coming.stream().map(OutputFile::real).anyMatch(folder::equals);
             if (isRun
-                    && RunFile.of(folder.relativize(real).toString().replace('\\', '/'))
-                            .isPresent()) {
+                    && RunFile.of(folder.relativize(real).toString().replace('\\', '/')).filter(use -> kind != OutputKind.HISTORY || (use != RunFile.HISTORY && use != RunFile.HISTORY_TABLE)).isPresent()) {
                 throw taken("a name that the run's folder needs");
             }
         }
@@ -244,11 +244,7 @@ public final class OutputFile {
     }
 
     private static boolean isSame(Path one, Path other) {
-        try {
-            return Files.isSameFile(one, other);
-        } catch (IOException notYetThere) {
-            return real(one).equals(real(other));
-        }
+        return FileTree.isSame(real(one), real(other));
     }
 
     /** Resolves all links in a path whose end need not exist. */

@@ -1,5 +1,6 @@
 package dev.drydock.cli.run;
 
+import dev.drydock.record.files.FileTree;
 import dev.drydock.cli.given.GivenOptions;
 import dev.drydock.cli.given.GivenRun;
 import dev.drydock.cli.given.GivenScenario;
@@ -93,7 +94,7 @@ final class RunOrigin {
                 && !record.interrupted()
                 && Files.exists(home.file(RunFolder.RUN))
                 && (options.out == null
-                        || RunFolders.isSame(
+                        || FileTree.isSame(
                                 home.path(), original.orElseThrow().folder().path()));
         if (!replacesOriginal) {
             return place;

@@ -44,7 +44,7 @@ class UsersFilesTest {
             "check @stored --html @out/check.html",
             "explore raft preVote=false mistake=votes-twice --save @out/bug.txt",
             "import @compose.yaml --scenario @out/imported.yaml",
-            "rollout @compose.yaml --scenario @out/rollout.yaml",
+            "rollout @compose.yaml --update web --scenario @out/rollout.yaml",
             "play @lesson.txt --check @answers --csv @out/homework.csv",
             "new policy mine --out @out/project",
             "grade @lab --only 1.1 --out @out --csv @out/marks.csv --gradescope @out/results.json",

@@ -83,6 +83,15 @@ public final class FileTree {
         return found;
     }
 
+    /** Returns true if two paths are equal, or lead to one existing file or folder. */
+    public static boolean isSame(Path one, Path other) {
+        try {
+            return Files.isSameFile(one, other);
+        } catch (IOException missing) {
+            return false;
+        }
+    }
+
     /** Deletes a folder and its content; does nothing if it does not exist. */
     public static void remove(Path folder) throws IOException {
         Files.walkFileTree(folder, new Visitor() {

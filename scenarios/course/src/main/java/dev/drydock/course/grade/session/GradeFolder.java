@@ -66,7 +66,7 @@ public record GradeFolder(Points points, Path path, Consumer<String> warnings) {
         }
         for (Check check : points.checks()) {
             Optional<Path> input = check.file().map(points::beside);
-            if (input.isPresent() && names.stream().anyMatch(name -> isSame(input.get(), path.resolve(name)))) {
+            if (input.isPresent() && names.stream().anyMatch(name -> FileTree.isSame(input.get(), path.resolve(name)))) {
                 throw new InputException("the file of a check must not be one that grading replaces, but " + input.get()
                         + " is; copy it out of " + path + ", and name the copy in " + points.file());
             }
@@ -81,13 +81,6 @@ public record GradeFolder(Points points, Path path, Consumer<String> warnings) {
         }
     }
 
-    private static boolean isSame(Path one, Path other) {
-        try {
-            return Files.isSameFile(one, other);
-        } catch (IOException missing) {
-            return false;
-        }
-    }
 
     /** Replaces the report. */
     public void writeReport(String text) {
