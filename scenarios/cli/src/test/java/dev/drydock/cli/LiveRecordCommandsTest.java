@@ -1,6 +1,5 @@
 package dev.drydock.cli;
 
-import dev.drydock.record.files.PendingFolder;
 import static dev.drydock.cli.Done.drydock;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +9,7 @@ import dev.drydock.record.LiveRecord.Kind;
 import dev.drydock.record.LiveRecord.Sampled;
 import dev.drydock.record.LiveRecord.Usage;
 import dev.drydock.record.files.LiveFiles;
+import dev.drydock.record.files.PendingFolder;
 import dev.drydock.record.files.RunFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,13 +47,13 @@ class LiveRecordCommandsTest {
         scenario = folder.resolve("killed.yaml");
         live = folder.resolve("live");
         Files.writeString(scenario, SCENARIO);
-try (PendingFolder pending = PendingFolder.in(new RunFolder(live), warning -> {})) {
-writeRecord(pending.files().path());
-pending.commit(name -> false);
-}
-}
+        try (PendingFolder pending = PendingFolder.in(new RunFolder(live), warning -> {})) {
+            writeRecord(pending.files().path());
+            pending.commit(name -> false);
+        }
+    }
 
-private void writeRecord(Path to) {
+    private void writeRecord(Path to) {
         assertThat(drydock("run", scenario, "--seed", 2, "--out", to, "--quiet", "--no-report")
                         .status())
                 .isZero();
@@ -72,7 +72,6 @@ private void writeRecord(Path to) {
                                 new Usage(6_000_000_000L, "n1", 900_000_000L, 0, 2 << 20, 1 << 20, 1 << 20),
                                 new Usage(12_000_000_000L, "n1", 2_000_000_000L, 0, 2 << 20, 2 << 20, 2 << 20)),
                         List.of("It was a test.")));
-
     }
 
     @Test

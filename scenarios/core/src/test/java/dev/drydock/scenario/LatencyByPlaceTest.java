@@ -159,7 +159,8 @@ class LatencyByPlaceTest {
         ScenarioRun again = ScenarioRun.of(new ScenarioText("resolved.yaml", run.resolved()));
 
         assertThat(trial(run).record().measures())
-                .isEqualTo(trial(read("network.regions.withinRack=3ms")).record().measures());
+                .isEqualTo(
+                        trial(read("network.regions.withinRack=3ms")).record().measures());
         assertThat(again.loaded().scenario()).isEqualTo(run.loaded().scenario());
         assertThat(run.loaded().remarks().toString()).contains("a region to itself also applies inside a rack");
     }

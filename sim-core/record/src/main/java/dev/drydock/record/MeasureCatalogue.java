@@ -73,9 +73,10 @@ public final class MeasureCatalogue {
     public static void removeReplaced(Measure provided, Map<String, Double> values) {
         values.remove(provided.name());
         if (ofPlugIn(provided).traits().ownable()) {
-            values.keySet().removeIf(name -> Measures.named(name)
-                    .filter(own -> own.plainName().equals(provided.name()))
-                    .isPresent());
+            values.keySet()
+                    .removeIf(name -> Measures.named(name)
+                            .filter(own -> own.plainName().equals(provided.name()))
+                            .isPresent());
         }
     }
 

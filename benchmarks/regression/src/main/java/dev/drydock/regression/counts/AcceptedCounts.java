@@ -106,7 +106,8 @@ public record AcceptedCounts(int jdk, List<Counted> all) {
             Path target = Files.isSymbolicLink(file) ? file.toRealPath() : file;
             PendingFile.write(target, out -> out.write(text.toString().getBytes(StandardCharsets.UTF_8)));
         } catch (IOException e) {
-            throw new InputException(file + " must be a file or a link to one, but it leads nowhere; remove the link", e);
+            throw new InputException(
+                    file + " must be a file or a link to one, but it leads nowhere; remove the link", e);
         }
     }
 

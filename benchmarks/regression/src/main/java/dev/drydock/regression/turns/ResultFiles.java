@@ -60,7 +60,8 @@ final class ResultFiles {
             return;
         }
         try (InputStream in = Files.newInputStream(file)) {
-            if (!RESULTS.matcher(new String(in.readNBytes(256), StandardCharsets.UTF_8)).lookingAt()) {
+            if (!RESULTS.matcher(new String(in.readNBytes(256), StandardCharsets.UTF_8))
+                    .lookingAt()) {
                 throw new InputException("JMH's results must go to a new file or replace earlier results, but " + file
                         + " contains something else; choose another name with -rff");
             }

@@ -17,7 +17,13 @@ final class ResultFilesTest {
     private Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "[\n    {\n        \"jmhVersion\" : ", "\"Benchmark\",\"Mode\",", "Benchmark  (size)  Mode  Cnt"})
+    @ValueSource(
+            strings = {
+                "",
+                "[\n    {\n        \"jmhVersion\" : ",
+                "\"Benchmark\",\"Mode\",",
+                "Benchmark  (size)  Mode  Cnt"
+            })
     void earlierResultsMayBeReplaced(String beginning) throws IOException {
         Path file = Files.writeString(folder.resolve("result"), beginning);
         assertThat(ResultFiles.of(file, List.of())).containsExactly(file);

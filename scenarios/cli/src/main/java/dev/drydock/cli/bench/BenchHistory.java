@@ -90,8 +90,9 @@ record BenchHistory(Path file, List<String> patterns, double margin, boolean jso
             OutputFile.of(OutputKind.BENCHMARK_PAGE, page, command).write(html);
             screen.add(Need.ESSENTIAL, "Curves: " + Visible.of(page.toString())).last(2);
         } catch (InputException taken) {
-            command.getErr().println("warning: no page was written, because " + Visible.of(page.toString())
-                    + " is needed for something else; move that file, or rename the results, to get a page");
+            command.getErr()
+                    .println("warning: no page was written, because " + Visible.of(page.toString())
+                            + " is needed for something else; move that file, or rename the results, to get a page");
         } catch (EnvironmentException e) {
             command.getErr().println("warning: no page was written: " + Visible.of(e.getMessage()));
         }

@@ -169,7 +169,8 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
     @Override
     public Integer call() {
         junit.check();
-        pageFile = Optional.ofNullable(page).map(path -> OutputFile.of(OutputKind.HISTORY_PAGE, path, spec.commandLine()));
+        pageFile =
+                Optional.ofNullable(page).map(path -> OutputFile.of(OutputKind.HISTORY_PAGE, path, spec.commandLine()));
         try {
             ModelChoice asked = modelChoice();
             HistoryFile history = HeapWatch.call(() -> HistoryFile.open(file, asked));

@@ -1,7 +1,7 @@
 package dev.drydock.cli.given;
 
-import dev.drydock.record.files.FileTree;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.files.FileTree;
 import dev.drydock.record.files.FullDisk;
 import dev.drydock.record.files.OwnFiles;
 import dev.drydock.record.files.PendingFolder;
@@ -10,8 +10,6 @@ import dev.drydock.record.files.RunFile;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.scenario.run.RunInputs;
 import dev.drydock.scenario.run.ScenarioRun;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -60,11 +58,12 @@ public final class RunFolders {
         for (String name : own.listed()) {
             // A stored run is repeated from its copies, and writes them again.
             boolean goes = replaced.test(name) && !(given.run().isPresent() && RunFile.INPUT.has(name));
-            if (goes && inputs.stream().anyMatch(input -> FileTree.isSame(input, folder.file(name))) && own.isOwn(name)) {
+            if (goes
+                    && inputs.stream().anyMatch(input -> FileTree.isSame(input, folder.file(name)))
+                    && own.isOwn(name)) {
                 throw new InputException(folder.file(name) + " is an input of this command, which would replace it;"
                         + " use a copy with another name, or choose another folder with --out");
             }
         }
     }
-
 }

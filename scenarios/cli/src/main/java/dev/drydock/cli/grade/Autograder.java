@@ -37,7 +37,8 @@ final class Autograder {
         if (!file.path().toString().endsWith(".zip")) {
             throw new InputException("--autograder must name a file that ends in .zip, not " + file.path());
         }
-        List<String> named = points.checks().stream().flatMap(check -> check.file().stream()).toList();
+        List<String> named =
+                points.checks().stream().flatMap(check -> check.file().stream()).toList();
         for (String name : named) {
             if (Path.of(name).isAbsolute() || Path.of(name).normalize().startsWith("..")) {
                 throw new InputException("the zip can only have files from the folder of " + points.file()

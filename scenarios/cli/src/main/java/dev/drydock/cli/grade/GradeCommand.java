@@ -178,7 +178,11 @@ public final class GradeCommand implements Callable<Integer> {
             throw new InputException(points.file() + " builds and starts the programs that students hand in, with"
                     + " your rights; to allow that, add " + ProgramProvider.CONSENT);
         } else if (autograder != null) {
-            Autograder.write(OutputFile.of(OutputKind.AUTOGRADER, autograder, spec.commandLine()), points, Optional.ofNullable(seed), allowsPrograms);
+            Autograder.write(
+                    OutputFile.of(OutputKind.AUTOGRADER, autograder, spec.commandLine()),
+                    points,
+                    Optional.ofNullable(seed),
+                    allowsPrograms);
             print(Console.wrapped(
                     "Wrote " + autograder + ". Upload it to Gradescope as the autograder of a programming assignment.",
                     ""));
@@ -217,7 +221,8 @@ public final class GradeCommand implements Callable<Integer> {
     }
 
     private Optional<OutputFile> output(OutputKind kind, Path given) {
-        return Optional.ofNullable(given).map(file -> OutputFile.of(kind, file, spec.commandLine()).prepared());
+        return Optional.ofNullable(given)
+                .map(file -> OutputFile.of(kind, file, spec.commandLine()).prepared());
     }
 
     private void checkOptions() {

@@ -1,6 +1,5 @@
 package dev.drydock.cli.live;
 
-import dev.drydock.record.files.FileTree;
 import dev.drydock.cli.given.GivenRun;
 import dev.drydock.cli.given.RunFolders;
 import dev.drydock.cli.terminal.Console;
@@ -14,6 +13,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.files.FileTree;
 import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.PendingFolder;
 import dev.drydock.record.files.RunFile;
@@ -100,15 +100,17 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
         RunFolder folder = GivenRun.folder(record);
         RunFolder model = simulated == null ? new LiveFiles(folder).simulated() : GivenRun.folder(simulated);
         RunRecord measured = folder.read();
-        if (simulated != null) { checkModel(measured, model); }
-boolean copies = !FileTree.isSame(model.path(), folder.file(LiveFiles.SIMULATED));
+        if (simulated != null) {
+            checkModel(measured, model);
+        }
+        boolean copies = !FileTree.isSame(model.path(), folder.file(LiveFiles.SIMULATED));
         List<RunFile> written = copies
                 ? List.of(RunFile.REPORT, RunFile.COMPARISON, RunFile.SIMULATED)
                 : List.of(RunFile.REPORT, RunFile.COMPARISON);
         RunFolders.inTheWay(folder, written).ifPresent(file -> {
             throw PendingFolder.clash(file);
         });
-        
+
         LiveComparison comparison;
         try (PendingFolder files = PendingFolder.in(folder, warning -> Console.warn(spec.commandLine(), warning))) {
             LiveResults beside =

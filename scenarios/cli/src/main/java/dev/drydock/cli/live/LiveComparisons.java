@@ -1,8 +1,6 @@
 package dev.drydock.cli.live;
 
-import dev.drydock.record.files.FileTree;
 import dev.drydock.cli.given.RecordedScenario;
-import dev.drydock.cli.given.RunFolders;
 import dev.drydock.live.comparison.LiveComparer;
 import dev.drydock.live.comparison.Tolerances;
 import dev.drydock.record.BusyNote;
@@ -10,6 +8,7 @@ import dev.drydock.record.History;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.files.FileTree;
 import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.RecordFileException;
 import dev.drydock.record.files.RunFolder;

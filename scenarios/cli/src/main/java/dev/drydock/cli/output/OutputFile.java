@@ -1,10 +1,10 @@
 package dev.drydock.cli.output;
 
-import dev.drydock.record.files.FileTree;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.files.Digest;
+import dev.drydock.record.files.FileTree;
 import dev.drydock.record.files.PendingFile;
 import dev.drydock.record.files.RecordFileException;
 import dev.drydock.record.files.RunFile;
@@ -188,7 +188,10 @@ public final class OutputFile {
             boolean isRun = (Files.exists(folder.resolve(RunFolder.RUN)) && !real.equals(folder.resolve(RunFolder.RUN)))
                     || coming.stream().map(OutputFile::real).anyMatch(folder::equals);
             if (isRun
-                    && RunFile.of(folder.relativize(real).toString().replace('\\', '/')).filter(use -> kind != OutputKind.HISTORY || (use != RunFile.HISTORY && use != RunFile.HISTORY_TABLE)).isPresent()) {
+                    && RunFile.of(folder.relativize(real).toString().replace('\\', '/'))
+                            .filter(use -> kind != OutputKind.HISTORY
+                                    || (use != RunFile.HISTORY && use != RunFile.HISTORY_TABLE))
+                            .isPresent()) {
                 throw taken("a name that the run's folder needs");
             }
         }

@@ -1,10 +1,8 @@
 package dev.drydock.cli.run;
 
-import dev.drydock.record.files.FileTree;
 import dev.drydock.cli.given.GivenOptions;
 import dev.drydock.cli.given.GivenRun;
 import dev.drydock.cli.given.GivenScenario;
-import dev.drydock.cli.given.RunFolders;
 import dev.drydock.cli.junit.TestCase;
 import dev.drydock.cli.junit.TestSuite;
 import dev.drydock.cli.stored.Repetition;
@@ -14,6 +12,7 @@ import dev.drydock.record.CommandLineText;
 import dev.drydock.record.Reuse;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.files.FileTree;
 import dev.drydock.record.files.InputIndex;
 import dev.drydock.record.files.InputIndex.Entry;
 import dev.drydock.record.files.RunFolder;

@@ -153,7 +153,11 @@ public class BenchHistoryTest {
 
     private int print(List<String> patterns, boolean json) {
         return new BenchHistory(file, patterns, 0.03, json)
-                .print(new CommandLine(CommandSpec.create()).setOut(new PrintWriter(out)).setErr(new PrintWriter(err)), TextStyle.PLAIN);
+                .print(
+                        new CommandLine(CommandSpec.create())
+                                .setOut(new PrintWriter(out))
+                                .setErr(new PrintWriter(err)),
+                        TextStyle.PLAIN);
     }
 
     /** Returns a line of a file of results. */

@@ -48,7 +48,8 @@ final class OutputFileTest {
     /** A word that begins with an at sign is a path in the test's folder. */
     private Done drydock(String line) {
         return Done.drydock(Stream.of(line.split(" "))
-                .map(word -> word.startsWith("@") ? folder.resolve(word.substring(1)).toString() : word)
+                .map(word ->
+                        word.startsWith("@") ? folder.resolve(word.substring(1)).toString() : word)
                 .toArray());
     }
 

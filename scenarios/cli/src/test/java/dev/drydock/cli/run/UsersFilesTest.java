@@ -104,7 +104,8 @@ class UsersFilesTest {
 
     @Test
     void everyKindOfFileIsPlanted() {
-        assertThat(RunFile.values()).allMatch(kind -> PlantedFiles.NAMES.stream().anyMatch(kind::has));
+        assertThat(RunFile.values())
+                .allMatch(kind -> PlantedFiles.NAMES.stream().anyMatch(kind::has));
     }
 
     @Test
@@ -157,7 +158,8 @@ class UsersFilesTest {
         drydock("run @service.yaml --out @out --no-report");
         watch();
 
-        assertThat(drydock("run @service.yaml --out @out --no-report").err()).contains("All 2 trials are already stored");
+        assertThat(drydock("run @service.yaml --out @out --no-report").err())
+                .contains("All 2 trials are already stored");
     }
 
     private void watch() throws IOException {
@@ -187,7 +189,8 @@ class UsersFilesTest {
         write("compose.yaml", "services: { web: { image: web, deploy: { replicas: 2 } } }\n");
         write("lesson.txt", "$ group 3\n$ start\n! Elect n2.\n! goal: n2 leader\n");
         write("answers/first.txt", Files.readString(folder.resolve("lesson.txt")));
-        assertThat(drydock("run @group.yaml --out @stored --no-report").status()).isZero();
+        assertThat(drydock("run @group.yaml --out @stored --no-report").status())
+                .isZero();
         assertThat(drydock("new lab raft --out @lab").status()).isZero();
         Random random = new Random(seed);
         PlantedFiles files = new PlantedFiles(folder.resolve("out"), random);

@@ -89,8 +89,7 @@ public final class DataFile {
             throw new IllegalArgumentException("the file '" + name + "' must be in UTF-8, not UTF-16, because it has"
                     + " more than " + (LARGEST_KEPT >> 20) + " MiB: save it as UTF-8");
         }
-        return new DataFile(
-                name, decoded(name, end == 0 ? start : Arrays.copyOf(start, end)), Optional.of(source));
+        return new DataFile(name, decoded(name, end == 0 ? start : Arrays.copyOf(start, end)), Optional.of(source));
     }
 
     String name() {

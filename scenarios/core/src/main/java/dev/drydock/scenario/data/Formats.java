@@ -11,8 +11,9 @@ import java.util.stream.IntStream;
  * advice about one of them helps only if the file has the shape of a table.
  */
 public final class Formats {
-    private static final String READ = "Drydock reads tables such as CSV, JSON with one record per line, the logs of nginx,"
-            + " Apache, HAProxy and Envoy, and for 'empirical' the histograms of HdrHistogram and Prometheus";
+    private static final String READ =
+            "Drydock reads tables such as CSV, JSON with one record per line, the logs of nginx,"
+                    + " Apache, HAProxy and Envoy, and for 'empirical' the histograms of HdrHistogram and Prometheus";
 
     private static final Pattern JSON = Pattern.compile("\\s*(\\{|\\[\\s*([{\\[\"\\]]|-?[\\d.]+(e-?\\d+)?\\s*[,\\]]))");
     private static final Pattern NESTED = Pattern.compile("\":\\s*[{\\[]");
@@ -86,7 +87,8 @@ public final class Formats {
                 all.stream().filter(row -> row.line() >= heading.firstLine()).toList();
         Optional<Row> names = heading.row();
         boolean several = names.filter(row -> row.filled() > 1).isPresent();
-        if (names.filter(row -> any(row, several ? Formats::isFigure : Formats::isText)).isPresent()) {
+        if (names.filter(row -> any(row, several ? Formats::isFigure : Formats::isText))
+                .isPresent()) {
             // It may still be a long name above plain values.
             return 2 * below.stream().filter(row -> isValue(row.at(0))).count() > below.size();
         }
@@ -116,7 +118,6 @@ public final class Formats {
     }
 
     private static boolean isText(String cell) {
-        return TEXT.matcher(cell).find()
-                || (WORD.matcher(cell).find() && SPACES.split(cell, -1).length > MOST_WORDS);
+        return TEXT.matcher(cell).find() || (WORD.matcher(cell).find() && SPACES.split(cell, -1).length > MOST_WORDS);
     }
 }

@@ -64,7 +64,8 @@ public record MeasuredTimes(List<Long> nanos, List<Long> counts) {
         }
         List<String> wanted =
                 Stream.concat(named.column().stream(), named.count().stream()).toList();
-        return Histograms.read(file, wanted, named).orElseGet(() -> Table.read(file, wanted, sign, table -> of(table, named)));
+        return Histograms.read(file, wanted, named)
+                .orElseGet(() -> Table.read(file, wanted, sign, table -> of(table, named)));
     }
 
     private static MeasuredTimes of(Table table, Named named) {

@@ -20,7 +20,6 @@ public final class Table {
     private static final int MOST_NAMED = 20;
     private static final Pattern SPACES = Pattern.compile("\\s+");
 
-
     /** Nanoseconds since 1970, status, latency, and bytes out and in. */
     private static final Pattern VEGETA = Pattern.compile("\\d{19},\\d{1,3},\\d+,\\d+,\\d+,");
 
@@ -70,7 +69,8 @@ public final class Table {
      * @param wanted the columns that the user named
      * @param sign the decimal sign, if the user set it
      */
-    public static <T> T read(DataFile file, List<String> wanted, Optional<DecimalSign> sign, Function<Table, T> reader) {
+    public static <T> T read(
+            DataFile file, List<String> wanted, Optional<DecimalSign> sign, Function<Table, T> reader) {
         Histograms.refuseSummary(file);
         Optional<Log> log = Log.of(file);
         if (log.isEmpty() && VEGETA.matcher(file.start()).lookingAt() && wanted.isEmpty()) {

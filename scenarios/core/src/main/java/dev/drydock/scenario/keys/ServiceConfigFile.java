@@ -111,7 +111,9 @@ record ServiceConfigFile(String name, String text, YamlValue at) {
     private GrpcOptions options(Map<String, Object> config, GrpcOptions others) {
         List<Map<String, Object>> policies = new ArrayList<>();
         for (Object each : config.get(POLICIES) instanceof List<?> list ? list : List.of()) {
-            if (each instanceof Map<?, ?> map && map.size() == 1 && map.values().iterator().next() instanceof Map) {
+            if (each instanceof Map<?, ?> map
+                    && map.size() == 1
+                    && map.values().iterator().next() instanceof Map) {
                 policies.add(object(map));
             }
         }

@@ -20,12 +20,12 @@ public record GrpcOptions(
 
     public static final String RING_HASH = "ring_hash_experimental";
 
-    public static final GrpcOptions DEFAULTS =
-            new GrpcOptions(List.of(), Optional.empty(), Optional.empty());
+    public static final GrpcOptions DEFAULTS = new GrpcOptions(List.of(), Optional.empty(), Optional.empty());
 
     public GrpcOptions {
-        loadBalancingConfig =
-                loadBalancingConfig.isEmpty() ? List.of(Map.of(USUAL_POLICY, Map.of())) : List.copyOf(loadBalancingConfig);
+        loadBalancingConfig = loadBalancingConfig.isEmpty()
+                ? List.of(Map.of(USUAL_POLICY, Map.of()))
+                : List.copyOf(loadBalancingConfig);
         if (version.filter(text -> !text.matches("\\d+\\.\\d+\\.\\d+(-\\w+)?")).isPresent()) {
             throw new IllegalArgumentException("version must have three numbers, such as 1.76.0, not " + version.get());
         }

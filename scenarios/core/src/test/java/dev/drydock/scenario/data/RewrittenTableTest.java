@@ -161,7 +161,9 @@ class RewrittenTableTest {
                         Optional.empty()),
                 RecordedArrivals::fromStart,
                 file -> MeasuredSpeeds.of(
-                                Table.read(file, List.of(), Optional.empty(), found -> found), Optional.of("1"), Optional.empty())
+                                Table.read(file, List.of(), Optional.empty(), found -> found),
+                                Optional.of("1"),
+                                Optional.empty())
                         .relative());
         for (Function<DataFile, Object> reader : readers) {
             try {

@@ -134,7 +134,8 @@ class DataFilesTest {
 
     static Stream<String> otherFormats() throws IOException {
         String texts = Files.readString(Path.of("src/test/resources/other-formats.txt"));
-        return Stream.concat(Stream.of(texts.split("~~~\\R", -1)), Stream.of("PK\3\4\0\0xl/", "\1\2\3\0\0\4", "\1\2\3"));
+        return Stream.concat(
+                Stream.of(texts.split("~~~\\R", -1)), Stream.of("PK\3\4\0\0xl/", "\1\2\3\0\0\4", "\1\2\3"));
     }
 
     @ParameterizedTest

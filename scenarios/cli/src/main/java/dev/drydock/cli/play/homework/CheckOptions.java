@@ -120,8 +120,9 @@ public final class CheckOptions {
 
     private int run(Supplier<Report> work, CommandLine command) {
         junit.check();
-        Optional<OutputFile> table =
-                Optional.ofNullable(csv).map(file -> OutputFile.of(OutputKind.SCRIPT_TABLE, file, command).prepared());
+        Optional<OutputFile> table = Optional.ofNullable(csv)
+                .map(file ->
+                        OutputFile.of(OutputKind.SCRIPT_TABLE, file, command).prepared());
         Report report = work.get();
         PrintWriter out = command.getOut();
         out.print(json ? JsonTree.text(report.json()) + "\n" : report.text(Console.style(command)));

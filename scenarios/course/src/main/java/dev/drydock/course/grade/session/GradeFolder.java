@@ -66,7 +66,8 @@ public record GradeFolder(Points points, Path path, Consumer<String> warnings) {
         }
         for (Check check : points.checks()) {
             Optional<Path> input = check.file().map(points::beside);
-            if (input.isPresent() && names.stream().anyMatch(name -> FileTree.isSame(input.get(), path.resolve(name)))) {
+            if (input.isPresent()
+                    && names.stream().anyMatch(name -> FileTree.isSame(input.get(), path.resolve(name)))) {
                 throw new InputException("the file of a check must not be one that grading replaces, but " + input.get()
                         + " is; copy it out of " + path + ", and name the copy in " + points.file());
             }
@@ -74,13 +75,12 @@ public record GradeFolder(Points points, Path path, Consumer<String> warnings) {
     }
 
     private static void checkFree(PendingFolder pending, Collection<String> names) {
-        Optional<Path> other = pending.inspect(
-                own -> names.stream().flatMap(name -> own.inTheWay(name).stream()).findFirst());
+        Optional<Path> other = pending.inspect(own ->
+                names.stream().flatMap(name -> own.inTheWay(name).stream()).findFirst());
         if (other.isPresent()) {
             throw new InputException(OwnFiles.whyKept(other.get()) + "; move it, or choose another folder with --out");
         }
     }
-
 
     /** Replaces the report. */
     public void writeReport(String text) {
@@ -96,7 +96,10 @@ public record GradeFolder(Points points, Path path, Consumer<String> warnings) {
 
     /** Replaces the classes by copies of those in a folder. */
     void writeClasses(Path compiled) {
-        replace(CLASSES, filesIn(compiled, Integer.MAX_VALUE).stream().collect(Collectors.toMap(CLASSES::concat, compiled::resolve)));
+        replace(
+                CLASSES,
+                filesIn(compiled, Integer.MAX_VALUE).stream()
+                        .collect(Collectors.toMap(CLASSES::concat, compiled::resolve)));
     }
 
     /**
@@ -171,7 +174,8 @@ public record GradeFolder(Points points, Path path, Consumer<String> warnings) {
                 + "(, not graded to the end)?: \\S+ of \\S+ points");
         try {
             return Files.isRegularFile(file)
-                    && headline.matcher(TextFile.readData(file, LARGEST_REPORT).replaceAll("\\s+", " ")).find();
+                    && headline.matcher(TextFile.readData(file, LARGEST_REPORT).replaceAll("\\s+", " "))
+                            .find();
         } catch (UnreadableFile other) {
             return false;
         }

@@ -65,7 +65,8 @@ public record Grader(
         Progress progress = new Progress(name, submission, build.classes(), soFar);
         progress.report();
         try (Compiled classes = Compiled.create();
-                Examination examination = examinations.apply(new Examination.Job(points, submission, classes.folder()))) {
+                Examination examination =
+                        examinations.apply(new Examination.Job(points, submission, classes.folder()))) {
             progress.built = shown(examination.build(), submission);
             build.writeClasses(classes.folder());
             if (!progress.built.isPassed()) {
@@ -147,7 +148,8 @@ public record Grader(
                 return Mark.needing(check, other.check());
             }
         }
-        Optional<Path> saved = build.savedScript(check).filter(file -> playsSaved && check.method() instanceof Method.Searches);
+        Optional<Path> saved =
+                build.savedScript(check).filter(file -> playsSaved && check.method() instanceof Method.Searches);
         Outcome outcome = examination.examine(check, seed.map(hidden -> seedOf(check, hidden)), saved);
         return new Mark(check, outcome, build.writeScript(check, outcome));
     }

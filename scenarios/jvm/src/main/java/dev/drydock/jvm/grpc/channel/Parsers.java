@@ -22,7 +22,8 @@ final class Parsers {
             }
             // Gson's advice is for the programmer who calls it.
             throw new InputException(
-                    String.valueOf(e.getCause().getMessage()).replaceAll("^Use JsonReader.* to accept |\\nSee .*", ""), e);
+                    String.valueOf(e.getCause().getMessage()).replaceAll("^Use JsonReader.* to accept |\\nSee .*", ""),
+                    e);
         } catch (ReflectiveOperationException e) {
             throw new LinkageError("JsonParser has changed", e);
         }
