@@ -1,7 +1,5 @@
 package dev.drydock.cli.explore;
 
-import dev.drydock.cli.story.GuestStory;
-import dev.drydock.cli.story.WatchedTrial;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Action;
 import dev.drydock.record.Checks;
@@ -12,6 +10,8 @@ import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.workload.WorkloadCheck;
 import dev.drydock.scenario.Scenario;
+import dev.drydock.scenario.failure.GuestStory;
+import dev.drydock.scenario.failure.WatchedTrial;
 import dev.drydock.scenario.run.TrialSeeds;
 import dev.drydock.trial.TrialSpec;
 import java.util.ArrayList;

@@ -1,12 +1,10 @@
 package dev.drydock.cli.grade;
 
-import dev.drydock.cli.story.GuestStory;
 import dev.drydock.course.grade.examine.Examiner;
 import dev.drydock.course.grade.examine.Prints;
 import dev.drydock.course.grade.session.Worker;
 import dev.drydock.program.Programs;
 import dev.drydock.scenario.Protocols;
-import dev.drydock.scenario.failure.ShortStories;
 import java.util.List;
 
 /** The main class of the child JVM in which a submission runs. */
@@ -24,8 +22,6 @@ public final class GradeWorker {
                 List.of(arguments).subList(1, arguments.length),
                 new Examiner.Host(
                         Boolean.parseBoolean(arguments[0]) ? protocols.allowing(new Programs()) : protocols,
-                        (record, run) ->
-                                GuestStory.ofFailure(record, run).or(() -> ShortStories.ofFailure(record, run)),
                         new Prints()));
     }
 }

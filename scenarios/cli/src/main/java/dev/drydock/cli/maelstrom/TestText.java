@@ -1,6 +1,5 @@
 package dev.drydock.cli.maelstrom;
 
-import dev.drydock.cli.story.GuestStory;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.workload.WorkloadKind;
 import dev.drydock.record.Checks;
@@ -25,6 +24,7 @@ import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.LimitNotes;
 import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.report.wording.Words;
+import dev.drydock.scenario.failure.GuestStory;
 import dev.drydock.scenario.program.SecondName;
 import dev.drydock.verdict.Blame;
 import dev.drydock.verdict.LeftOut;

@@ -1,6 +1,5 @@
 package dev.drydock.cli.run;
 
-import dev.drydock.cli.story.GuestStory;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Interruption;
 import dev.drydock.protocol.text.ThrowSite;
@@ -12,6 +11,7 @@ import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.failure.StoryText;
 import dev.drydock.report.player.PlayerCommand;
 import dev.drydock.report.wording.Failure;
+import dev.drydock.scenario.failure.GuestStory;
 import dev.drydock.scenario.failure.ShortStories;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.run.TrialException;
@@ -27,9 +27,7 @@ record RunStories(ScenarioRun run, RunResults results, Duration limit, Interrupt
 
     /** Returns the search for the story of a run; empty if it gets none, or the user is waiting for it to stop. */
     Optional<ShortStories.Search> searchFor(RunRecord record) {
-        return record.interrupted() || limit.isZero()
-                ? Optional.empty()
-                : GuestStory.ofFailure(record, run).or(() -> ShortStories.ofFailure(record, run));
+        return record.interrupted() || limit.isZero() ? Optional.empty() : ShortStories.ofFailure(record, run);
     }
 
     /** Says in a line which check failed, as the search can take long, and then returns the record with its story. */

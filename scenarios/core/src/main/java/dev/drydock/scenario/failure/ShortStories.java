@@ -32,6 +32,10 @@ public final class ShortStories {
 
     /** Returns the search for the story of a run's first failed check of a group of nodes; empty if there is none. */
     public static Optional<Search> ofFailure(RunRecord record, ScenarioRun run) {
+        return GuestStory.ofFailure(record, run).or(() -> ofProtocol(record, run));
+    }
+
+    private static Optional<Search> ofProtocol(RunRecord record, ScenarioRun run) {
         // Of the checks that have a story, progress matters least.
         List<Failure> failures = new ArrayList<>(Failure.of(record));
         failures.sort(Comparator.comparing(failed -> failed.what().equals(Checks.PROGRESS)));
@@ -70,7 +74,7 @@ public final class ShortStories {
         });
     }
 
-    /** Returns true if the nodes of a variant, from 0, are guests: too slow for the searches of this class. */
+    /** Returns true if the nodes of a variant, from 0, are guests: too slow for a search of schedules. */
     public static boolean hasGuests(ScenarioRun run, int variant) {
         return spec(run, variant).guests().isPresent();
     }

@@ -1,8 +1,8 @@
 package dev.drydock.program.node;
 
 import dev.drydock.program.service.ProgramService;
-import dev.drydock.protocol.Message;
 import dev.drydock.protocol.text.ShortText;
+import dev.drydock.scenario.program.ProgramMessage;
 import java.util.Optional;
 import java.util.StringJoiner;
 import tools.jackson.core.JacksonException;
@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param body a JSON object on one line
  * @param asked what a service's reply answers; empty for other messages. No program sees it
  */
-public record Envelope(String src, String dest, String body, Optional<Asked> asked) implements Message {
+public record Envelope(String src, String dest, String body, Optional<Asked> asked) implements ProgramMessage {
     /** Numbers reach their receiver as they were written. */
     static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS, DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -122,6 +122,11 @@ public record Envelope(String src, String dest, String body, Optional<Asked> ask
         return value.isArray() && text.length() > LONGEST_VALUE
                 ? "[" + value.size() + (value.size() == 1 ? " item]" : " items]")
                 : ShortText.start(text, LONGEST_VALUE);
+    }
+
+    @Override
+    public Optional<ServiceCall> call() {
+        return asked.map(it -> new ServiceCall(src, it.request().content(), content(), it.remark()));
     }
 
     @Override

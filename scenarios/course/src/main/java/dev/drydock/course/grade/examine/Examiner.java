@@ -6,10 +6,7 @@ import dev.drydock.course.grade.Outcome;
 import dev.drydock.course.grade.submission.Build;
 import dev.drydock.course.grade.submission.StudentClasses;
 import dev.drydock.protocol.ProtocolProvider;
-import dev.drydock.record.RunRecord;
 import dev.drydock.scenario.Protocols;
-import dev.drydock.scenario.failure.ShortStories;
-import dev.drydock.scenario.run.ScenarioRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLClassLoader;
@@ -26,13 +23,9 @@ public final class Examiner implements Examination {
      * What the command line adds.
      *
      * @param protocols the built-in ones, which start programs if the user has consented
-     * @param stories finds the search for the short story of a failed run
      * @param prints where the standard streams go
      */
-    public record Host(
-            Protocols protocols,
-            BiFunction<RunRecord, ScenarioRun, Optional<ShortStories.Search>> stories,
-            Prints prints) {}
+    public record Host(Protocols protocols, Prints prints) {}
 
     private final Job job;
     private final Host host;
@@ -40,7 +33,7 @@ public final class Examiner implements Examination {
 
     /** Creates an examiner that starts no programs and keeps no prints, for code that is trusted. */
     public Examiner(Job job) {
-        this(job, new Host(Protocols.builtIn(), ShortStories::ofFailure, new Prints()));
+        this(job, new Host(Protocols.builtIn(), new Prints()));
     }
 
     public Examiner(Job job, Host host) {

@@ -60,7 +60,9 @@ final class ScenarioCheck {
         });
         bench.job().submission().program().ifPresent(program -> {
             String run = "nodes.program.run="
-                    + ChildOptions.fitted(program.run(), System.getenv()).stream().map(YamlPrinter::flow).collect(Collectors.joining(",", "[", "]"));
+                    + ChildOptions.fitted(program.run(), System.getenv()).stream()
+                            .map(YamlPrinter::flow)
+                            .collect(Collectors.joining(",", "[", "]"));
             settings.add(Setting.parse(run));
             settings.add(Setting.parse("nodes.program.folder="
                     + YamlPrinter.flow(bench.job().submission().folder().toString())));
@@ -108,7 +110,7 @@ final class ScenarioCheck {
                 .toList();
         return failures.isEmpty()
                 ? Outcome.notChecked(undecided(record)).withOptions(options)
-                : told(String.join("\n", failures), bench.host().stories().apply(record, run));
+                : told(String.join("\n", failures), ShortStories.ofFailure(record, run));
     }
 
     private ScenarioRun read(Method.Scenario method) {

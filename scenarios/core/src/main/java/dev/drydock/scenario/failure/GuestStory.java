@@ -1,6 +1,5 @@
-package dev.drydock.cli.story;
+package dev.drydock.scenario.failure;
 
-import dev.drydock.cli.story.Shortening.Failing;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Checks;
@@ -14,7 +13,7 @@ import dev.drydock.report.wording.Moment;
 import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
-import dev.drydock.scenario.failure.ShortStories;
+import dev.drydock.scenario.failure.Shortening.Failing;
 import dev.drydock.scenario.program.ProgramOptions;
 import dev.drydock.scenario.program.SecondName;
 import dev.drydock.scenario.run.RunPrograms;
@@ -27,7 +26,8 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
 /**
- * The search for the short story of a trial of guests.
+ * The search for the short story of a trial of guests. Their steps are slow and their states cannot be copied, so the scenario
+ * is reduced, and not the schedule: each candidate is a file with listed requests and faults, which runs as an ordinary trial.
  *
  * @param scenario without a sweep
  * @param check the one that failed, of which {@link #tells} is true
@@ -46,7 +46,7 @@ public record GuestStory(Scenario scenario, Protocols protocols, TrialRecord tri
     }
 
     /** Returns the search for a run's first failure; empty unless guests fail a check that gets a story. */
-    public static Optional<ShortStories.Search> ofFailure(RunRecord record, ScenarioRun run) {
+    static Optional<ShortStories.Search> ofFailure(RunRecord record, ScenarioRun run) {
         return Failure.of(record).stream()
                 .filter(failed -> failed.first().isPresent() && tells(failed.what()))
                 .findFirst()

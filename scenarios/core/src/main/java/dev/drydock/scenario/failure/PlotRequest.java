@@ -1,4 +1,4 @@
-package dev.drydock.cli.story;
+package dev.drydock.scenario.failure;
 
 import dev.drydock.protocol.Command;
 import dev.drydock.protocol.KeyValueCommand;

@@ -1,4 +1,4 @@
-package dev.drydock.cli.story;
+package dev.drydock.scenario.failure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;

@@ -1,4 +1,4 @@
-package dev.drydock.cli.story;
+package dev.drydock.scenario.failure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,7 +9,6 @@ import dev.drydock.record.TrialRecord;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.scenario.Scenario;
-import dev.drydock.scenario.failure.ShortStories;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.run.TrialSeeds;
 import dev.drydock.scenario.text.ScenarioText;
@@ -234,7 +233,7 @@ class GuestStoryTest {
     @Test
     void theSearchIsDeterministicAndKeepsItsBestStoryWhenItIsStopped() {
         ScenarioRun run = read(FLOOD + PARTITIONS);
-        ShortStories.Search search = GuestStory.ofFailure(run.run(), run).orElseThrow();
+        ShortStories.Search search = ShortStories.ofFailure(run.run(), run).orElseThrow();
         AtomicInteger asked = new AtomicInteger();
 
         ShortStory whole = search.until(() -> asked.incrementAndGet() < 0).orElseThrow();
@@ -259,7 +258,7 @@ class GuestStoryTest {
                     ScenarioRun run =
                             read(FLOOD.replace("broadcast", "unique-ids").replace("12s", duration));
                     AtomicInteger asked = new AtomicInteger();
-                    ShortStory story = GuestStory.ofFailure(run.run(), run)
+                    ShortStory story = ShortStories.ofFailure(run.run(), run)
                             .orElseThrow()
                             .until(() -> asked.incrementAndGet() < 0)
                             .orElseThrow();
@@ -285,7 +284,7 @@ class GuestStoryTest {
     /** Returns the steps of a story that had no time, once its file has failed in the same way. */
     private List<String> recorded(String scenario, String check) {
         ScenarioRun run = read(scenario);
-        GuestStory search = (GuestStory) GuestStory.ofFailure(run.run(), run).orElseThrow();
+        GuestStory search = (GuestStory) ShortStories.ofFailure(run.run(), run).orElseThrow();
         ShortStory story = search.until(() -> true).orElseThrow();
 
         assertThat(story.violation()).startsWith("the check '" + check);

@@ -1,8 +1,6 @@
-package dev.drydock.cli.story;
+package dev.drydock.scenario.failure;
 
-import dev.drydock.cli.story.Shortening.Failing;
 import dev.drydock.engine.node.guest.GuestMessage;
-import dev.drydock.program.node.Envelope;
 import dev.drydock.protocol.Command;
 import dev.drydock.protocol.CommandText;
 import dev.drydock.protocol.KeyValueCommand;
@@ -18,6 +16,9 @@ import dev.drydock.record.ShortStory;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.report.wording.FaultEvents;
 import dev.drydock.report.wording.Words;
+import dev.drydock.scenario.failure.Shortening.Failing;
+import dev.drydock.scenario.program.ProgramMessage;
+import dev.drydock.scenario.program.ProgramMessage.ServiceCall;
 import dev.drydock.scenario.program.SecondName;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -233,25 +234,19 @@ final class StoryWords {
 
     private static String call(WatchedTrial trial, WatchedTrial.ServiceReply reply) {
         return ofProgram(reply)
-                .flatMap(answer -> answer.asked()
-                        .map(asked -> reply.to() + " asks " + answer.src() + " \""
-                                + asked.request().content()
-                                + "\" and gets \"" + answer.content() + "\""
-                                + (asked.remark().isEmpty() ? "." : "; " + asked.remark() + ".")))
+                .map(call -> reply.to() + " asks " + call.service() + " \"" + call.request() + "\" and gets \""
+                        + call.reply() + "\"" + (call.remark().isEmpty() ? "." : "; " + call.remark() + "."))
                 .orElseGet(() -> reply.to() + " receives "
                         + ShortText.start(trial.describe(reply.message()), LONGEST_MESSAGE) + ".");
     }
 
     private static String remark(WatchedTrial.ServiceReply reply) {
-        return ofProgram(reply)
-                .flatMap(Envelope::asked)
-                .map(Envelope.Asked::remark)
-                .orElse("");
+        return ofProgram(reply).map(ServiceCall::remark).orElse("");
     }
 
-    private static Optional<Envelope> ofProgram(WatchedTrial.ServiceReply reply) {
-        return reply.message() instanceof GuestMessage message && message.body() instanceof Envelope answer
-                ? Optional.of(answer)
+    private static Optional<ServiceCall> ofProgram(WatchedTrial.ServiceReply reply) {
+        return reply.message() instanceof GuestMessage message && message.body() instanceof ProgramMessage answer
+                ? answer.call()
                 : Optional.empty();
     }
 
