@@ -11,7 +11,7 @@
   </parent>
   <artifactId>drydock-cli</artifactId>
   <name>Drydock: command line</name>
-  <description>The commands, and what turns a scenario into a live run.</description>
+  <description>The commands.</description>
 
   <properties>
     <test.forks>2</test.forks>
@@ -25,6 +25,10 @@
     <dependency>
       <groupId>dev.drydock</groupId>
       <artifactId>drydock-live</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.drydock</groupId>
+      <artifactId>drydock-live-runs</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.drydock</groupId>
