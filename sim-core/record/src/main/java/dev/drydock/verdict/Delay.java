@@ -6,8 +6,8 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.TimeSpent;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.record.cause.CauseTrait;
 import dev.drydock.record.course.MessageMeasures;
-import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.QueueMeasures;
 import java.util.Comparator;
 import java.util.List;
@@ -29,11 +29,6 @@ public record Delay(
 
     private static final List<String> OF_OUTAGES = List.of(Measures.OUTAGE, Measures.UNAVAILABILITY, Measures.RECOVERY);
 
-    /** How the names of the parts end that are lost for lack of processor time. */
-    private static final List<String> OF_PROCESSORS = List.of("throttled", "cores-shared");
-
-    private static final List<String> OF_TROUBLES = List.of("servers.faults", "servers.pauses");
-
     /** Measures of a queue that grow with the wait of its slowest messages. */
     private static final List<String> OF_BACKLOGS = List.of(
             QueueMeasures.LAG_MEAN,
@@ -43,15 +38,6 @@ public record Delay(
             QueueMeasures.AGE,
             QueueMeasures.CATCH_UP);
 
-    /** The names of the parts in which a partition has no working consumer. */
-    private static final List<String> OF_PAUSES = List.of(
-            "rebalance",
-            "consumer-stopped",
-            "consumer-crashed",
-            "consumer-frozen",
-            "machine-died",
-            "killed-after-grace");
-
     /** A variant with a lower latency, and what its requests spend on the part. */
     public record Relief(VariantRecord variant, double nanos) {}
 
@@ -60,7 +46,7 @@ public record Delay(
         return largest(measure, variants)
                 .filter(delay -> !isOwn(delay.part))
                 .filter(delay -> !isPause(measure)
-                        || (OF_PAUSES.contains(delay.part.cause().name())
+                        || (delay.part.cause().is(CauseTrait.PAUSE)
                                 && delay.part.nanos(true)
                                         >= MOST
                                                 * summary(delay.variant, measure)
@@ -74,7 +60,7 @@ public record Delay(
     }
 
     private static boolean isOwn(TimeSpent.Part part) {
-        return part.cause().name().equals(OperationCause.UNCONTROLLED.id());
+        return part.cause().is(CauseTrait.OWN_DELAY);
     }
 
     private static boolean isPause(Measure measure) {
@@ -115,17 +101,14 @@ public record Delay(
 
     /** The load and the capacity alone would make a called service look too small, if it is a fault that holds it up. */
     private boolean explainsOverload() {
-        return Overload.isAnywhere(variant)
-                && !part.cause().keyOwner().isEmpty()
-                && OF_TROUBLES.contains(part.cause().key());
+        return Overload.isAnywhere(variant) && part.cause().is(CauseTrait.CALLEE_FAULT);
     }
 
     /** A limit or a neighbour is worth naming even if the sweep makes no difference to it. */
     private static boolean lacksProcessor(Measure measure, VariantRecord variant) {
         return time(measure, variant)
                 .flatMap(time -> alone(variant, time, bands(measure).getLast()))
-                .filter(delay ->
-                        OF_PROCESSORS.stream().anyMatch(delay.part.cause().name()::endsWith))
+                .filter(delay -> delay.part.cause().is(CauseTrait.LACK_OF_CPU))
                 .isPresent();
     }
 

@@ -5,6 +5,7 @@ import dev.drydock.record.CauseSummary;
 import dev.drydock.record.Fate;
 import dev.drydock.record.Measures;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.record.cause.CauseTrait;
 import dev.drydock.record.course.QueueMeasures;
 import java.util.Comparator;
 import java.util.List;
@@ -13,8 +14,6 @@ import java.util.function.Predicate;
 
 /** Finds what kept an autoscaler from adding replicas, where that completes another cause. */
 public final class HeldAutoscaler {
-    /** The keys of the causes that more replicas would relieve. */
-    private static final List<String> RELIEVED_BY_REPLICAS = List.of("autoscale", "holdsCore", "cpuLimit");
 
     private static final double OFTEN = 0.2;
     private static final double MOSTLY = 0.5;
@@ -45,7 +44,7 @@ public final class HeldAutoscaler {
     }
 
     private static Optional<CauseSummary> beside(Cause cause, VariantRecord variant, double often) {
-        return RELIEVED_BY_REPLICAS.contains(cause.key())
+        return cause.is(CauseTrait.NEEDS_REPLICAS)
                 ? largest(variant, held -> held.share() > often)
                 : largest(variant, held -> held.share() > MOSTLY && hasBottleneck(variant));
     }

@@ -108,14 +108,13 @@ final class CauseTally {
 
         private static TimeSpent.Part sum(TimeSpent.Part sum, TimeSpent.Part more) {
             Cause cause = sum.slowestNanos() > 0 ? sum.cause() : more.cause();
-            return new TimeSpent.Part(
-                    cause, sum.medianNanos() + more.medianNanos(), sum.slowestNanos() + more.slowestNanos());
+            return TimeSpent.Part.of(cause, band -> sum.nanos(band) + more.nanos(band));
         }
 
         TimeSpent mean() {
             List<TimeSpent.Part> parts = new ArrayList<>();
             for (TimeSpent.Part sum : sums.values()) {
-                parts.add(new TimeSpent.Part(sum.cause(), sum.medianNanos() / trials, sum.slowestNanos() / trials));
+                parts.add(TimeSpent.Part.of(sum.cause(), band -> sum.nanos(band) / trials));
             }
             String largest = examples.keySet().stream()
                     .max(Comparator.comparingDouble(name -> sums.get(name).slowestNanos()))

@@ -3,13 +3,16 @@ package dev.drydock.record.course;
 import dev.drydock.record.Cause;
 import dev.drydock.record.Population;
 import dev.drydock.record.TimeSpent;
+import dev.drydock.record.TimeSpent.Band;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntFunction;
 
 /**
- * Finds where the time went, for the requests around the median and for the slowest percent. Its user numbers the parts
+ * Finds where the time went, for the requests in each {@link Band} of latency. Its user numbers the parts
  * of a request's time from 0:
  *
  * <pre>{@code
@@ -36,9 +39,6 @@ public final class TimeSplit {
     private static final int MAX_GAP = 61;
 
     private static final double SLOW_FROM = 0.98;
-    private static final double SLOWEST_FROM = 0.99;
-    private static final double MEDIAN_FROM = 0.45;
-    private static final double MEDIAN_UNTIL = 0.55;
 
     /** The requests of about the same latency. */
     private static final class Bin {
@@ -158,13 +158,17 @@ public final class TimeSplit {
                 }
             }
         }
-        double[] median = means(ordered, MEDIAN_FROM, MEDIAN_UNTIL);
-        double[] slowest = means(ordered, SLOWEST_FROM, 1);
+        Map<Band, double[]> means = new EnumMap<>(Band.class);
+        for (Band band : Band.values()) {
+            means.put(band, means(ordered, band.from, band.until));
+        }
+        double[] slowest = means.get(Band.SLOWEST);
         List<TimeSpent.Part> spent = new ArrayList<>();
         int largest = 0;
         for (int part = 0; part < parts; part++) {
-            if (median[part] > 0 || slowest[part] > 0) {
-                spent.add(new TimeSpent.Part(causes.apply(part), median[part], slowest[part]));
+            int number = part;
+            if (means.get(Band.ALL)[part] > 0) {
+                spent.add(TimeSpent.Part.of(causes.apply(part), band -> means.get(band)[number]));
             }
             largest = slowest[part] > slowest[largest] ? part : largest;
         }
@@ -197,7 +201,7 @@ public final class TimeSplit {
         double most = 0;
         long below = 0;
         for (Bin bin : ordered) {
-            double adds = bin.spent(part) / bin.requests * inside(below, bin, SLOWEST_FROM, 1);
+            double adds = bin.spent(part) / bin.requests * inside(below, bin, Band.SLOWEST.from, 1);
             if (adds > most) {
                 most = adds;
                 best = bin;

@@ -1,7 +1,10 @@
 package dev.drydock.record.files;
 
+import dev.drydock.record.cause.CauseTrait;
 import java.util.List;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Adds to a stored run the components that records of format 1 may lack, with the values that mean "none". */
@@ -51,7 +54,11 @@ final class LaterComponents {
     private static void fillCauses(JsonNode owner) {
         lists(owner, "causes", "times");
         owner.path("causes").forEach(LaterComponents::fillCause);
-        owner.path("times").forEach(time -> time.path("parts").forEach(LaterComponents::fillCause));
+        owner.path("times")
+                .forEach(time -> time.path("parts").forEach(part -> {
+                    lists(part, "otherNanos");
+                    fillCause(part);
+                }));
     }
 
     private static void fillCause(JsonNode holder) {
@@ -62,7 +69,30 @@ final class LaterComponents {
             if (!cause.has("keyOwner")) {
                 cause.put("keyOwner", "");
             }
+            if (!cause.has("traits")) {
+                ArrayNode traits = cause.putArray("traits");
+                Stream.of(CauseTrait.values())
+                        .filter(trait -> had(cause, trait))
+                        .forEach(trait -> traits.add(trait.name()));
+            }
         }
+    }
+
+    /** Infers a trait of a cause that was stored without any, from its name and its key. */
+    private static boolean had(JsonNode cause, CauseTrait trait) {
+        String name = cause.path("name").asString("");
+        String key = cause.path("key").asString("");
+        return switch (trait) {
+            case WORK -> key.equals("work");
+            case LACK_OF_CPU -> name.matches(".*(throttled|cores-shared)");
+            case CALLEE_FAULT ->
+                key.matches("servers.(faults|pauses)")
+                        && !cause.path("keyOwner").asString("").isEmpty();
+            case PAUSE -> name.matches("rebalance|consumer-(stopped|crashed|frozen)|machine-died|killed-after-grace");
+            case OWN_DELAY -> name.equals("uncontrolled");
+            case NEEDS_REPLICAS -> key.matches("autoscale|holdsCore|cpuLimit");
+            case SHORTAGE -> cause.path("shortage").asBoolean(false);
+        };
     }
 
     /** @throws ClassCastException if the tree is not that of a live record */

@@ -1,0 +1,19 @@
+package dev.drydock.record.cause;
+
+/** What the rules of an answer need to know about a cause. A cause has the traits of all the kinds that it consists of. */
+public enum CauseTrait {
+    /** The work that was asked for, as opposed to a wait. */
+    WORK,
+    /** Time that is lost to a CPU limit, or to other threads on the machine. */
+    LACK_OF_CPU,
+    /** A fault or a pause of a called service. */
+    CALLEE_FAULT,
+    /** A partition or a queue has no working consumer. */
+    PAUSE,
+    /** Includes Drydock's own delay. */
+    OWN_DELAY,
+    /** An autoscaler could relieve it by adding replicas. */
+    NEEDS_REPLICAS,
+    /** Keeps an autoscaler from adding replicas that are needed. */
+    SHORTAGE
+}
