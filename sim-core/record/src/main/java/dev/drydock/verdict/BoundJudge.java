@@ -33,8 +33,8 @@ public record BoundJudge(List<Bound> bounds, Observed observed) {
     /** With fewer requests than this expected beyond a percentile, 1 of 20 samples has none at all. */
     private static final double FEW_BEYOND = 3;
 
-    /** Returns what each rule says about a bound, in each service; the finding that decides comes first. */
-    public List<Finding> findings(Bound bound) {
+    /** Returns what each rule says about a bound, in each service; the ruling that decides comes first. */
+    public List<Ruling> rulings(Bound bound) {
         List<Bound> covered = observed.covered(bound).stream()
                 .filter(each -> summary(each).isPresent()
                         || LeftOut.all(each.measure(), observed::summary).isPresent())
@@ -42,12 +42,12 @@ public record BoundJudge(List<Bound> bounds, Observed observed) {
         return (covered.isEmpty() ? List.of(bound) : covered)
                 .stream()
                         .flatMap(each -> ofService(each, each.equals(bound)))
-                        .sorted(Finding.DECISIVE_FIRST)
+                        .sorted(Ruling.DECISIVE_FIRST)
                         .toList();
     }
 
-    private Stream<Finding> ofService(Bound bound, boolean written) {
-        Optional<Finding> losses = losses(bound);
+    private Stream<Ruling> ofService(Bound bound, boolean written) {
+        Optional<Ruling> losses = losses(bound);
         return Stream.of(
                         Optional.of(value(bound, written)),
                         steadyState(bound),
@@ -77,30 +77,30 @@ public record BoundJudge(List<Bound> bounds, Observed observed) {
     }
 
     /** @param written false for a further service, which may be called so rarely that some trials have no value */
-    private Finding value(Bound bound, boolean written) {
+    private Ruling value(Bound bound, boolean written) {
         Optional<MeasureSummary> measured = summary(bound);
-        Finding finding = measured.filter(found -> !written || found.samples().size() == observed.trials())
+        Ruling ruling = measured.filter(found -> !written || found.samples().size() == observed.trials())
                 .map(found -> ofMean(bound, found))
-                .orElseGet(() -> new Finding(bound, Cause.NO_VALUE, Status.UNDECIDED, measured, bound.value()));
-        if (finding.status() == Status.BROKEN || !bound.isUpper()) {
-            return finding;
+                .orElseGet(() -> new Ruling(bound, Cause.NO_VALUE, Status.UNDECIDED, measured, bound.value()));
+        if (ruling.status() == Status.BROKEN || !bound.isUpper()) {
+            return ruling;
         }
         return observed.withUnanswered(bound.measure().name())
                 .filter(all -> measured.filter(found -> found.samples().equals(all.samples()))
                         .isEmpty())
                 .filter(all -> exceeds(all.mean().value(), bound))
-                .map(all -> new Finding(bound, Cause.UNANSWERED, Status.BROKEN, Optional.of(all), bound.value()))
-                .or(() -> finding.status() == Status.HELD ? unfinished(finding) : Optional.empty())
-                .orElse(finding);
+                .map(all -> new Ruling(bound, Cause.UNANSWERED, Status.BROKEN, Optional.of(all), bound.value()))
+                .or(() -> ruling.status() == Status.HELD ? unfinished(ruling) : Optional.empty())
+                .orElse(ruling);
     }
 
     /** If some times had not ended, the mean is a lower bound: a result that a larger mean could change is undecided. */
-    private static Finding ofMean(Bound bound, MeasureSummary found) {
+    private static Ruling ofMean(Bound bound, MeasureSummary found) {
         double mean = found.mean().value();
         boolean settled = !found.hasLowerBounds()
                 || mean > bound.value()
                 || (mean == bound.value() && bound.comparison() == Bound.Comparison.AT_LEAST);
-        return new Finding(
+        return new Ruling(
                 bound,
                 found.hasLowerBounds() ? Cause.NOT_OVER : Cause.VALUE,
                 settled ? status(bound.isMetBy(mean)) : Status.UNDECIDED,
@@ -108,20 +108,20 @@ public record BoundJudge(List<Bound> bounds, Observed observed) {
                 bound.value());
     }
 
-    /** Returns a finding if a bound on errors holds only because some requests had not ended yet. */
-    private Optional<Finding> unfinished(Finding held) {
+    /** Returns a ruling if a bound on errors holds only because some requests had not ended yet. */
+    private Optional<Ruling> unfinished(Ruling held) {
         Bound bound = held.bound();
         double mean = held.samples().orElseThrow().mean().value();
         return LeftOut.all(bound.measure(), observed::summary)
                 .filter(out -> !bound.measure().is(Traits.Kind.LATENCY) && exceeds(mean + out.share(), bound))
-                .map(out -> new Finding(bound, Cause.UNFINISHED, Status.UNDECIDED, held.samples(), bound.value()));
+                .map(out -> new Ruling(bound, Cause.UNFINISHED, Status.UNDECIDED, held.samples(), bound.value()));
     }
 
     /**
      * A longer trial would break a demand on what grows with the backlog. Whether it would break another demand, such as
      * one on the goodput, is unknown.
      */
-    private Optional<Finding> steadyState(Bound bound) {
+    private Optional<Ruling> steadyState(Bound bound) {
         Measure measure = bound.measure();
         if (!bound.isDemand() || Overload.isMeasure(measure) || Allowances.ofOverload(bounds)) {
             return Optional.empty();
@@ -129,7 +129,7 @@ public record BoundJudge(List<Bound> bounds, Observed observed) {
         Status without = Overload.raises(measure) ? Status.BROKEN : Status.UNDECIDED;
         return Overload.share(measure, observed::summary)
                 .filter(share -> share.max() > 0)
-                .map(share -> new Finding(
+                .map(share -> new Ruling(
                         bound,
                         Cause.BACKLOG,
                         Overload.isMost(share) ? without : Status.HELD,
@@ -137,7 +137,7 @@ public record BoundJudge(List<Bound> bounds, Observed observed) {
                         Overload.MOST));
     }
 
-    private Optional<Finding> losses(Bound bound) {
+    private Optional<Ruling> losses(Bound bound) {
         Measure measure = bound.measure();
         if (!countsLosses(bound)) {
             return Optional.empty();
@@ -146,7 +146,7 @@ public record BoundJudge(List<Bound> bounds, Observed observed) {
         return LeftOut.all(measure, observed::summary).map(out -> atMost(bound, Cause.LOST, out.summary(), allowed));
     }
 
-    private Optional<Finding> late(Bound bound, Optional<Finding> losses) {
+    private Optional<Ruling> late(Bound bound, Optional<Ruling> losses) {
         return observed.late(bound)
                 .filter(share -> share.max() > 0)
                 .filter(share -> losses.filter(lost -> lost.status() == Status.BROKEN && lost.isSure())
@@ -154,12 +154,12 @@ public record BoundJudge(List<Bound> bounds, Observed observed) {
                 .map(share -> atMost(bound, Cause.LATE, share, LateShare.allowed(bound.measure())));
     }
 
-    private Optional<Finding> fewRequests(Bound bound) {
+    private Optional<Ruling> fewRequests(Bound bound) {
         return summary(bound)
                 .filter(found -> bound.isUpper())
                 .flatMap(found -> PooledPercentile.of(found, observed.latencies()))
                 .filter(pooled -> pooled.varies() && pooled.beyond() < FEW_BEYOND)
-                .map(pooled -> new Finding(
+                .map(pooled -> new Ruling(
                         bound,
                         Cause.FEW_REQUESTS,
                         Status.HELD,
@@ -167,8 +167,8 @@ public record BoundJudge(List<Bound> bounds, Observed observed) {
                         FEW_BEYOND / pooled.beyond()));
     }
 
-    private static Finding atMost(Bound bound, Cause cause, MeasureSummary share, double allowed) {
-        return new Finding(bound, cause, status(share.mean().value() <= allowed), Optional.of(share), allowed);
+    private static Ruling atMost(Bound bound, Cause cause, MeasureSummary share, double allowed) {
+        return new Ruling(bound, cause, status(share.mean().value() <= allowed), Optional.of(share), allowed);
     }
 
     private static boolean exceeds(double value, Bound bound) {

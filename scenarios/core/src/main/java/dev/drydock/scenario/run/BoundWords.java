@@ -20,9 +20,9 @@ import dev.drydock.scenario.Expect;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.verdict.Bound;
 import dev.drydock.verdict.BoundJudge;
-import dev.drydock.verdict.Finding;
 import dev.drydock.verdict.LeftOut;
 import dev.drydock.verdict.PooledPercentile;
+import dev.drydock.verdict.Ruling;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,9 +35,9 @@ record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
     private static final int MAX_NAMED = 3;
 
     Expectation result(Expect.Bound expect) {
-        List<Finding> findings = judge.findings(expect.rule());
-        Finding decisive = findings.getFirst();
-        String detail = where(decisive) + detail(decisive) + leftOut(decisive) + alsoHolds(findings);
+        List<Ruling> rulings = judge.rulings(expect.rule());
+        Ruling decisive = rulings.getFirst();
+        String detail = where(decisive) + detail(decisive) + leftOut(decisive) + alsoHolds(rulings);
         Verdict verdict = switch (decisive.status()) {
             case HELD -> Verdict.held(expect.text(), new Evidence(trials(), "trial"), detail);
             case BROKEN -> Verdict.broken(expect.text(), detail);
@@ -47,43 +47,43 @@ record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
     }
 
     /** Names the service, unless the bound does or there is only one. */
-    private String where(Finding finding) {
-        Measure measure = finding.bound().measure();
-        boolean open = finding.bound().unnamed()
+    private String where(Ruling ruling) {
+        Measure measure = ruling.bound().measure();
+        boolean open = ruling.bound().unnamed()
                 && measure.traits().ownable()
                 && (!measure.owner().isEmpty()
-                        || (services.size() > 1 && finding.samples().isPresent()));
-        return open ? "in " + owner(finding) + ", " : "";
+                        || (services.size() > 1 && ruling.samples().isPresent()));
+        return open ? "in " + owner(ruling) + ", " : "";
     }
 
-    private String owner(Finding finding) {
-        String owner = finding.bound().measure().owner();
+    private String owner(Ruling ruling) {
+        String owner = ruling.bound().measure().owner();
         return owner.isEmpty() ? EntryMeasures.entry(services).orElse("") : owner;
     }
 
-    private String alsoHolds(List<Finding> findings) {
-        String named = owner(findings.getFirst());
-        List<String> others = findings.stream()
+    private String alsoHolds(List<Ruling> rulings) {
+        String named = owner(rulings.getFirst());
+        List<String> others = rulings.stream()
                 .map(this::owner)
                 .filter(owner -> !owner.equals(named))
                 .distinct()
                 .sorted()
                 .toList();
-        if (others.isEmpty() || findings.getFirst().status() != Status.HELD) {
+        if (others.isEmpty() || rulings.getFirst().status() != Status.HELD) {
             return "";
         }
         return "; also holds in "
                 + (others.size() > MAX_NAMED ? others.size() + " others" : Words.listed(others, "and"));
     }
 
-    private String detail(Finding finding) {
-        Bound bound = finding.bound();
-        if (finding.samples().isEmpty()) {
+    private String detail(Ruling ruling) {
+        Bound bound = ruling.bound();
+        if (ruling.samples().isEmpty()) {
             return trials() == 1 ? "the trial had no value" : "none of " + trials() + " trials had a value";
         }
-        MeasureSummary samples = finding.samples().get();
-        return switch (finding.cause()) {
-            case VALUE -> seen(samples) + doubt(finding);
+        MeasureSummary samples = ruling.samples().get();
+        return switch (ruling.cause()) {
+            case VALUE -> seen(samples) + doubt(ruling);
             case UNANSWERED ->
                 (bound.measure().unit() == Unit.NANOSECONDS ? "more than " : "")
                         + Quantities.format(
@@ -91,10 +91,10 @@ record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
                         + ", counting the " + things(bound) + " that were never "
                         + (noun(bound).equals(MessageMeasures.NOUN) ? "handled" : "answered");
             case NOT_OVER -> notOver(samples);
-            case BACKLOG -> measured(bound) + backlog(finding, samples);
+            case BACKLOG -> measured(bound) + backlog(ruling, samples);
             case LOST ->
-                measured(bound) + LeftOutWords.withoutOwner(new LeftOut(samples)) + allowed(finding) + close(finding);
-            case LATE -> measured(bound) + late(bound, samples) + allowed(finding) + close(finding);
+                measured(bound) + LeftOutWords.withoutOwner(new LeftOut(samples)) + allowed(ruling) + close(ruling);
+            case LATE -> measured(bound) + late(bound, samples) + allowed(ruling) + close(ruling);
             case UNFINISHED ->
                 measured(bound)
                         + LeftOutWords.withoutOwner(LeftOut.all(bound.measure(), judge.observed()::summary)
@@ -106,18 +106,18 @@ record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
     }
 
     /** Says if all trials together are on the other side of the bound, or else if the interval reaches across it. */
-    private String doubt(Finding finding) {
-        boolean held = finding.status() == Status.HELD;
+    private String doubt(Ruling ruling) {
+        boolean held = ruling.status() == Status.HELD;
         return PooledPercentile.of(
-                        finding.samples().orElseThrow(), judge.observed().latencies())
-                .filter(pooled -> finding.bound().isMetBy(pooled.nanos()) != held)
+                        ruling.samples().orElseThrow(), judge.observed().latencies())
+                .filter(pooled -> ruling.bound().isMetBy(pooled.nanos()) != held)
                 .map(pooled ->
                         ", but " + Means.pooled(pooled) + ", which would " + (held ? "break" : "meet") + " the bound")
-                .orElse(close(finding));
+                .orElse(close(ruling));
     }
 
-    private static String close(Finding finding) {
-        return finding.isClose() ? "; the interval reaches across the bound, run more trials to be sure" : "";
+    private static String close(Ruling ruling) {
+        return ruling.isClose() ? "; the interval reaches across the bound, run more trials to be sure" : "";
     }
 
     private String notOver(MeasureSummary samples) {
@@ -128,11 +128,11 @@ record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
                 + Quantities.value(samples.mean(), samples.measure().unit()) + ": " + open;
     }
 
-    private String backlog(Finding finding, MeasureSummary overloaded) {
+    private String backlog(Ruling ruling, MeasureSummary overloaded) {
         long growing = overloaded.samples().stream().filter(value -> value == 1).count();
         String where = growing == trials() ? "" : " in " + growing + " of " + CountText.grouped(trials(), "trial");
         return "there is no steady state" + where
-                + switch (finding.status()) {
+                + switch (ruling.status()) {
                     case BROKEN -> ", and no such bound holds while the backlog grows";
                     case UNDECIDED ->
                         ", so it may not last; if the overload is intended, add overloaded = 100% to expect";
@@ -160,15 +160,15 @@ record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
         return noun(bound) + "s";
     }
 
-    private static String allowed(Finding finding) {
-        return ", and the bound allows " + (finding.limit() == 0 ? "none" : Quantities.percent(finding.limit()));
+    private static String allowed(Ruling ruling) {
+        return ", and the bound allows " + (ruling.limit() == 0 ? "none" : Quantities.percent(ruling.limit()));
     }
 
-    /** Names the requests that the measure leaves out, unless the finding is about them. */
-    private String leftOut(Finding finding) {
-        return List.of(Cause.UNANSWERED, Cause.LOST, Cause.UNFINISHED).contains(finding.cause())
+    /** Names the requests that the measure leaves out, unless the ruling is about them. */
+    private String leftOut(Ruling ruling) {
+        return List.of(Cause.UNANSWERED, Cause.LOST, Cause.UNFINISHED).contains(ruling.cause())
                 ? ""
-                : LeftOut.of(finding.bound().measure(), judge.observed()::summary)
+                : LeftOut.of(ruling.bound().measure(), judge.observed()::summary)
                         .map(out -> "; " + LeftOutWords.withoutOwner(out))
                         .orElse("");
     }

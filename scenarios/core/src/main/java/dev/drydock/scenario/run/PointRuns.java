@@ -8,7 +8,7 @@ import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.text.Document;
 import dev.drydock.scenario.text.Setting;
-import dev.drydock.verdict.Finding;
+import dev.drydock.verdict.Ruling;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -60,8 +60,8 @@ public final class PointRuns {
     }
 
     /** Returns what the judge says about a bound of the last variant of a run. */
-    public static List<Finding> findings(Run run, Expect.Bound bound) {
-        return run.findings(bound.rule());
+    public static List<Ruling> rulings(Run run, Expect.Bound bound) {
+        return run.rulings(bound.rule());
     }
 
     /** Returns the record of a run whose trials began earlier than it did. */

@@ -15,7 +15,7 @@ import dev.drydock.scenario.Variant;
 import dev.drydock.sim.measure.TrialRun;
 import dev.drydock.trial.TrialSpec;
 import dev.drydock.verdict.Bound;
-import dev.drydock.verdict.Finding;
+import dev.drydock.verdict.Ruling;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -335,8 +335,8 @@ public abstract class Run {
     }
 
     /** Returns what the judge says about a bound of the last variant. */
-    final synchronized List<Finding> findings(Bound bound) {
-        return tallies.getLast().judge().findings(bound);
+    final synchronized List<Ruling> rulings(Bound bound) {
+        return tallies.getLast().judge().rulings(bound);
     }
 
     /** The operations of the clients in the very first trial; of a long one, only the first. */

@@ -215,7 +215,7 @@ public final class BoundarySearch {
         Look look = looks.decide(trials -> {
             Runner run = host.run(point.withTrials(first.isPresent() ? List.of(1, trials) : List.of(trials)));
             records.add(run.records().getLast());
-            return conditions.judge(records.getLast(), bound -> PointRuns.findings(run, bound));
+            return conditions.judge(records.getLast(), bound -> PointRuns.rulings(run, bound));
         });
         VariantRecord last = records.getLast();
         host.tried(new Variant(labels(line, value), line.variant().scenario())

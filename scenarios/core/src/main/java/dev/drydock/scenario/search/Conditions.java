@@ -11,8 +11,8 @@ import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.SearchWords;
 import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.Expect;
-import dev.drydock.verdict.Finding;
 import dev.drydock.verdict.LeftOut;
+import dev.drydock.verdict.Ruling;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,9 +32,9 @@ record Conditions(List<Expect> all, double risk) {
 
     /**
      * @param point whose expectations are these conditions
-     * @param judge returns its findings about a bound
+     * @param judge returns its rulings about a bound
      */
-    Look judge(VariantRecord point, Function<Expect.Bound, List<Finding>> judge) {
+    Look judge(VariantRecord point, Function<Expect.Bound, List<Ruling>> judge) {
         List<Look> looks = new ArrayList<>();
         List<Look> guards = new ArrayList<>();
         List<String> broken = new ArrayList<>();
@@ -44,12 +44,12 @@ record Conditions(List<Expect> all, double risk) {
                     .findFirst()
                     .orElseThrow();
             if (condition instanceof Expect.Bound bound) {
-                for (Finding finding : judge.apply(bound)) {
+                for (Ruling ruling : judge.apply(bound)) {
                     // The interval may miss on one side with each condition's share of the risk.
-                    Look look = look(judged, finding.at(1 - 2 * risk / all.size()));
-                    (finding.isGuard() ? guards : looks).add(look);
+                    Look look = look(judged, ruling.at(1 - 2 * risk / all.size()));
+                    (ruling.isGuard() ? guards : looks).add(look);
                     if (look.side() == Side.BREAKS) {
-                        broken.add((finding.isGuard() ? "guards of " : "") + condition.text());
+                        broken.add((ruling.isGuard() ? "guards of " : "") + condition.text());
                     }
                 }
             } else {
@@ -83,31 +83,31 @@ record Conditions(List<Expect> all, double risk) {
         return Look.of(Side.NOT_CHECKED, (all.size() > 1 ? judged.text() + ": " : "") + judged.detail());
     }
 
-    private Look look(Expectation judged, Finding finding) {
-        if (finding.status() == Status.UNDECIDED) {
+    private Look look(Expectation judged, Ruling ruling) {
+        if (ruling.status() == Status.UNDECIDED) {
             return notChecked(judged);
         }
-        Side side = !finding.isSure() ? Side.UNDECIDED : finding.status() == Status.HELD ? Side.MEETS : Side.BREAKS;
-        String reason = side == Side.MEETS ? "" : reason(judged, finding);
-        return finding.cause() == Cause.FEW_REQUESTS || finding.bound().isOfEquality()
+        Side side = !ruling.isSure() ? Side.UNDECIDED : ruling.status() == Status.HELD ? Side.MEETS : Side.BREAKS;
+        String reason = side == Side.MEETS ? "" : reason(judged, ruling);
+        return ruling.cause() == Cause.FEW_REQUESTS || ruling.bound().isOfEquality()
                 ? Look.of(side, reason)
-                : new Look(side, reason, finding.excess(), finding.noise());
+                : new Look(side, reason, ruling.excess(), ruling.noise());
     }
 
     /** Returns what the table of a search does not show already. */
-    private String reason(Expectation judged, Finding finding) {
-        Measure measure = finding.bound().measure();
+    private String reason(Expectation judged, Ruling ruling) {
+        Measure measure = ruling.bound().measure();
         String named = all.size() == 1 ? "" : judged.text();
-        String where = finding.bound().unnamed() && !measure.owner().isEmpty() ? measure.name() : "";
-        String why = switch (finding.cause()) {
+        String where = ruling.bound().unnamed() && !measure.owner().isEmpty() ? measure.name() : "";
+        String why = switch (ruling.cause()) {
             case BACKLOG -> Words.owned(measure, SearchWords.NO_STEADY_STATE);
-            case LOST -> LeftOutWords.clause(new LeftOut(finding.samples().orElseThrow()));
+            case LOST -> LeftOutWords.clause(new LeftOut(ruling.samples().orElseThrow()));
             case UNANSWERED -> "counting unanswered requests";
-            case LATE -> Quantities.format(finding.grounds().mean().value(), Measure.Unit.SHARE) + " late or lost";
+            case LATE -> Quantities.format(ruling.grounds().mean().value(), Measure.Unit.SHARE) + " late or lost";
             case FEW_REQUESTS -> "too few requests";
             case VALUE, NOT_OVER, UNFINISHED, NO_VALUE -> "";
         };
-        return finding.isGuard()
+        return ruling.isGuard()
                 ? why
                 : Stream.of(named, where, why).filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
     }

@@ -41,7 +41,7 @@ class ConditionsTest {
                 5);
         runner.run(1);
         return new Conditions(run.loaded().scenario().expect(), 0.01)
-                .judge(runner.records().getFirst(), bound -> PointRuns.findings(runner, bound));
+                .judge(runner.records().getFirst(), bound -> PointRuns.rulings(runner, bound));
     }
 
     @Test

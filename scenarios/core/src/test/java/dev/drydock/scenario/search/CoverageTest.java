@@ -21,7 +21,7 @@ import dev.drydock.scenario.run.Shard;
 import dev.drydock.scenario.run.StoredRun;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.stats.Summaries;
-import dev.drydock.verdict.Finding;
+import dev.drydock.verdict.Ruling;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -84,7 +84,7 @@ class CoverageTest {
         return conditions.judge(
                 point,
                 any -> List.of(
-                        new Finding(bound.rule(), Grounds.Cause.VALUE, status, Optional.of(summary), bound.bound())));
+                        new Ruling(bound.rule(), Grounds.Cause.VALUE, status, Optional.of(summary), bound.bound())));
     }
 
     /** Gives the figures of docs/comparing.md. */

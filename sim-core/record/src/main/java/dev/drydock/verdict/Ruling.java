@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param limit the value of the bound, or the share that the rule allows; for too few requests, how many times as many
  *     are needed
  */
-public record Finding(Bound bound, Cause cause, Status status, Optional<MeasureSummary> samples, double limit) {
+public record Ruling(Bound bound, Cause cause, Status status, Optional<MeasureSummary> samples, double limit) {
     /** At this distance from the limit, in standard errors, a run is likely to be decided. */
     private static final double DECIDING = 3;
 
@@ -27,16 +27,16 @@ public record Finding(Bound bound, Cause cause, Status status, Optional<MeasureS
 
     private static final List<Status> BY_WEIGHT = List.of(Status.BROKEN, Status.UNDECIDED, Status.HELD);
 
-    /** Puts first the finding that decides a bound: the surest failure, or else the narrowest success. */
-    public static final Comparator<Finding> DECISIVE_FIRST = Comparator.<Finding>comparingInt(
-                    finding -> BY_WEIGHT.indexOf(finding.status))
-            .thenComparing(finding -> finding.isClose() == (finding.status == Status.BROKEN))
-            .thenComparing(Finding::cause)
-            .thenComparingDouble(finding -> finding.samples.isEmpty() ? 0 : -finding.excess());
+    /** Puts first the ruling that decides a bound: the surest failure, or else the narrowest success. */
+    public static final Comparator<Ruling> DECISIVE_FIRST = Comparator.<Ruling>comparingInt(
+                    ruling -> BY_WEIGHT.indexOf(ruling.status))
+            .thenComparing(ruling -> ruling.isClose() == (ruling.status == Status.BROKEN))
+            .thenComparing(Ruling::cause)
+            .thenComparingDouble(ruling -> ruling.samples.isEmpty() ? 0 : -ruling.excess());
 
-    /** Returns this finding with an interval of another level. */
-    public Finding at(double confidence) {
-        return new Finding(
+    /** Returns this ruling with an interval of another level. */
+    public Ruling at(double confidence) {
+        return new Ruling(
                 bound,
                 cause,
                 status,
