@@ -618,7 +618,7 @@
               </group>
               <group>
                 <title>Public API: run a scenario</title>
-                <packages>dev.drydock.scenario:dev.drydock.scenario.load:dev.drydock.scenario.run:dev.drydock.scenario.text:dev.drydock.report.comparison</packages>
+                <packages>dev.drydock.scenario:dev.drydock.scenario.load:dev.drydock.scenario.pair:dev.drydock.scenario.run:dev.drydock.scenario.text:dev.drydock.report.comparison:dev.drydock.verdict.pair</packages>
               </group>
               <group>
                 <title>Public API: simulate, and read the results</title>

@@ -33,6 +33,9 @@ import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.Verdict;
 import dev.drydock.sim.node.Membership;
+import dev.drydock.stats.Steps;
+import dev.drydock.stats.TrimmedMean;
+import dev.drydock.verdict.Margin;
 import java.io.File;
 import java.io.IOException;
 import java.util.Collections;
@@ -290,6 +293,19 @@ class ArchitectureTest {
             .that(in(List.of("report")))
             .should()
             .dependOnClassesThat(in(List.of("protocol")).and(not(in(List.of("protocol.text")))));
+
+    /** It may print an interval, and a step that another package has found. */
+    @ArchTest
+    static final ArchRule theCommandLineTestsNoSignificance = noClasses()
+            .that(in(List.of("cli")))
+            .should()
+            .accessTargetWhere(target(owner(resideInAnyPackage(
+                            "dev.drydock.stats",
+                            "org.apache.commons.math3.stat.inference",
+                            "org.apache.commons.math3.distribution")
+                    .or(type(Margin.class))
+                    .and(not(type(TrimmedMean.class).or(type(Steps.Step.class)))))))
+            .because("the page, JUnit and Java programs need the same judge: put the rule into verdict");
 
     /** Each of these can be read, changed or removed without the others in its list. */
     @ArchTest

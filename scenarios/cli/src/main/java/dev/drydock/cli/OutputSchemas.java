@@ -11,7 +11,6 @@ import dev.drydock.cli.play.homework.LessonJson;
 import dev.drydock.cli.play.homework.RegressionsJson;
 import dev.drydock.cli.rollout.PlacedJson;
 import dev.drydock.cli.stored.Repetition;
-import dev.drydock.cli.stored.RunPair;
 import dev.drydock.cli.stored.SinceLast;
 import dev.drydock.manifest.lint.LintJson;
 import dev.drydock.manifest.place.PlaceJson;
@@ -21,6 +20,7 @@ import dev.drydock.record.LiveComparison;
 import dev.drydock.regression.history.ResultJson;
 import dev.drydock.report.JsonReport;
 import dev.drydock.report.json.JsonSchema;
+import dev.drydock.report.pair.PairJson;
 import dev.drydock.scenario.text.Nearest;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -35,7 +35,7 @@ final class OutputSchemas {
     private static Map<String, List<Class<?>>> outputs() {
         Map<String, List<Class<?>>> all = new LinkedHashMap<>();
         all.put("run", List.of(JsonReport.class, Repetition.Output.class, SinceLast.Output.class));
-        all.put("compare", List.of(JsonReport.class, RunPair.class, SinceLast.Output.class));
+        all.put("compare", List.of(JsonReport.class, PairJson.class, SinceLast.Output.class));
         all.put("live", List.of(JsonReport.class, PlacedJson.class));
         all.put("compare-live", List.of(LiveComparison.class));
         all.put("rollout", List.of(JsonReport.class, ChangeJson.class, PlacedJson.class));

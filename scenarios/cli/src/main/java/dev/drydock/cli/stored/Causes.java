@@ -6,6 +6,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.Build;
 import dev.drydock.record.files.InputIndex;
 import dev.drydock.record.files.RunFolder;
+import dev.drydock.report.pair.Change;
 import dev.drydock.scenario.run.DrydockVersion;
 import dev.drydock.scenario.run.StoredInputs;
 import java.nio.file.Files;
@@ -60,7 +61,7 @@ record Causes(List<String> all, boolean otherVersion, boolean knowsBuild) {
     }
 
     private static String words(Change change) {
-        if (change.what().equals(FileChanges.ORDER)) {
+        if (change.kind() == Change.Kind.ORDER_OF_PLUGINS) {
             return "the plug-ins were given in another order";
         }
         String plugin = "the " + change.what();

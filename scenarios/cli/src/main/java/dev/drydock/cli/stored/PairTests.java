@@ -3,7 +3,13 @@ package dev.drydock.cli.stored;
 import dev.drydock.cli.junit.TestCase;
 import dev.drydock.cli.junit.TestSuite;
 import dev.drydock.record.Verdict;
+import dev.drydock.report.pair.PairAnswer;
+import dev.drydock.report.pair.PairSections;
 import dev.drydock.report.wording.Quantities;
+import dev.drydock.verdict.pair.MeasurePair;
+import dev.drydock.verdict.pair.RunPair;
+import dev.drydock.verdict.pair.VariantPair;
+import dev.drydock.verdict.pair.VerdictPair;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +22,9 @@ final class PairTests {
 
     static TestSuite of(RunPair pair) {
         String name = "B is not worse than A";
-        String headline = pair.answer().getFirst();
-        String answer = String.join("\n", pair.answer());
+        List<String> sentences = PairAnswer.of(pair);
+        String headline = sentences.getFirst();
+        String answer = String.join("\n", sentences);
         List<TestCase> tests = new ArrayList<>();
         tests.add(
                 switch (pair.outcome()) {
@@ -39,7 +46,7 @@ final class PairTests {
     }
 
     private static TestCase of(String name, VerdictPair verdict) {
-        String text = VerdictPair.word(verdict.a()) + " in A, " + VerdictPair.word(verdict.b()) + " in B";
+        String text = PairSections.word(verdict.a()) + " in A, " + PairSections.word(verdict.b()) + " in B";
         if (verdict.isWorse()) {
             return TestCase.failed(name, text, text);
         }

@@ -9,6 +9,7 @@ import dev.drydock.record.Block;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Section;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.files.Build;
 import dev.drydock.record.files.PendingFolder;
 import dev.drydock.record.files.RunFile;
 import dev.drydock.record.files.RunFolder;
@@ -19,13 +20,23 @@ import dev.drydock.report.block.Screen;
 import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.block.Shortened;
 import dev.drydock.report.json.JsonTree;
+import dev.drydock.report.pair.Change;
+import dev.drydock.report.pair.PairAnswer;
+import dev.drydock.report.pair.PairJson;
+import dev.drydock.report.pair.PairSections;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.wording.ShownMeasures;
+import dev.drydock.scenario.pair.ScenarioPair;
+import dev.drydock.scenario.pair.TrialsCsv;
 import dev.drydock.scenario.run.DrydockVersion;
 import dev.drydock.verdict.Variants;
+import dev.drydock.verdict.pair.RunPair;
+import dev.drydock.verdict.pair.SettingsMatch;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -35,6 +46,7 @@ public final class PairedRuns {
     private static final int MOST_PRINTED = 6;
 
     private final RunPair pair;
+    private final List<Change> changes = new ArrayList<>();
     private final List<String> keyMeasures;
 
     /**
@@ -44,7 +56,19 @@ public final class PairedRuns {
      * @param margin share of the first run's mean within which a difference does not matter
      */
     public PairedRuns(GivenRun a, GivenRun b, List<String> measures, double margin) {
-        this.pair = RunPair.of(a, b, measures, margin);
+        ScenarioPair scenarios = new ScenarioPair(a.record(), b.record());
+        scenarios.check(
+                measures, a.folder().path().toString(), b.folder().path().toString());
+        this.pair = RunPair.of(
+                TrialsCsv.read(a.record(), a.folder()),
+                TrialsCsv.read(b.record(), b.folder()),
+                SettingsMatch::same,
+                measures,
+                margin);
+        changes.addAll(Change.between(Change.Kind.VALUE, facts(a), facts(b)));
+        changes.addAll(ofBuilds(a, b));
+        changes.addAll(FileChanges.between(a, b));
+        changes.addAll(scenarios.changes());
         this.keyMeasures = !measures.isEmpty()
                 ? measures
                 : Stream.of(a.record(), b.record())
@@ -53,11 +77,30 @@ public final class PairedRuns {
                         .toList();
     }
 
+    /** Returns the builds if they differ within one version. */
+    private static List<Change> ofBuilds(GivenRun a, GivenRun b) {
+        if (!a.record().version().equals(b.record().version())) {
+            return List.of();
+        }
+        return a.build()
+                .flatMap(first -> b.build()
+                        .filter(second -> !second.code().equals(first.code()))
+                        .map(second -> Change.between(Change.Kind.VALUE, facts(first), facts(second))))
+                .orElse(List.of());
+    }
+
+    private static Map<String, String> facts(Build build) {
+        return new TreeMap<>(
+                Map.of("build", build.code(), "commit", build.commit().isEmpty() ? "unknown" : build.commit()));
+    }
+
+    private static Map<String, String> facts(GivenRun run) {
+        return new TreeMap<>(Map.of("Drydock", run.record().version(), "world", run.isLive() ? "live" : "simulated"));
+    }
+
     /** Returns 1 if the second run is worse, or if nothing could be checked. */
     public int exitStatus() {
-        return pair.outcome() == RunPair.Outcome.WORSE || pair.outcome() == RunPair.Outcome.NOT_CHECKED
-                ? Exit.FAILED
-                : Exit.OK;
+        return pair.outcome().fails() ? Exit.FAILED : Exit.OK;
     }
 
     private Verdict.Status status() {
@@ -69,7 +112,7 @@ public final class PairedRuns {
     }
 
     public String json() {
-        return JsonTree.text(pair);
+        return JsonTree.text(PairJson.of(pair, changes));
     }
 
     public TestSuite tests() {
@@ -79,7 +122,7 @@ public final class PairedRuns {
     /** Adds the answer and the tables. A short screen has as much of the worst variant as fits, then of the others. */
     public void describe(Screen screen) {
         TextStyle style = screen.style();
-        List<String> lines = new ArrayList<>(pair.answer().stream()
+        List<String> lines = new ArrayList<>(PairAnswer.of(pair).stream()
                 .map(sentence -> Listing.lines(sentence, style))
                 .toList());
         lines.set(0, style.of(status(), lines.getFirst().stripTrailing()) + "\n");
@@ -98,7 +141,7 @@ public final class PairedRuns {
     }
 
     private List<Section> sections(int variants) {
-        return new PairSections(pair, keyMeasures::contains, variants).all();
+        return new PairSections(pair, changes, keyMeasures::contains, variants).all();
     }
 
     private List<Block> results(int variants) {
@@ -116,8 +159,8 @@ public final class PairedRuns {
         String page = BlockPage.render(
                 pair.b().scenario() + ": B against A",
                 status(),
-                pair.answer(),
-                new PairSections(pair, any -> true, Integer.MAX_VALUE).all(),
+                PairAnswer.of(pair),
+                new PairSections(pair, changes, any -> true, Integer.MAX_VALUE).all(),
                 DrydockVersion.number());
         try (PendingFolder pending = PendingFolder.in(to, warnings)) {
             pending.write(PAGE, page);

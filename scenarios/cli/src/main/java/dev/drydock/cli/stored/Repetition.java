@@ -5,11 +5,18 @@ import dev.drydock.cli.junit.TestCase;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Json;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.VariantNames;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.JsonReport;
+import dev.drydock.report.pair.MatchWords;
+import dev.drydock.report.pair.PairAnswer;
 import dev.drydock.report.wording.Quantities;
+import dev.drydock.scenario.pair.TrialsCsv;
 import dev.drydock.scenario.run.StoredInputs;
 import dev.drydock.verdict.Variants;
+import dev.drydock.verdict.pair.RunTrials;
+import dev.drydock.verdict.pair.TrialMatch;
+import dev.drydock.verdict.pair.VariantTrials;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -65,8 +72,8 @@ public record Repetition(
      * @param files where the table of the new run's trials is, and the copies of its inputs
      */
     public static Repetition of(GivenRun original, RunRecord again, RunFolder files) {
-        StoredResults was = StoredResults.of(original.record(), original.folder());
-        StoredResults is = StoredResults.of(again, files);
+        RunTrials was = TrialsCsv.read(original.record(), original.folder());
+        RunTrials is = TrialsCsv.read(again, files);
         // The same scenario has the same variants in the same order, although their labels may be spelt differently.
         SortedMap<Integer, TrialMatch> byVariant = new TreeMap<>();
         for (int i = 0; i < was.variants().size(); i++) {
@@ -90,8 +97,7 @@ public record Repetition(
         boolean exact = matches.stream().allMatch(TrialMatch::isExact);
         Optional<First> first = byVariant.entrySet().stream()
                 .filter(each -> each.getValue().differing() > 0)
-                .map(each -> new First(
-                        each.getKey(), each.getValue().first(), each.getValue().what()))
+                .map(each -> new First(each.getKey(), each.getValue().first(), MatchWords.of(each.getValue())))
                 .findFirst();
         String folder = original.folder().path().toString();
         Outcome outcome = first.isPresent()
@@ -131,8 +137,11 @@ public record Repetition(
                 outcome != Outcome.SAME && !causes.otherVersion());
     }
 
-    private static String words(First first, StoredResults was) {
-        String variant = was.named(first.variant() - 1);
+    private static String words(First first, RunTrials was) {
+        String variant = was.variants().size() == 1
+                ? ""
+                : "variant " + first.variant() + " ("
+                        + VariantNames.labels(was.record()).get(first.variant() - 1) + ")";
         String where = first.trial().isPresent()
                 ? "The first is trial " + first.trial().getAsInt() + (variant.isEmpty() ? "" : " of " + variant)
                         + ", in "

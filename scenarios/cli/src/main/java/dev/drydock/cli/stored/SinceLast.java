@@ -1,6 +1,5 @@
 package dev.drydock.cli.stored;
 
-import dev.drydock.cli.stored.BestChange.Best;
 import dev.drydock.record.Json;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
@@ -9,7 +8,17 @@ import dev.drydock.record.files.InputIndex.Entry;
 import dev.drydock.report.JsonReport;
 import dev.drydock.report.block.Screen;
 import dev.drydock.report.json.JsonTree;
+import dev.drydock.report.pair.BestChange;
+import dev.drydock.report.pair.BestChange.Best;
+import dev.drydock.report.pair.Change;
+import dev.drydock.report.pair.ChangeText;
+import dev.drydock.report.pair.PairJson;
+import dev.drydock.scenario.pair.ScenarioPair;
+import dev.drydock.scenario.pair.TrialsCsv;
 import dev.drydock.scenario.run.Run;
+import dev.drydock.verdict.pair.RunPair;
+import dev.drydock.verdict.pair.RunTrials;
+import dev.drydock.verdict.pair.SettingsMatch;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -33,7 +42,7 @@ public final class SinceLast {
 
             @Json(
                     "The last answer as the first run, and this one as the second; absent if there is none to compare with.")
-            Optional<RunPair> sinceLast,
+            Optional<PairJson> sinceLast,
 
             @Json(value = "The rankings whose best variant has changed since the last answer.", omitEmpty = true)
             List<BestChange> bestChanged,
@@ -43,14 +52,14 @@ public final class SinceLast {
     /** The answer of one pass. */
     public static final class Answer {
         private final Path folder;
-        private final StoredResults results;
+        private final RunTrials results;
         private final List<Best> best;
         private final List<Entry> files;
-        private Optional<RunPair> pair = Optional.empty();
+        private Optional<PairJson> pair = Optional.empty();
         private List<BestChange> bestChanged = List.of();
         private Optional<ChangeText> text = Optional.empty();
 
-        private Answer(Path folder, StoredResults results, List<Entry> files) {
+        private Answer(Path folder, RunTrials results, List<Entry> files) {
             this.folder = folder;
             this.results = results;
             this.best = results.record().search() == null ? Best.of(results.record()) : List.of();
@@ -87,24 +96,26 @@ public final class SinceLast {
         }
         RunRecord held = record.withVariants(
                 record.variants().stream().map(SinceLast::inMemory).toList());
-        Answer answer = new Answer(folder, StoredResults.of(held, () -> new StringReader(table.toString())), files);
+        Answer answer = new Answer(
+                folder, TrialsCsv.read(held, folder.toString(), () -> new StringReader(table.toString())), files);
         if (last != null) {
             RunRecord before = last.results.record();
             List<Change> changes = new ArrayList<>(FileChanges.between(last.files, files));
-            changes.addAll(Change.ofEdit(before, record));
-            if (!RunPair.isReordered(Change.services(before), Change.services(record))) {
+            ScenarioPair scenarios = new ScenarioPair(before, record);
+            changes.addAll(scenarios.edits());
+            Optional<RunPair> pair = Optional.empty();
+            if (!scenarios.isReordered()) {
                 // This run replaces the last in their folder. The variants of a search are not the user's to edit.
-                answer.pair = Optional.of(RunPair.of(
-                        new RunPair.Input("", last.results),
-                        new RunPair.Input(folder.toString(), answer.results),
+                pair = Optional.of(RunPair.of(
+                        new RunTrials("", before, last.results.variants()),
+                        answer.results,
                         record.search() == null ? SettingsMatch::edited : SettingsMatch::same,
-                        changes,
                         List.of(),
                         RunPair.USUAL_MARGIN));
             }
+            answer.pair = pair.map(compared -> PairJson.of(compared, changes));
             answer.bestChanged = BestChange.between(last.best, answer.best);
-            answer.text =
-                    Optional.of(new ChangeText(before, held, changes, answer.best, answer.bestChanged, answer.pair));
+            answer.text = Optional.of(new ChangeText(before, held, changes, answer.best, answer.bestChanged, pair));
         }
         return answer;
     }

@@ -1,2 +1,2 @@
-/** Sets two stored runs side by side: a repetition beside its original, and the runs of {@code compare RUN_A RUN_B}. */
+/** Finds what differs between the folders of two runs, and prints their comparison: for {@code compare}, a repetition and {@code --watch}. */
 package dev.drydock.cli.stored;

@@ -1,10 +1,9 @@
-package dev.drydock.cli.stored;
+package dev.drydock.verdict.pair;
 
 import dev.drydock.record.Expectation;
 import dev.drydock.record.Json;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
-import dev.drydock.report.wording.RunOutcome;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +12,7 @@ import java.util.stream.Stream;
 
 /** An expectation or a check of a variant in two runs. */
 @Json(name = "verdicts", value = "An expectation or a check in both runs.")
-record VerdictPair(
+public record VerdictPair(
         String name,
 
         @Json("Whether it is an expectation, which does not pass unless it is checked.")
@@ -44,35 +43,26 @@ record VerdictPair(
     private static Map<String, Verdict.Status> statuses(VariantRecord variant) {
         Map<String, Verdict.Status> all = new LinkedHashMap<>();
         variant.expectations().forEach(each -> all.put(each.text(), each.status()));
-        RunOutcome.furtherChecks(variant).forEach(each -> all.putIfAbsent(each.name(), each.status()));
+        variant.verdicts().forEach(each -> all.putIfAbsent(each.name(), each.status()));
         return all;
     }
 
-    static String word(Optional<Verdict.Status> status) {
-        return status.map(known -> switch (known) {
-                    case HELD -> "held";
-                    case BROKEN -> "broken";
-                    case UNDECIDED -> "not checked";
-                })
-                .orElse("absent");
-    }
-
     /** Returns true if it fails the second run but not the first. */
-    boolean isWorse() {
+    public boolean isWorse() {
         return fails(b) && !fails(a);
     }
 
     /** Returns true if it failed the first run and held in the second. */
-    boolean isBetter() {
+    public boolean isBetter() {
         return fails(a) && b.equals(Optional.of(Verdict.Status.HELD));
     }
 
     /** Returns true if it failed the first run, and the second says nothing about it. */
-    boolean isDropped() {
+    public boolean isDropped() {
         return fails(a) && !fails(b) && !isBetter();
     }
 
-    boolean failsBoth() {
+    public boolean failsBoth() {
         return fails(a) && fails(b);
     }
 

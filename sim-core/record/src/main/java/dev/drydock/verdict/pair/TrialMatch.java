@@ -1,35 +1,48 @@
-package dev.drydock.cli.stored;
+package dev.drydock.verdict.pair;
 
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Verdict;
-import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.Words;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Finds the trials of a variant that did not come out the same in two runs: in their events, measures or checks. */
-final class TrialMatch {
-    private static final String EVENTS = "the events";
+public final class TrialMatch {
+    /** Something that did not come out the same, in one trial or over all. */
+    public sealed interface Difference {}
+
+    /** The trace hashes differ. */
+    public record InEvents() implements Difference {}
+
+    /** The checks of one trial differ. */
+    public record InChecks(VariantTrials.Checks before, VariantTrials.Checks now) implements Difference {}
+
+    /** A value of one trial differs; NaN stands for none. */
+    public record InValue(Measure measure, double before, double now) implements Difference {}
+
+    /** The values of a measure differ, in a trial that the record does not show. */
+    public record InSamples(Measure measure) implements Difference {}
+
+    /** A verdict on all trials differs. */
+    public record InVerdict(VerdictPair verdict) implements Difference {}
 
     private final VariantTrials was;
     private final VariantTrials is;
     private final BitSet differing = new BitSet();
-    private final List<String> inFirst = new ArrayList<>();
-    private final List<String> unplaced = new ArrayList<>();
+    private final List<Difference> inFirst = new ArrayList<>();
+    private final List<Difference> unplaced = new ArrayList<>();
     private final boolean sameTrials;
     private int compared;
     private boolean proven = true;
     private boolean sameResults = true;
 
     /** Compares what the first has; the second may have more trials, measures and checks. */
-    TrialMatch(VariantTrials was, VariantTrials is) {
+    public TrialMatch(VariantTrials was, VariantTrials is) {
         this.was = was;
         this.is = is;
         this.sameTrials =
@@ -60,7 +73,7 @@ final class TrialMatch {
                 continue;
             }
             if (was.hash(at) != is.hash(other)) {
-                note(at, () -> "its events");
+                note(at, new InEvents());
             }
             VariantTrials.Checks before = was.checks(at);
             VariantTrials.Checks after = is.checks(other);
@@ -68,22 +81,16 @@ final class TrialMatch {
                     after.notHeld().stream().filter(checks::contains).toList();
             if (!before.equals(after)
                     && (before.broken() != after.broken() || !before.notHeld().equals(open))) {
-                differs(at, () -> "its checks (" + words(before) + " before, " + words(after) + " now)");
+                differs(at, new InChecks(before, after));
             }
         }
         if (!allKnown) {
             Optional<String> hash = is.hashOfFirst(compared);
             proven = hash.isPresent() && was.hashOfFirst(compared).isPresent();
             if (proven && !hash.equals(was.hashOfFirst(compared))) {
-                unplaced.add(EVENTS);
+                unplaced.add(new InEvents());
             }
         }
-    }
-
-    private static String words(VariantTrials.Checks checks) {
-        return checks.notHeld().isEmpty()
-                ? "all held"
-                : Words.listed(checks.notHeld(), "and") + (checks.broken() ? " broken" : " not checked");
     }
 
     private void compare(MeasureSummary summary) {
@@ -94,11 +101,7 @@ final class TrialMatch {
         for (int at = 0; at < before.length; at++) {
             int other = inOther(at);
             if (other >= 0 && other < after.length && Double.compare(before[at], after[other]) != 0) {
-                double old = before[at];
-                differs(
-                        at,
-                        () -> measure.name() + " (" + words(old, measure) + " before, " + words(after[other], measure)
-                                + " now)");
+                differs(at, new InValue(measure, before[at], after[other]));
             }
         }
         if (!allKnown) {
@@ -107,52 +110,47 @@ final class TrialMatch {
             // A run with more trials begins with the samples of the other.
             int shorter = Math.min(one.length, other.length);
             if (!Arrays.equals(one, 0, shorter, other, 0, shorter) || (sameTrials && one.length != other.length)) {
-                unplaced.add(measure.name());
+                unplaced.add(new InSamples(measure));
             }
         }
-    }
-
-    private static String words(double value, Measure measure) {
-        return Double.isNaN(value) ? "no value" : Quantities.format(value, measure.unit());
     }
 
     private void compareVerdicts() {
         for (VerdictPair pair : VerdictPair.of(was.record(), is.record())) {
             if (pair.a().isPresent() && !pair.a().equals(pair.b())) {
-                unplaced.add(pair.name() + " (" + VerdictPair.word(pair.a()) + " before, " + VerdictPair.word(pair.b())
-                        + " now)");
+                unplaced.add(new InVerdict(pair));
             }
         }
     }
 
-    private void differs(int at, Supplier<String> what) {
+    private void differs(int at, Difference what) {
         sameResults = false;
         note(at, what);
     }
 
-    private void note(int at, Supplier<String> what) {
+    private void note(int at, Difference what) {
         int first = differing.nextSetBit(0);
         if (first < 0 || at <= first) {
             if (at < first) {
                 inFirst.clear();
             }
-            inFirst.add(what.get());
+            inFirst.add(what);
         }
         differing.set(at);
     }
 
     /** Returns the number of trials that both runs have. */
-    int compared() {
+    public int compared() {
         return compared;
     }
 
     /** Returns the number of trials that are known to differ; 1 if only the results over all trials show a difference. */
-    int differing() {
+    public int differing() {
         return Math.max(differing.cardinality(), unplaced.isEmpty() ? 0 : 1);
     }
 
     /** Returns false if more trials may differ than {@link #differing} says, because a record has too little about them. */
-    boolean isExact() {
+    public boolean isExact() {
         return proven
                 && (unplaced.isEmpty()
                         || differing.cardinality() == compared
@@ -166,17 +164,17 @@ final class TrialMatch {
     }
 
     /** Returns true if nothing differs but trace hashes. */
-    boolean hasSameResults() {
-        return sameResults && unplaced.stream().allMatch(EVENTS::equals);
+    public boolean hasSameResults() {
+        return sameResults && unplaced.stream().allMatch(InEvents.class::isInstance);
     }
 
     /** Returns the number of the first trial that is known to differ. */
-    OptionalInt first() {
+    public OptionalInt first() {
         return differing.isEmpty() ? OptionalInt.empty() : OptionalInt.of(was.number(differing.nextSetBit(0)));
     }
 
     /** Returns what differs in that trial, or else over all trials. */
-    List<String> what() {
+    public List<Difference> what() {
         return differing.isEmpty() ? unplaced : inFirst;
     }
 }

@@ -1,11 +1,17 @@
-package dev.drydock.cli.stored;
+package dev.drydock.report.pair;
 
-import dev.drydock.cli.stored.MeasurePair.Result;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Measure;
 import dev.drydock.report.wording.MoreTrialsWords;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Words;
+import dev.drydock.verdict.pair.MeasurePair;
+import dev.drydock.verdict.pair.MeasurePair.Caveat;
+import dev.drydock.verdict.pair.MeasurePair.Result;
+import dev.drydock.verdict.pair.PairOutcome;
+import dev.drydock.verdict.pair.RunPair;
+import dev.drydock.verdict.pair.VariantPair;
+import dev.drydock.verdict.pair.VerdictPair;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,10 +22,15 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Puts the comparison of two runs into sentences: the outcome, then verdicts, losses, measures, and what was left out. */
-record PairAnswer(List<VariantPair.Judged> variants, RunPair.Side a, RunPair.Side b, double margin) {
+public record PairAnswer(List<VariantPair.Judged> variants, RunPair.Side a, RunPair.Side b, double margin) {
     private static final int MOST_NAMED = 3;
 
-    List<String> sentences(RunPair.Outcome outcome) {
+    /** Returns the sentences, the most important first. */
+    public static List<String> of(RunPair pair) {
+        return new PairAnswer(pair.variants(), pair.a(), pair.b(), pair.margin()).sentences(pair.outcome());
+    }
+
+    private List<String> sentences(PairOutcome outcome) {
         List<String> all = new ArrayList<>(List.of(headline(outcome)));
         verdicts(all, "Fails only in B: ", VerdictPair::isWorse);
         add(
@@ -47,7 +58,7 @@ record PairAnswer(List<VariantPair.Judged> variants, RunPair.Side a, RunPair.Sid
         return all;
     }
 
-    private String headline(RunPair.Outcome outcome) {
+    private String headline(PairOutcome outcome) {
         long trials = variants.stream()
                 .mapToLong(each -> Math.min(each.trialsA(), each.trialsB()))
                 .sum();
@@ -107,6 +118,22 @@ record PairAnswer(List<VariantPair.Judged> variants, RunPair.Side a, RunPair.Sid
                         : CountText.grouped(all.size(), "new variant")
                                 + " are compared with those they replace, such as (" + first.label() + ") with ("
                                 + first.replaces() + ").");
+    }
+
+    /** Returns a caveat as a clause, with these names for the runs; empty for none. */
+    static String caveat(Caveat caveat, String a, String b) {
+        return switch (caveat) {
+            case NONE -> "";
+            case A_LOSES_MORE -> a + " lost more requests in these trials";
+            case B_LOSES_MORE -> b + " lost more requests in these trials";
+            case A_FAILED_CHECK -> a + " failed a check";
+            case B_FAILED_CHECK -> b + " failed a check";
+            case B_NO_STEADY_STATE -> "the backlog of " + b + " kept growing";
+            case B_LEAVES_UNFINISHED -> b + " left that work unfinished instead";
+            case B_REFUSED -> "the real system refuses a setting of " + b;
+            case UNEVEN -> "some trials have a value in only one run";
+            case LOWER_BOUNDS -> "some values are only lower bounds";
+        };
     }
 
     private String advice() {
@@ -178,7 +205,7 @@ record PairAnswer(List<VariantPair.Judged> variants, RunPair.Side a, RunPair.Sid
     }
 
     /** Lists the first few items, and the number of the others. */
-    static String some(List<String> items) {
+    public static String some(List<String> items) {
         List<String> named =
                 new ArrayList<>(items.subList(0, items.size() > MOST_NAMED + 1 ? MOST_NAMED : items.size()));
         if (named.size() < items.size()) {

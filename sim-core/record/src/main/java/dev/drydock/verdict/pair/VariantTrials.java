@@ -1,4 +1,4 @@
-package dev.drydock.cli.stored;
+package dev.drydock.verdict.pair;
 
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.TrialRecord;
@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  * says to which trial a sample belongs; without it, the record says so for the trials that it keeps. Values always come from
  * the record. Trials are addressed by their position, from 0.
  */
-final class VariantTrials {
+public final class VariantTrials {
     private final VariantRecord record;
     private final int[] numbers;
     private final long[] hashes;
@@ -32,10 +32,10 @@ final class VariantTrials {
     private int added;
 
     /** The names of the checks that did not hold in a trial, and whether one of them was broken. */
-    record Checks(boolean broken, List<String> notHeld) {}
+    public record Checks(boolean broken, List<String> notHeld) {}
 
     /** Starts without knowledge of any trial. */
-    VariantTrials(VariantRecord record) {
+    public VariantTrials(VariantRecord record) {
         this.record = record;
         this.numbers = IntStream.rangeClosed(1, record.trialsDone()).toArray();
         this.hashes = new long[numbers.length];
@@ -68,7 +68,7 @@ final class VariantTrials {
     }
 
     /** Adds the next row of the table. */
-    void add(int number, String hash, Checks outcome, Predicate<String> hasValue) {
+    public void add(int number, String hash, Checks outcome, Predicate<String> hasValue) {
         set(added, number, hash, outcome, hasValue);
     }
 
@@ -81,7 +81,7 @@ final class VariantTrials {
     }
 
     /** Returns true if the rows that were added are those from which the record was made. */
-    boolean fitsRecord() {
+    public boolean fitsRecord() {
         return added == size()
                 && hashOfFirst(size()).orElseThrow().equals(record.traceHash())
                 && record.summary().stream()
@@ -90,7 +90,7 @@ final class VariantTrials {
                                         == summary.samples().size());
     }
 
-    VariantRecord record() {
+    public VariantRecord record() {
         return record;
     }
 

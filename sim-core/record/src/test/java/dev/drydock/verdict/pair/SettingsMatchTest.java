@@ -1,4 +1,4 @@
-package dev.drydock.cli.stored;
+package dev.drydock.verdict.pair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

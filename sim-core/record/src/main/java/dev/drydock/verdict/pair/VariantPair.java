@@ -1,6 +1,5 @@
-package dev.drydock.cli.stored;
+package dev.drydock.verdict.pair;
 
-import dev.drydock.record.Json;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
@@ -10,6 +9,7 @@ import dev.drydock.stats.MeanDifference;
 import dev.drydock.verdict.Drawback;
 import dev.drydock.verdict.Losses;
 import dev.drydock.verdict.Variants;
+import dev.drydock.verdict.pair.MeasurePair.Caveat;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A variant that two runs have in common, or one with the variant that it replaces. */
-final class VariantPair {
+public final class VariantPair {
     private static final List<String> LOSSES = List.of(Measures.LOST, Measures.LOST_OPERATIONS, Measures.ERRORS);
 
     private final String label;
@@ -30,37 +30,26 @@ final class VariantPair {
     private final boolean sameSeeds;
     private final List<MeasurePair> measures;
 
-    /** A compared variant. */
-    @Json(name = "variantPair", value = "A variant that both runs have, or one with the variant that it replaces.")
-    record Judged(
-            @Json("Its name; empty without a sweep.") String label,
-
-            @Json(
-                    value = "Under --watch: the name of the first run's variant, if this one replaces it.",
-                    omitEmpty = true)
+    /**
+     * A compared variant.
+     *
+     * @param label empty without a sweep
+     * @param replaces the name of the first run's variant, if it is another one
+     */
+    public record Judged(
+            String label,
             String replaces,
-
-            @Json("Its values of the swept keys in the first run.")
             Map<String, String> settings,
-
             int trialsA,
             int trialsB,
-
-            @Json("Whether trials with the same number have the same seed.")
             boolean sameSeeds,
-
-            @Json("Whether the trials that both have are the same in events, measures and verdicts.")
             boolean identical,
-
             List<VerdictPair> verdicts,
-
-            @Json("Present if the second run loses significantly more requests.")
             Optional<Loss> loses,
-
             List<MeasurePair.Judged> measures) {
 
         /** Returns true if each measure is shown to be equal or within the margin. */
-        boolean isSame() {
+        public boolean isSame() {
             return identical
                     || measures.stream()
                             .allMatch(each -> each.result() == MeasurePair.Result.EQUAL
@@ -69,7 +58,7 @@ final class VariantPair {
     }
 
     /** The mean shares of requests that are lost in two runs. */
-    record Loss(String measure, double a, double b) {}
+    public record Loss(String measure, double a, double b) {}
 
     /** @param wanted names of measures; the shares of lost requests are compared in any case */
     VariantPair(String label, String replaces, VariantTrials a, VariantTrials b, Predicate<String> wanted) {
@@ -131,18 +120,18 @@ final class VariantPair {
         if (judged.result() == MeasurePair.Result.WORSE
                 && !Variants.failedChecks(before).isEmpty()
                 && Variants.failedChecks(after).isEmpty()) {
-            return judged.excused("A failed a check");
+            return judged.excused(Caveat.A_FAILED_CHECK);
         } else if (judged.result() != MeasurePair.Result.BETTER) {
             return judged;
         }
         return switch (Drawback.of(measure, List.of(after), List.of(before, after))
                 .getFirst()) {
             case NONE -> judged;
-            case NO_STEADY_STATE -> judged.excused("the backlog of B kept growing");
-            case LEAVES_UNFINISHED -> judged.excused("B left that work unfinished instead");
-            case LOSES_MORE -> judged.excused("B lost more requests in these trials");
-            case REFUSED -> judged.excused("the real system refuses a setting of B");
-            case FAILED_CHECK -> judged.excused("B failed a check");
+            case NO_STEADY_STATE -> judged.excused(Caveat.B_NO_STEADY_STATE);
+            case LEAVES_UNFINISHED -> judged.excused(Caveat.B_LEAVES_UNFINISHED);
+            case LOSES_MORE -> judged.excused(Caveat.B_LOSES_MORE);
+            case REFUSED -> judged.excused(Caveat.B_REFUSED);
+            case FAILED_CHECK -> judged.excused(Caveat.B_FAILED_CHECK);
         };
     }
 
@@ -164,7 +153,7 @@ final class VariantPair {
             if (pair.measure().is(Traits.Kind.LATENCY)
                     && one.result() == MeasurePair.Result.WORSE
                     && judged.stream().anyMatch(each -> losesLess(each, pair.measure()))) {
-                one = one.excused("A lost more requests in these trials");
+                one = one.excused(Caveat.A_LOSES_MORE);
             }
             judged.add(one);
             if (isLoss(pair.measure()) && one.result() == MeasurePair.Result.WORSE) {

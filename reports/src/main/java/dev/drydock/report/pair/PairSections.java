@@ -1,18 +1,24 @@
-package dev.drydock.cli.stored;
+package dev.drydock.report.pair;
 
-import dev.drydock.cli.stored.MeasurePair.Result;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
 import dev.drydock.record.Column;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.Section;
+import dev.drydock.record.Verdict;
 import dev.drydock.report.wording.Quantities;
+import dev.drydock.verdict.pair.MeasurePair;
+import dev.drydock.verdict.pair.MeasurePair.Result;
+import dev.drydock.verdict.pair.RunPair;
+import dev.drydock.verdict.pair.VariantPair;
+import dev.drydock.verdict.pair.VerdictPair;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -22,10 +28,10 @@ import java.util.stream.Stream;
  * @param shown accepts the names of the measures that are listed even if they do not differ
  * @param mostVariants how many variants get tables; those that differ come first
  */
-record PairSections(RunPair pair, Predicate<String> shown, int mostVariants) {
+public record PairSections(RunPair pair, List<Change> changes, Predicate<String> shown, int mostVariants) {
     private static final double ROUNDING = 1e-9;
 
-    List<Section> all() {
+    public List<Section> all() {
         return List.of(new Section("runs", "The runs", 1, runs()), new Section("results", "Results", 2, results()));
     }
 
@@ -33,11 +39,11 @@ record PairSections(RunPair pair, Predicate<String> shown, int mostVariants) {
         List<Block> blocks = new ArrayList<>(List.of(new Block.Sentence(
                 "A is " + pair.a().folder() + ", and B is " + pair.b().folder() + ".")));
         blocks.add(
-                pair.changes().isEmpty()
+                changes.isEmpty()
                         ? new Block.Note("They have the same scenario, files and version.")
                         : new Block.Table(
                                 List.of(Column.text("what differs"), Column.text("A"), Column.text("B")),
-                                pair.changes().stream()
+                                changes.stream()
                                         .map(change -> List.of(
                                                 Cell.of(change.what()), Cell.of(change.a()), Cell.of(change.b())))
                                         .toList()));
@@ -103,10 +109,8 @@ record PairSections(RunPair pair, Predicate<String> shown, int mostVariants) {
                 + (variant.identical() ? ", identical" : variant.sameSeeds() ? ", paired by seed" : ", not paired")));
         List<List<Cell>> verdicts = variant.verdicts().stream()
                 .filter(each -> !each.a().equals(each.b()) || each.failsBoth())
-                .map(each -> List.of(
-                        Cell.of(each.name()),
-                        Cell.of(VerdictPair.word(each.a())),
-                        marked(VerdictPair.word(each.b()), each.isWorse())))
+                .map(each ->
+                        List.of(Cell.of(each.name()), Cell.of(word(each.a())), marked(word(each.b()), each.isWorse())))
                 .toList();
         if (!verdicts.isEmpty()) {
             blocks.add(new Block.Table(List.of(Column.text("check"), Column.text("A"), Column.text("B")), verdicts));
@@ -125,7 +129,7 @@ record PairSections(RunPair pair, Predicate<String> shown, int mostVariants) {
         Map<String, List<String>> caveats = new LinkedHashMap<>();
         for (MeasurePair.Judged row : rows) {
             Stream.of(
-                            row.caveat(),
+                            PairAnswer.caveat(row.caveat(), "A", "B"),
                             variant.sameSeeds() && !row.paired() ? "not paired, because some trials have no value" : "")
                     .filter(caveat -> !caveat.isEmpty())
                     .forEach(caveat -> caveats.computeIfAbsent(caveat, any -> new ArrayList<>())
@@ -145,7 +149,7 @@ record PairSections(RunPair pair, Predicate<String> shown, int mostVariants) {
     }
 
     /** Returns words such as {@code +9.1 ±2.0 ms}. */
-    static String difference(MeasurePair.Judged measure) {
+    public static String difference(MeasurePair.Judged measure) {
         return measure.difference()
                 .map(each -> {
                     // Trials that all differ by the same amount leave an interval of rounding errors.
@@ -157,7 +161,7 @@ record PairSections(RunPair pair, Predicate<String> shown, int mostVariants) {
                 .orElse("–");
     }
 
-    static String word(MeasurePair.Judged measure, double margin) {
+    public static String word(MeasurePair.Judged measure, double margin) {
         return switch (measure.result()) {
             case WORSE -> "worse";
             case BETTER -> "better";
@@ -167,6 +171,15 @@ record PairSections(RunPair pair, Predicate<String> shown, int mostVariants) {
             case UNDECIDED -> "undecided";
             case NOT_CHECKED -> "not checked";
         };
+    }
+
+    public static String word(Optional<Verdict.Status> status) {
+        return status.map(known -> switch (known) {
+                    case HELD -> "held";
+                    case BROKEN -> "broken";
+                    case UNDECIDED -> "not checked";
+                })
+                .orElse("absent");
     }
 
     private static Cell marked(String text, boolean mark) {

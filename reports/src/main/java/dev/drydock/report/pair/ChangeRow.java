@@ -1,4 +1,4 @@
-package dev.drydock.cli.stored;
+package dev.drydock.report.pair;
 
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
@@ -10,6 +10,8 @@ import dev.drydock.report.wording.ShownMeasures;
 import dev.drydock.report.wording.WrittenBound;
 import dev.drydock.verdict.Ranking;
 import dev.drydock.verdict.Variants;
+import dev.drydock.verdict.pair.MeasurePair;
+import dev.drydock.verdict.pair.VariantPair;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -84,7 +86,7 @@ record ChangeRow(String variant, MeasurePair.Judged measure, Role role, boolean 
                 .anyMatch(each -> each.measure().equals(Measures.ARRIVALS)
                         && each.result().isDifference());
         return edits.stream()
-                .anyMatch(edit -> FileChanges.isOfData(edit)
+                .anyMatch(edit -> edit.kind() == Change.Kind.FILE
                         ? hasOtherArrivals
                         : OF_LOAD.matcher(edit.what()).find());
     }

@@ -1,10 +1,8 @@
-package dev.drydock.cli.stored;
+package dev.drydock.verdict.pair;
 
 import dev.drydock.record.Estimate;
-import dev.drydock.record.Json;
 import dev.drydock.record.Measure;
 import dev.drydock.record.VariantRecord;
-import dev.drydock.report.json.EstimateJson;
 import dev.drydock.stats.MeanDifference;
 import dev.drydock.verdict.Margin;
 import dev.drydock.verdict.Overload;
@@ -15,7 +13,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 
 /** One measure of one variant in two runs, before the correction for the number of comparisons. */
-final class MeasurePair {
+public final class MeasurePair {
     private final Measure measure;
     private final VariantRecord a;
     private final VariantRecord b;
@@ -27,7 +25,7 @@ final class MeasurePair {
     private boolean uneven;
 
     /** What can be said about the second run. */
-    enum Result {
+    public enum Result {
         WORSE,
         BETTER,
         /** Significantly different, but neither direction is better, or the better value is not earned. */
@@ -37,49 +35,53 @@ final class MeasurePair {
         UNDECIDED,
         NOT_CHECKED;
 
-        boolean isDifference() {
+        public boolean isDifference() {
             return this == WORSE || this == BETTER || this == DIFFERENT;
         }
     }
 
-    /** A compared measure. */
-    @Json(name = "difference", value = "One measure of one variant in both runs.")
-    record Judged(
+    /** Why the means of a measure may mislead. A is the first run, and B the second. */
+    public enum Caveat {
+        NONE,
+        A_LOSES_MORE,
+        B_LOSES_MORE,
+        A_FAILED_CHECK,
+        B_FAILED_CHECK,
+        B_NO_STEADY_STATE,
+        B_LEAVES_UNFINISHED,
+        B_REFUSED,
+        /** Some trials have a value in only one run. */
+        UNEVEN,
+        LOWER_BOUNDS
+    }
+
+    /**
+     * A compared measure, with its means over the compared trials.
+     *
+     * @param difference second minus first; like {@code p}, corrected for the number of comparisons, and empty below two trials
+     */
+    public record Judged(
             String measure,
             Measure.Unit unit,
-
-            @Json("Mean of the first run, over the compared trials.")
             double a,
-
-            @Json("The same for the second run.") double b,
-
-            @Json("Whether the trials were paired by their seeds.")
+            double b,
             boolean paired,
-
-            @Json("Number of pairs, or of trials of the shorter run.")
             int trials,
-
-            @Json(
-                    "Second minus first. The interval is corrected for the number of comparisons; absent below two trials.")
-            Optional<EstimateJson> difference,
-
-            @Json("Two-sided, corrected by Holm's method.") OptionalDouble p,
+            Optional<Estimate> difference,
+            OptionalDouble p,
             Result result,
-
-            @Json(value = "Why the means may mislead.", omitEmpty = true)
-            String caveat) {
+            Caveat caveat) {
         /** Returns the total number of trials that should decide it; 0 if it is decided, or more trials would not help. */
-        long trialsToDecide(double margin) {
+        public long trialsToDecide(double margin) {
             return difference
                     .filter(any -> result == Result.UNDECIDED)
-                    .map(each -> new Estimate(each.value(), each.low(), each.high(), each.confidence(), trials))
                     .filter(estimate -> !new Margin(margin * a).contains(estimate))
                     .map(new Margin(margin * a)::trialsToDecide)
                     .orElse(0L);
         }
 
         /** Returns it as a difference that makes neither run the better one. */
-        Judged excused(String why) {
+        public Judged excused(Caveat why) {
             return new Judged(measure, unit, a, b, paired, trials, difference, p, Result.DIFFERENT, why);
         }
     }
@@ -149,11 +151,11 @@ final class MeasurePair {
             boolean losesMore,
             boolean identical) {
         boolean same = identical && paired;
-        String caveat = same ? "" : caveat(losesMore);
+        Caveat caveat = same ? Caveat.NONE : caveat(losesMore);
         Result result = corrected
                 .map(each -> result(each, confidence, margin))
                 .orElse(same ? Result.EQUAL : Result.NOT_CHECKED);
-        if (!caveat.isEmpty()) {
+        if (caveat != Caveat.NONE) {
             result = switch (result) {
                 case BETTER -> Result.DIFFERENT;
                 case EQUAL, WITHIN_MARGIN -> Result.UNDECIDED;
@@ -167,7 +169,9 @@ final class MeasurePair {
                 meanB,
                 paired,
                 trials,
-                corrected.map(each -> EstimateJson.of(each.estimate())),
+                corrected
+                        .map(MeanDifference.Corrected::estimate)
+                        .map(each -> new Estimate(each.value(), each.low(), each.high(), each.confidence(), trials)),
                 corrected.map(each -> OptionalDouble.of(each.pValue())).orElse(OptionalDouble.empty()),
                 result,
                 caveat);
@@ -190,22 +194,22 @@ final class MeasurePair {
         return (estimate.value() < 0) == (measure.better() == Measure.Better.LOWER) ? Result.BETTER : Result.WORSE;
     }
 
-    private String caveat(boolean losesMore) {
+    private Caveat caveat(boolean losesMore) {
         if (losesMore) {
-            return "B lost more requests in these trials";
+            return Caveat.B_LOSES_MORE;
         }
         if (uneven) {
-            return "some trials have a value in only one run";
+            return Caveat.UNEVEN;
         }
         if (difference.filter(MeanDifference::isNone).isPresent() && paired) {
-            return "";
+            return Caveat.NONE;
         }
         if (Overload.affects(measure, b)) {
-            return "the backlog of B kept growing";
+            return Caveat.B_NO_STEADY_STATE;
         }
         return Variants.summary(b, measure.name()).orElseThrow().hasLowerBounds()
                         || (Variants.summary(a, measure.name()).orElseThrow().hasLowerBounds() && meanB >= meanA)
-                ? "some values are only lower bounds"
-                : "";
+                ? Caveat.LOWER_BOUNDS
+                : Caveat.NONE;
     }
 }

@@ -1,6 +1,5 @@
-package dev.drydock.cli.stored;
+package dev.drydock.report.pair;
 
-import dev.drydock.cli.stored.MeasurePair.Result;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
@@ -16,6 +15,13 @@ import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.wording.MoreTrialsWords;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.verdict.RunVerdict;
+import dev.drydock.verdict.pair.MeasurePair;
+import dev.drydock.verdict.pair.MeasurePair.Caveat;
+import dev.drydock.verdict.pair.MeasurePair.Result;
+import dev.drydock.verdict.pair.PairOutcome;
+import dev.drydock.verdict.pair.RunPair;
+import dev.drydock.verdict.pair.VariantPair;
+import dev.drydock.verdict.pair.VerdictPair;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -31,7 +37,7 @@ import java.util.stream.Stream;
  *
  * @param pair empty if the measures of the two runs cannot be compared
  */
-record ChangeText(
+public record ChangeText(
         RunRecord before,
         RunRecord now,
         List<Change> changes,
@@ -50,7 +56,7 @@ record ChangeText(
     private static final int MOST_LISTED = 4;
     private static final long TRIALS_AFTER_ONE = 10;
 
-    void describe(Screen screen) {
+    public void describe(Screen screen) {
         List<ChangeRow> rows = ChangeRow.of(now, variants(), changes);
         screen.add(Screen.Need.ESSENTIAL, text(rows, MOST_ROWS, screen.style()))
                 .shortly(BRIEF, MOST_ROWS, count -> text(rows, count, screen.style()))
@@ -89,14 +95,14 @@ record ChangeText(
 
     private List<String> edits(TextStyle style) {
         return Change.joined(changes).stream()
-                .sorted(Comparator.comparing(FileChanges::isOfFile))
+                .sorted(Comparator.comparing(Change::isOfFile))
                 .filter(change -> !isSearch() || !change.what().startsWith("sweep"))
                 .map(change -> line(words(change), style))
                 .toList();
     }
 
     private static String words(Change change) {
-        if (!FileChanges.isOfFile(change)) {
+        if (!change.isOfFile()) {
             return change.what() + ": " + change.a() + ARROW + change.b();
         }
         return change.what()
@@ -133,9 +139,9 @@ record ChangeText(
                 .sorted(Comparator.comparing(each -> !each.isWorse()))
                 .map(each -> {
                     Verdict.Status status = each.b().orElseThrow();
-                    String was = each.a().isEmpty() ? "new, " : VerdictPair.word(each.a()) + ARROW;
+                    String was = each.a().isEmpty() ? "new, " : PairSections.word(each.a()) + ARROW;
                     String words =
-                            PairAnswer.placed(each.name(), places.get(each)) + ": " + was + VerdictPair.word(each.b());
+                            PairAnswer.placed(each.name(), places.get(each)) + ": " + was + PairSections.word(each.b());
                     return style.of(status, line(words, style).stripTrailing()) + "\n";
                 })
                 .toList();
@@ -200,10 +206,10 @@ record ChangeText(
 
     private static Cell word(ChangeRow row) {
         MeasurePair.Judged measure =
-                row.followsLoad() && row.isSignificant() ? row.measure().excused("") : row.measure();
+                row.followsLoad() && row.isSignificant() ? row.measure().excused(Caveat.NONE) : row.measure();
         Cell cell = Cell.of(
                 isOpen(measure)
-                        ? measure.caveat().isEmpty() ? "may be noise" : "may mislead"
+                        ? measure.caveat() == Caveat.NONE ? "may be noise" : "may mislead"
                         : PairSections.word(measure, RunPair.USUAL_MARGIN));
         return measure.result() == Result.WORSE ? cell.withMark() : cell;
     }
@@ -223,14 +229,14 @@ record ChangeText(
             notes.add(CountText.grouped(more, "other change") + " " + CountText.form(more, "is", "are")
                     + (shown.stream().anyMatch(ChangeRow::isSignificant) ? " significant too." : " significant."));
         }
-        Map<String, List<String>> caveats = new LinkedHashMap<>();
+        Map<Caveat, List<String>> caveats = new LinkedHashMap<>();
         shown.stream()
-                .filter(row -> !row.measure().caveat().isEmpty())
+                .filter(row -> row.measure().caveat() != Caveat.NONE)
                 .forEach(row -> caveats.computeIfAbsent(row.measure().caveat(), any -> new ArrayList<>())
                         .add(row.measure().measure()));
         caveats.forEach((caveat, measures) ->
                 notes.add("Mind " + PairAnswer.some(measures.stream().distinct().toList()) + ": "
-                        + caveat.replaceAll("\\bA\\b", "the last run").replaceAll("\\bB\\b", "this run") + "."));
+                        + PairAnswer.caveat(caveat, "the last run", "this run") + "."));
         notes.addAll(noise(shown, more > 0, isBrief));
         notes.addAll(coverage(isBrief));
         return notes;
@@ -248,7 +254,7 @@ record ChangeText(
         List<String> sentences = new ArrayList<>();
         if (!hidesSignificant && shown.stream().noneMatch(ChangeRow::isSignificant)) {
             sentences.add(
-                    pair.orElseThrow().outcome() == RunPair.Outcome.NO_DIFFERENCE
+                    pair.orElseThrow().outcome() == PairOutcome.NO_DIFFERENCE
                             ? "No measure has changed by more than " + Quantities.percent(RunPair.USUAL_MARGIN) + "."
                             : "No change of a measure is significant.");
         }
@@ -258,7 +264,7 @@ record ChangeText(
         // Suggest more trials only for the answer's measure, or for one whose bound has a new outcome.
         shown.stream()
                 .filter(row -> row.role() != ChangeRow.Role.OTHER && !row.isOfReference())
-                .filter(row -> isOpen(row.measure()) && row.measure().caveat().isEmpty())
+                .filter(row -> isOpen(row.measure()) && row.measure().caveat() == Caveat.NONE)
                 .findFirst()
                 .ifPresent(row -> sentences.add("To tell whether "
                         + PairAnswer.placed(row.measure().measure(), List.of(row.variant())) + " has changed, "

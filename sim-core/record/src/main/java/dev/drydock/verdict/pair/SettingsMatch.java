@@ -1,4 +1,4 @@
-package dev.drydock.cli.stored;
+package dev.drydock.verdict.pair;
 
 import dev.drydock.record.VariantNames;
 import java.util.ArrayList;
@@ -11,7 +11,7 @@ import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 
 /** Finds the variants of two runs that belong together, by the values of their swept keys. */
-final class SettingsMatch {
+public final class SettingsMatch {
     private final List<? extends Map<String, String>> a;
     private final List<? extends Map<String, String>> b;
     private final SortedMap<Integer, Integer> pairs = new TreeMap<>();
@@ -32,13 +32,13 @@ final class SettingsMatch {
     }
 
     /** Returns, by position in the first list, the position of the same settings in the second. */
-    static SortedMap<Integer, Integer> same(
+    public static SortedMap<Integer, Integer> same(
             List<? extends Map<String, String>> a, List<? extends Map<String, String>> b) {
         return new SettingsMatch(a, b).pairs;
     }
 
     /** Like {@link #same}, and also pairs settings that an edit has replaced, if there is only one way to do so. */
-    static SortedMap<Integer, Integer> edited(
+    public static SortedMap<Integer, Integer> edited(
             List<? extends Map<String, String>> a, List<? extends Map<String, String>> b) {
         SettingsMatch match = new SettingsMatch(a, b);
         match.pair((was, is) -> was.containsKey(VariantNames.POINT)

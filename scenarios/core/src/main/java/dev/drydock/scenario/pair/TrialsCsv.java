@@ -1,8 +1,9 @@
-package dev.drydock.cli.stored;
+package dev.drydock.scenario.pair;
 
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.VariantNames;
 import dev.drydock.record.files.RunFolder;
+import dev.drydock.verdict.pair.RunTrials;
+import dev.drydock.verdict.pair.VariantTrials;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
@@ -17,29 +18,23 @@ import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 
-/**
- * The record of a run with what its folder says about single trials.
- *
- * @param hasTable false for folders of earlier versions, and if {@code trials.csv} does not belong to the record
- */
-record StoredResults(RunRecord record, List<VariantTrials> variants, boolean hasTable) {
+/** Reads what {@code trials.csv} says about single trials. Without a table that fits it, the record alone is used. */
+public final class TrialsCsv {
+    private TrialsCsv() {}
 
-    static StoredResults of(RunRecord record, RunFolder folder) {
-        return of(record, () -> Files.newBufferedReader(folder.file(RunFolder.TRIALS)));
-    }
-
-    /** Opens the text of {@code trials.csv}. */
-    interface Table {
+    /** Opens the text of the table. */
+    public interface Table {
         Reader open() throws IOException;
     }
 
-    static StoredResults of(RunRecord record, Table table) {
+    public static RunTrials read(RunRecord record, RunFolder folder) {
+        return read(record, folder.path().toString(), () -> Files.newBufferedReader(folder.file(RunFolder.TRIALS)));
+    }
+
+    public static RunTrials read(RunRecord record, String folder, Table table) {
         return fromTable(record, table)
-                .map(variants -> new StoredResults(record, variants, true))
-                .orElseGet(() -> new StoredResults(
-                        record,
-                        record.variants().stream().map(VariantTrials::of).toList(),
-                        false));
+                .map(variants -> new RunTrials(folder, record, variants))
+                .orElseGet(() -> new RunTrials(folder, record));
     }
 
     /** People open the table in other programs, which may save it in another form; then it is not used. */
@@ -73,13 +68,5 @@ record StoredResults(RunRecord record, List<VariantTrials> variants, boolean has
             return Optional.empty();
         }
         return Optional.of(variants).filter(all -> all.stream().allMatch(VariantTrials::fitsRecord));
-    }
-
-    /** Returns words such as {@code variant 2 (policy = random)}; nothing if there is only one. */
-    String named(int variant) {
-        return variants.size() == 1
-                ? ""
-                : "variant " + (variant + 1) + " ("
-                        + VariantNames.labels(record).get(variant) + ")";
     }
 }

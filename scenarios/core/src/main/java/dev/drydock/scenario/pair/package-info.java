@@ -1,0 +1,2 @@
+/** Compares two runs, with what their scenarios and their tables of trials add to the records. */
+package dev.drydock.scenario.pair;
