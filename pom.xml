@@ -808,7 +808,7 @@
       </build>
     </profile>
     <profile>
-      <!-- For .ci/test: only the module that has this file is tested, not those that it needs. -->
+      <!-- For .ci/test: only the modules that have this file are tested, not those that they need. -->
       <id>other-module</id>
       <activation>
         <property>
