@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Sourced by .ci/run and .ci/quick, at the top of a checkout: reads .ci/groups, and remembers which groups have passed in this clone.
+# Sourced by .ci/run and .ci/quick, at the top of a checkout: reads .ci/groups.
 
 # The groups in the order of the file, and the values of each key as table[GROUP.KEY].
 groups=()
@@ -10,10 +10,8 @@ read_groups() {
   while read -r key values; do
     case $key in
       '' | '#'*) ;;
-      '[budget]' | '[builds]') section=${key//[][]/} ;;
       '['*) section=${key//[][]/} && groups+=("$section") ;;
       owns-like) table[$section.owns]+="${table[$values.owns]}" ;;
-      seconds | verify | page | packages) table[$section.$key]=$values ;;
       owns | checks | tests | needs | unowned) table[$section.$key]+=" $values" ;;
       *)
         echo ".ci/groups: a line must begin with one of the keys that the file lists at its top, not with '$key'" >&2
@@ -71,20 +69,14 @@ group_of() {
   done
 }
 
-# Lines of a commit and what passed on it, oldest first: a group, or "all".
-passes_file() {
-  git rev-parse --git-path drydock-passes
-}
-
-# record_pass COMMIT NAME...
-record_pass() {
-  local name
-  for name in "${@:2}"; do
-    echo "$1 $name"
-  done >>"$(passes_file)"
-}
-
-# last_pass NAME: prints the number of the line and the commit of its last pass, or "0".
-last_pass() {
-  awk -v name="$1" '$2 == name { last = NR " " $1 } END { print last ? last : 0 }' "$(passes_file)" 2>/dev/null || echo 0
+# owners_of PATH: prints the groups that own it. A class of tests also belongs to the group that runs it.
+owners_of() {
+  local group owned=
+  [[ $1 != */src/test/java/*Test.java ]] || group_of "$1"
+  for group in "${groups[@]}"; do
+    ! matches "$1" "$group.owns" || { echo "$group"; owned=1; }
+  done
+  for group in "${groups[@]}"; do
+    [[ -n $owned || -z ${table[$group.unowned]-} ]] || echo "$group"
+  done
 }

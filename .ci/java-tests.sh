@@ -72,38 +72,3 @@ require_tests_ran() {
   files+=("${given_tests[@]}")
   [[ $whole == 0 && ${#files[@]} == 0 ]] || part "no test was left out" .ci/tests-ran "${files[@]}"
 }
-
-# Writes the processor time of each group for the summary. The slow tests run in one build, so their time is shared out by how long each
-# class took.
-group_times() {
-  local file class group name
-  {
-    slow_classes | while read -r file; do
-      class=${file#*/src/test/java/}
-      class=${class%.java}
-      sed -n "s/.*<testsuite .* time=\"\([0-9.]*\)\".*/class $(group_of "$file") \1/p" \
-        "${file%%/src/*}/target/surefire-reports/TEST-${class//\//.}-slow.xml" 2>/dev/null || true
-    done
-    for group in "${groups[@]}"; do
-      echo "group $group"
-      for name in ${table[$group.checks]-}; do
-        awk -v group="$group" -v name="[$name]" '$NF == name { print "check", group, $3 }' "$work/times"
-      done
-    done
-    grep -F "$slow_title" "$work/times" | awk '{ print "tests", "all", $3 }' || true
-    awk '$NF == "[verify]" { print "verify", "all", $3 }' "$work/times"
-  } | awk -v usual="${table[budget.verify]}" '
-    $1 == "class" { share[$2] += $3; elapsed += $3 }
-    $1 == "check" { seconds[$2] += $3 }
-    $1 == "tests" { tests = $3 }
-    $1 == "verify" { verify = $3 }
-    $1 == "group" { order[++n] = $2 }
-    END {
-      if (!verify || !elapsed) exit
-      print "\n=== Processor time of each group without builds: here, and for .ci/groups"
-      for (i = 1; i <= n; i++) {
-        here = seconds[order[i]] + tests * share[order[i]] / elapsed
-        printf "%5d s  %5d s  %s\n", here, here * usual / verify, order[i]
-      }
-    }' >"$work/group-times"
-}

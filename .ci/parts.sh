@@ -68,9 +68,8 @@ stop_lanes() {
 summary() {
   printf '\n=== Elapsed time and processor time; up to four parts run at once\n'
   cat "$work/times"
-  [ ! -e "$work/group-times" ] || cat "$work/group-times"
   if [ "$1" = 0 ]; then
-    [ "${CI_LAST_LINE-}" = none ] || printf '\nPassed%s, in %d min %d s\n' "${2:+: ${*:2}}" $((SECONDS / 60)) $((SECONDS % 60))
+    printf '\nPassed%s, in %d min %d s\n' "${2:+: ${*:2}}" $((SECONDS / 60)) $((SECONDS % 60))
   else
     printf '\nFAILED: %s (status %d, after %d min)\n' "$(sed -n 's/.* FAILED  //p' "$work/times" | paste -sd ';')" "$1" $((SECONDS / 60)) >&2
   fi

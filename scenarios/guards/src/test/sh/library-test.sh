@@ -5,8 +5,7 @@
 #   ./mvnw package -Ppackages -Dmaven.test.skip
 #   scenarios/guards/src/test/sh/library-test.sh [GIT-URL]
 #
-# With a URL, such as "file://$PWD", a fresh clone of it takes the place of this one. That costs a whole build; .ci/quick does
-# without, because it runs in a fresh clone already.
+# With a URL, such as "file://$PWD", a fresh clone of it takes the place of this one. That costs a whole build.
 usual_java=${JAVA_HOME-}
 # shellcheck source=scenarios/guards/src/test/sh/shipped.sh
 . "$(dirname "$0")/shipped.sh"
