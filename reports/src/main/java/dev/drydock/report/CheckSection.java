@@ -23,7 +23,6 @@ import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.failure.FailureSection;
 import dev.drydock.report.wording.Detailed;
-import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.verdict.RunVerdict;
@@ -90,7 +89,7 @@ final class CheckSection {
     private static DomContent detail(Expectation result, Predicate<String> isAbove) {
         return span(isAbove.test(result.text())
                         ? a("see above").withHref("#" + FailureSection.ID)
-                        : text(Failure.detail(result.status(), result.detail())))
+                        : text(result.detail()))
                 .withClass("detail");
     }
 

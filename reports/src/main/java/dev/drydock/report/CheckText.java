@@ -208,8 +208,7 @@ final class CheckText {
 
     /** What was found; only in how many trials if the failure is described above. */
     private String detail(int variant, Expectation result) {
-        return failure.flatMap(above -> above.extent(variant, result.text()))
-                .orElse(Failure.detail(result.status(), result.detail()));
+        return failure.flatMap(above -> above.extent(variant, result.text())).orElse(result.detail());
     }
 
     private String line(Verdict.Status status, String words) {

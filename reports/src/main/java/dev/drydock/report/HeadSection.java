@@ -9,7 +9,7 @@ import static j2html.TagCreator.p;
 import static j2html.TagCreator.strong;
 import static j2html.TagCreator.text;
 
-import dev.drydock.record.BusyNote;
+import dev.drydock.record.Circumstance;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.answer.Answer;
@@ -43,7 +43,9 @@ final class HeadSection {
                                 .withClass("eyebrow"),
                         h1(run.title()),
                         iff(!subject.isEmpty(), p(subject).withClass("subject")),
-                        each(BusyNote.of(run, beside).stream().toList(), note -> p(note).withClass("banner undecided")),
+                        each(
+                                Circumstance.BUSY.of(run).stream().toList(),
+                                note -> p(note).withClass("banner undecided")),
                         failure.map(FailureSection::html).orElseGet(() -> answer(Answer.of(run, beside))),
                         failure.isPresent()
                                 ? answer(beside.flatMap(found -> LiveAnswer.of(run, found)))

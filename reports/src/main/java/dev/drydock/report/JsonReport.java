@@ -1,6 +1,6 @@
 package dev.drydock.report;
 
-import dev.drydock.record.BusyNote;
+import dev.drydock.record.Circumstance;
 import dev.drydock.record.ExactNumbers;
 import dev.drydock.record.Json;
 import dev.drydock.record.LiveComparison;
@@ -8,7 +8,6 @@ import dev.drydock.record.ModelLimit;
 import dev.drydock.record.Reuse;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShortStory;
-import dev.drydock.record.SystemNote;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.answer.Answer;
@@ -207,7 +206,7 @@ public record JsonReport(
             Optional<Reuse> reused,
             Optional<String> answer,
             boolean asExpected) {
-        Optional<String> busy = BusyNote.of(record, beside);
+        Optional<String> busy = Circumstance.BUSY.of(record);
         return new JsonReport(
                 1,
                 record.version(),
@@ -227,7 +226,7 @@ public record JsonReport(
                 record.warnings(),
                 record.limits(),
                 record.systems(),
-                SystemNote.anyOf(record),
+                Circumstance.realSystemOf(record),
                 busy.isPresent(),
                 Failure.of(record).stream().map(each -> Failed.of(record, each)).toList(),
                 ShortStory.of(record).map(story -> StoryJson.of(story, PlayerCommand.ofStory(record, folder))),

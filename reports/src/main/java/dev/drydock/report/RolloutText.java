@@ -218,8 +218,7 @@ public record RolloutText(RunRecord record, List<String> workloads, List<String>
                 .collect(Collectors.joining());
         return new UpdateVerdict(variant, workloads)
                 .failure()
-                .map(said ->
-                        detail.replace("; " + said.explained(), "").replace("(" + UpdateAnswer.cause(said) + "; ", "("))
+                .map(said -> detail.replace("; " + said.explained(), "").replace("(" + said.cause() + "; ", "("))
                 .orElse(detail);
     }
 }

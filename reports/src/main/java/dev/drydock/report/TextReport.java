@@ -2,8 +2,8 @@ package dev.drydock.report;
 
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Block;
-import dev.drydock.record.BusyNote;
 import dev.drydock.record.Cell;
+import dev.drydock.record.Circumstance;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Section;
@@ -83,7 +83,8 @@ public final class TextReport {
 
     /** Returns the first lines of a run whose machine was too busy to measure; nothing for any other run. */
     public static String busyNote(RunRecord run, Optional<LiveComparison> beside, TextStyle style) {
-        return BusyNote.of(run, beside)
+        return Circumstance.BUSY
+                .of(run)
                 .map(note -> style.of(Verdict.Status.UNDECIDED, TextStyle.wrap(style.shown(note), style.width(), "")))
                 .map(lines -> lines + "\n\n")
                 .orElse("");
@@ -100,8 +101,8 @@ public final class TextReport {
         screen.add(Need.USEFUL, faint(subtitle())).joined();
         LimitNotes.versions(run).ifPresent(screen::footnote);
         run.notes().stream()
-                .filter(note ->
-                        !note.startsWith(BusyNote.BEGINNING) && !run.warnings().contains(note))
+                .filter(note -> !Circumstance.BUSY.of(run).equals(Optional.of(note))
+                        && !run.warnings().contains(note))
                 .forEach(note -> screen.add(Need.EXTRA, faint(note)).joined());
         failure.ifPresent(first -> failure(first.render(play)));
         Optional<LiveText> live = beside.map(comparison -> new LiveText(run, comparison));

@@ -1,9 +1,9 @@
 package dev.drydock.report;
 
+import dev.drydock.record.NumericKey;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
-import dev.drydock.report.sweep.NumericKey;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -18,7 +18,7 @@ public final class VariantColumns {
     public VariantColumns(RunRecord run) {
         this.variants = run.variants();
         this.keys = VariantNames.keys(run);
-        this.numeric = NumericKey.all(run);
+        this.numeric = run.setup().numbers();
     }
 
     /** Returns the headings {@code variant} and each swept key. */

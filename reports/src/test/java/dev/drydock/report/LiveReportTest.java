@@ -2,6 +2,7 @@ package dev.drydock.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.record.Circumstance;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveComparison.AgainstItself;
@@ -17,7 +18,6 @@ import dev.drydock.record.LiveComparison.Status;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.Measure.Unit;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.SystemNote;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.answer.Answer;
 import dev.drydock.report.block.Screen;
@@ -26,6 +26,7 @@ import dev.drydock.report.live.LiveResults;
 import dev.drydock.report.live.LiveText;
 import dev.drydock.report.text.TextStyle;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,11 +58,11 @@ class LiveReportTest {
                         "The 99th percentile of the write latency was 18.0 ms live, 80.0 % more than the 10.0 ms of the"
                                 + " simulation (95 % interval +60.0 to +100.0 %). Whether the variants rank the same is undecided.");
         assertThat(LiveAnswer.of(run, comparison)).as("nothing in common").isEmpty();
-        List<String> etcd = List.of(SystemNote.of("etcd 3.4.23", "with reads=serializable"));
-        assertThat(LiveAnswer.of(SampleRuns.leaderCrash().noting(etcd), comparison)
+        Map<Circumstance, String> etcd = Map.of(Circumstance.SYSTEM, "etcd 3.4.23");
+        assertThat(LiveAnswer.of(SampleRuns.leaderCrash().under(etcd), comparison)
                         .orElseThrow())
                 .contains(" with etcd 3.4.23, ");
-        assertThat(LiveAnswer.of(run.noting(etcd), comparison))
+        assertThat(LiveAnswer.of(run.under(etcd), comparison))
                 .as("nothing in common with a real system")
                 .isEmpty();
         assertThat(Answer.of(run, Optional.of(comparison))).isEqualTo(Answer.of(run));

@@ -2,7 +2,7 @@ package dev.drydock.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drydock.record.BusyNote;
+import dev.drydock.record.Circumstance;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveComparison.AgainstItself;
@@ -19,21 +19,29 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.RunRecordBuilder;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.files.LiveFiles;
+import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.block.Screen;
 import dev.drydock.report.live.LiveAnswer;
 import dev.drydock.report.live.LiveResults;
 import dev.drydock.report.live.LiveText;
 import dev.drydock.report.text.TextStyle;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What a live run concludes about its simulation. */
 class LiveVerdictTest {
-    private static final String BUSY = BusyNote.BEGINNING + " for this run.";
+    private static final String BUSY = "The machine was too busy for this run.";
     private static final RunRecord RUN = RunRecordBuilder.builder(SampleRuns.leaderCrash())
             .command("drydock live 'my file.yaml' --trials 2 --seed 3")
             .build();
@@ -161,7 +169,7 @@ class LiveVerdictTest {
 
     @Test
     void aBusyMachineComesFirstEverywhereAndPreventsAVerdict() {
-        RunRecord busy = RUN.noting(List.of(BUSY));
+        RunRecord busy = RUN.noting(List.of(BUSY)).under(Map.of(Circumstance.BUSY, BUSY));
         Optional<LiveComparison> beside = Optional.of(single(CLOSE));
 
         assertThat(TextReport.render(busy, beside, TextStyle.PLAIN))
@@ -176,9 +184,18 @@ class LiveVerdictTest {
     }
 
     @Test
-    void aStoredRunThatHasTheNoteOnlyInItsComparisonSaysItFirstToo() {
+    void aStoredRunThatHasTheNoteOnlyInItsComparisonSaysItFirstToo(@TempDir Path path) throws IOException {
         LiveComparison stored = new LiveComparison(0.95, single(CLOSE).variants(), List.of(), List.of(), List.of(BUSY));
-        assertThat(TextReport.render(RUN, Optional.of(stored), TextStyle.PLAIN)).startsWith(BUSY);
+        RunFolder folder = RunFolder.create(path);
+        folder.write(RUN);
+        new LiveFiles(folder).write(stored);
+        Path file = folder.file(RunFolder.RUN);
+        ObjectNode old = (ObjectNode) new JsonMapper().readTree(Files.readString(file));
+        old.remove("setup");
+        Files.writeString(file, old.toString());
+
+        assertThat(TextReport.render(folder.read(), Optional.of(stored), TextStyle.PLAIN))
+                .startsWith(BUSY);
     }
 
     @Test

@@ -11,18 +11,14 @@ import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Made-up records of runs in which checks failed. */
 public final class SampleFailures {
-    private static final String PLACES = """
-            nodes:
-              group:
-                protocol: raft
-                place: [dallas, washington, london, frankfurt, tokyo]
-            """;
+    private static final String TWO = "n4 was elected in term 2, in which n2 had been elected before";
     private static final String STALE = "stale read on key k1: client 78 read 57:42 (21.416 s), but write 124:10"
             + " (client 124, 21.329 s) had replaced it before the read began";
 
@@ -34,13 +30,13 @@ public final class SampleFailures {
         VariantRecord variant = run.variants().getFirst();
         List<TrialRecord> trials = new ArrayList<>(variant.trials());
         trials.set(1, broken(trials.get(1)));
-        return new RunRecord(
+        RunRecord failed = new RunRecord(
                 run.format(),
                 run.version(),
                 "/home/me/leaders.yaml",
                 "Two leaders of one term",
                 run.about(),
-                PLACES,
+                run.scenario(),
                 run.source(),
                 run.digest(),
                 run.seed(),
@@ -58,19 +54,26 @@ public final class SampleFailures {
                         List.of(
                                 failed(
                                         "Election Safety",
-                                        "3 of 20 trials, first in trial 2 (drydock run"
+                                        3,
+                                        "failed in 3 of 20 trials, first in trial 2 (drydock run"
                                                 + " /home/me/leaders.yaml --trial 2): at 20.900000 s, n4: two leaders"),
                                 new Verdict("progress", Verdict.Status.HELD, "29,412 operations succeeded"),
                                 failed(
                                         "linearizable",
-                                        "1 of 20 trials, first in trial 2 (drydock run"
+                                        1,
+                                        "failed in 1 of 20 trials, first in trial 2 (drydock run"
                                                 + " /home/me/leaders.yaml --trial 2): " + STALE)),
                         List.of(
                                 new Expectation("invariants", Verdict.Status.BROKEN, "Election Safety: 3 of 20 trials"),
                                 new Expectation("linearizable", Verdict.Status.BROKEN, "1 of 20 trials: " + STALE),
-                                new Expectation("p99(write) < 200ms", Verdict.Status.BROKEN, "mean 245.4 ms")),
+                                new Expectation(
+                                        "p99(write) < 200ms",
+                                        Verdict.Status.BROKEN,
+                                        "mean 245.4 ms",
+                                        SampleRuns.bound("write.p99", "<", 2e8))),
                         trials,
                         variant.latencies())));
+        return SampleRuns.ofRaft(failed, "dallas", "washington", "london", "frankfurt", "tokyo");
     }
 
     private static TrialRecord broken(TrialRecord trial) {
@@ -86,11 +89,11 @@ public final class SampleFailures {
                         trial.simulatedNanos(),
                         trial.measures(),
                         List.of(
-                                failed(
+                                Verdict.broken(
                                         "Election Safety",
-                                        "at 20.900000 s, n4: n4 was elected in term 2, in which n2 had been elected"
-                                                + " before"),
-                                failed("linearizable", STALE)),
+                                        "at 20.900000 s, n4: " + TWO,
+                                        Violation.ofLaw(20_900_000_000L, "n4", TWO)),
+                                Verdict.broken("linearizable", STALE, Violation.of("stale read", 21_416_000_000L))),
                         timeline,
                         trial.faults(),
                         trial.series())
@@ -104,8 +107,8 @@ public final class SampleFailures {
                         List.of(0, 1)));
     }
 
-    private static Verdict failed(String check, String detail) {
-        return new Verdict(check, Verdict.Status.BROKEN, detail);
+    private static Verdict failed(String check, int trials, String detail) {
+        return Verdict.broken(check, detail, Violation.PLAIN.firstOf(trials));
     }
 
     private static Operation operation(int client, Action action, long fromMillis, long toMillis) {

@@ -2,11 +2,14 @@ package dev.drydock.report;
 
 import dev.drydock.record.Expectation;
 import dev.drydock.record.FaultBand;
+import dev.drydock.record.Grounds;
 import dev.drydock.record.Machine;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.RunRecordBuilder;
+import dev.drydock.record.RunSetup;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.Traits;
 import dev.drydock.record.TrialRecord;
@@ -212,7 +215,7 @@ public final class SampleRuns {
     }
 
     private static RunRecord run(String title, int trials, List<VariantRecord> variants) {
-        return new RunRecord(
+        RunRecord run = new RunRecord(
                 1,
                 "0.1.0",
                 "scenarios/library/raft/leader-crash-five-regions.yaml",
@@ -229,6 +232,20 @@ public final class SampleRuns {
                 false,
                 new Machine("Linux 6.1", "amd64", 2, "25.0.1", "2026-10-20T09:30:00Z", 6_420),
                 variants);
+        return ofRaft(run);
+    }
+
+    /** Returns a run as one of five Raft nodes in these places. */
+    static RunRecord ofRaft(RunRecord run, String... places) {
+        RunSetup.Group group = new RunSetup.Group(
+                List.of("raft"), List.of(5), List.of(), List.of(places), List.of(), List.of(), List.of());
+        return RunRecordBuilder.builder(run)
+                .setup(new RunSetup(group, Map.of(), Map.of(), run.setup().numbers(), Map.of()))
+                .build();
+    }
+
+    static Grounds bound(String measure, String sign, double limit) {
+        return new Grounds(measure, Grounds.Cause.VALUE, null, 0, measure, sign, limit);
     }
 
     private static SortedMap<String, String> settings(String heartbeat, String preVote) {
@@ -260,9 +277,21 @@ public final class SampleRuns {
                                         : trials + " histories of 1,000 keys")),
                 List.of(
                         new Expectation("linearizable", linearizable, broken ? "broken in trial 2" : "held"),
-                        new Expectation("unavailability < 5s", Verdict.Status.HELD, "2.91 s at most, in trial 6"),
-                        new Expectation("p99(write) < 200ms", Verdict.Status.BROKEN, "mean 245.4 ms"),
-                        new Expectation("throughput > 400/s", Verdict.Status.HELD, "474/s in the mean of 20 trials")),
+                        new Expectation(
+                                "unavailability < 5s",
+                                Verdict.Status.HELD,
+                                "2.91 s at most, in trial 6",
+                                bound("unavailability", "<", 5e9)),
+                        new Expectation(
+                                "p99(write) < 200ms",
+                                Verdict.Status.BROKEN,
+                                "mean 245.4 ms",
+                                bound("write.p99", "<", 2e8)),
+                        new Expectation(
+                                "throughput > 400/s",
+                                Verdict.Status.HELD,
+                                "474/s in the mean of 20 trials",
+                                bound("throughput", ">", 400))),
                 kept,
                 latencies(random, slowness));
     }

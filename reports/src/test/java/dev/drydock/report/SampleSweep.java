@@ -1,5 +1,7 @@
 package dev.drydock.report;
 
+import dev.drydock.record.Expectation;
+import dev.drydock.record.Grounds;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
@@ -24,6 +26,7 @@ final class SampleSweep {
     private final List<SortedMap<String, String>> settings = new ArrayList<>();
     private final List<List<MeasureSummary>> summaries = new ArrayList<>();
     private final List<Integer> trials = new ArrayList<>();
+    private final List<Expectation> expectations = new ArrayList<>();
     private final List<List<Verdict>> verdicts = new ArrayList<>();
     private int nextTrials = 5;
 
@@ -84,6 +87,12 @@ final class SampleSweep {
         return this;
     }
 
+    /** Gives every variant a bound that holds. */
+    SampleSweep expecting(String text, Grounds bound) {
+        expectations.add(new Expectation(text, Verdict.Status.HELD, "", bound));
+        return this;
+    }
+
     SampleSweep checked(Verdict verdict) {
         verdicts.getLast().add(verdict);
         return this;
@@ -96,17 +105,17 @@ final class SampleSweep {
     RunRecord run() {
         return RunRecordBuilder.builder(SampleServices.single())
                 .trialsPlanned(Collections.max(trials))
-                .variants(IntStream.range(0, trials.size())
+                .build()
+                .withVariants(IntStream.range(0, trials.size())
                         .mapToObj(i -> new VariantRecord(
                                 settings.get(i),
                                 "00",
                                 trials.get(i),
                                 summaries.get(i),
                                 verdicts.get(i),
-                                List.of(),
+                                expectations,
                                 List.of(),
                                 new TreeMap<>()))
-                        .toList())
-                .build();
+                        .toList());
     }
 }

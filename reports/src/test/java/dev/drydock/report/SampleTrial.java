@@ -1,11 +1,11 @@
 package dev.drydock.report;
 
-import dev.drydock.record.FaultBand;
 import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.files.OldFaults;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -65,9 +65,9 @@ final class SampleTrial {
                 verdicts(broken),
                 timeline,
                 List.of(
-                        new FaultBand("crash n" + first, crash, 30 * SECOND),
-                        new FaultBand("pause n" + paused, 40 * SECOND, 44 * SECOND),
-                        new FaultBand("slow disk n" + second + " x20", 42 * SECOND, 50 * SECOND)),
+                        OldFaults.band("crash n" + first, crash, 30 * SECOND),
+                        OldFaults.band("pause n" + paused, 40 * SECOND, 44 * SECOND),
+                        OldFaults.band("slow disk n" + second + " x20", 42 * SECOND, 50 * SECOND)),
                 series(crash, regained));
     }
 

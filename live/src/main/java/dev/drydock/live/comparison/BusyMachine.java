@@ -4,7 +4,6 @@ import dev.drydock.live.calibration.PooledDurations;
 import dev.drydock.live.outcome.MachineUse;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.TimeText;
-import dev.drydock.record.BusyNote;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.LiveRecord.Kind;
 import dev.drydock.record.LiveRecord.Usage;
@@ -88,8 +87,9 @@ public final class BusyMachine {
         String extent = trials.size() == 1 ? "this run" : busy.size() + " of " + trials.size() + " trials";
         return busy.stream()
                 .max(Comparator.comparingInt(trial -> trial.signs.size()))
-                .map(worst -> BusyNote.BEGINNING + " for " + extent + ", so the measured times include its own delays ("
-                        + String.join("; ", worst.signs) + "): " + worst.remedy() + ".");
+                .map(worst ->
+                        "The machine was too busy for " + extent + ", so the measured times include its own delays ("
+                                + String.join("; ", worst.signs) + "): " + worst.remedy() + ".");
     }
 
     private String remedy() {

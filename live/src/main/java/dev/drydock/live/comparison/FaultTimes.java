@@ -1,5 +1,6 @@
 package dev.drydock.live.comparison;
 
+import dev.drydock.record.Disruption;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
@@ -8,18 +9,11 @@ import dev.drydock.record.course.LeaderGaps.Gap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** Times without a leader after each fault of a trial. Faults of different trials are matched by their order. */
 final class FaultTimes {
     /** Faults that begin within this time of another belong to it: one fault that affects several nodes. */
     private static final long TOGETHER_NANOS = 100_000_000;
-
-    /**
-     * Faults of servers cost no leader. Live, they come a moment after a fault of nodes at the same instant, so they
-     * would count as faults of their own only there.
-     */
-    private static final Pattern OF_SERVERS = Pattern.compile("\\b(s[0-9]+|servers)$");
 
     private FaultTimes() {}
 
@@ -42,8 +36,9 @@ final class FaultTimes {
     private static List<AfterFault> of(TrialRecord trial) {
         List<FaultBand> first = new ArrayList<>();
         trial.faults().stream()
-                .filter(band -> !band.what().startsWith("operator: "))
-                .filter(band -> !OF_SERVERS.matcher(band.what()).find())
+                .filter(band -> !band.isOfOperator())
+                // Faults of servers cost no leader, and only live would they count apart from those of nodes.
+                .filter(band -> band.disruption().target() != Disruption.Target.SERVERS)
                 .sorted(Comparator.comparingLong(FaultBand::fromNanos))
                 .forEach(band -> {
                     if (first.isEmpty() || band.fromNanos() - first.getLast().fromNanos() > TOGETHER_NANOS) {
@@ -59,14 +54,9 @@ final class FaultTimes {
                     .filter(gap -> gap.fromNanos() >= from && gap.fromNanos() < until)
                     .mapToLong(Gap::nanos)
                     .sum();
-            faults.add(new AfterFault(kind(first.get(i).what()), from, leaderless));
+            faults.add(new AfterFault(first.get(i).kind(), from, leaderless));
         }
         return faults;
-    }
-
-    private static String kind(String what) {
-        int blank = what.indexOf(' ');
-        return blank < 0 ? what : what.substring(0, blank);
     }
 
     /**

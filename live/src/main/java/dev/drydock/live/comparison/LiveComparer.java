@@ -1,6 +1,6 @@
 package dev.drydock.live.comparison;
 
-import dev.drydock.record.BusyNote;
+import dev.drydock.record.Circumstance;
 import dev.drydock.record.Comparing;
 import dev.drydock.record.LatencyBlock;
 import dev.drydock.record.LiveComparison;
@@ -13,7 +13,6 @@ import dev.drydock.record.LiveRecord;
 import dev.drydock.record.Measure.Unit;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.SystemNote;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import java.util.ArrayList;
@@ -66,7 +65,8 @@ public final class LiveComparer {
     private LiveComparer(Input input, Tolerances tolerances) {
         this.input = input;
         this.tolerances = tolerances;
-        this.suggestions = new Diagnosis(input.live(), input.assumed(), BusyNote.of(input.measured())).suggestions();
+        this.suggestions =
+                new Diagnosis(input.live(), input.assumed(), Circumstance.BUSY.of(input.measured())).suggestions();
         this.proxySuggestions = ofRealProxy(input.measured());
     }
 
@@ -123,7 +123,7 @@ public final class LiveComparer {
     }
 
     private static List<Suggestion> ofRealProxy(RunRecord run) {
-        return SystemNote.systemOf(run).stream()
+        return Circumstance.SYSTEM.of(run).stream()
                 .map(proxy -> "The model is not " + proxy + " itself; the notes of the run list the known differences.")
                 .flatMap(
                         sentence -> Stream.of(true, false).map(slower -> new Suggestion(Cause.PROXY, slower, sentence)))

@@ -1,8 +1,8 @@
 package dev.drydock.live.comparison;
 
+import dev.drydock.record.Circumstance;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.SystemNote;
 import dev.drydock.record.VariantRecord;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +22,8 @@ record RealStore(String name) {
 
     /** Returns the store of a live variant; empty for Drydock's own nodes, and for proxies. */
     static Optional<RealStore> of(RunRecord run, VariantRecord variant) {
-        return SystemNote.systemOf(run)
+        return Circumstance.SYSTEM
+                .of(run)
                 .filter(any -> variant.summary().stream()
                         .anyMatch(each -> each.measure().name().equals(Measures.LEADERLESS_TOTAL)))
                 .map(RealStore::new);

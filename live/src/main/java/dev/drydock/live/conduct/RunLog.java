@@ -2,6 +2,7 @@ package dev.drydock.live.conduct;
 
 import dev.drydock.live.outcome.ControllerAction;
 import dev.drydock.live.outcome.ControllerAction.What;
+import dev.drydock.record.Disruption;
 import dev.drydock.record.TraceEvent;
 import dev.drydock.sim.fault.FaultObserver;
 import java.util.ArrayList;
@@ -27,8 +28,8 @@ final class RunLog implements FaultObserver {
     }
 
     @Override
-    public Runnable began(String what, boolean cuts) {
-        log(cuts ? What.CUT : What.FAULT, "-", what);
+    public synchronized Runnable began(String what, Disruption disruption, boolean cuts) {
+        actions.add(new ControllerAction(System.nanoTime(), cuts ? What.CUT : What.FAULT, "-", what, disruption));
         return () -> log(What.OVER, "-", what);
     }
 

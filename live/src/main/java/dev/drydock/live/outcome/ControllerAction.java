@@ -1,5 +1,7 @@
 package dev.drydock.live.outcome;
 
+import dev.drydock.record.Disruption;
+
 /**
  * An action of a run's controller, or a change that it observed.
  *
@@ -7,8 +9,14 @@ package dev.drydock.live.outcome;
  * @param subject the process; {@code -} if it concerns several
  * @param text a few words, such as {@code partition n1 n2 | n3 n4 n5}; for {@link What#OVER} the same as at its
  *     beginning
+ * @param disruption of {@link What#CUT} and {@link What#FAULT}; otherwise null
  */
-public record ControllerAction(long nanos, What what, String subject, String text) {
+public record ControllerAction(long nanos, What what, String subject, String text, Disruption disruption) {
+
+    /** Creates an action that begins no such fault. */
+    public ControllerAction(long nanos, What what, String subject, String text) {
+        this(nanos, what, subject, text, null);
+    }
 
     /** The type of an action. */
     public enum What {

@@ -3,6 +3,7 @@ package dev.drydock.live.outcome;
 import dev.drydock.live.process.LiveEvent;
 import dev.drydock.protocol.Role;
 import dev.drydock.protocol.Tuning;
+import dev.drydock.record.Disruption;
 import dev.drydock.record.Ending;
 import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.record.course.ClientProgress;
@@ -185,7 +186,7 @@ final class Replay {
             }
             case PAUSED -> {
                 disturbed(now);
-                open(now, "pause " + subject, "pause " + names.shown(subject));
+                stop(now, "pause " + subject, Disruption.PAUSE, subject);
                 course.add(now, Kind.PAUSED, names.shown(subject), 0, text);
                 runs(now, subject, false);
             }
@@ -198,7 +199,7 @@ final class Replay {
             case CUT -> {
                 cuts.merge(text, 1, Integer::sum);
                 disturbed(now);
-                open(now, "fault " + text, text);
+                open(now, "fault " + text, text, action.disruption());
             }
             case UNREACHABLE -> {
                 condition.changes(now);
@@ -208,7 +209,7 @@ final class Replay {
             case FAULT -> {
                 layout.faults.add(text);
                 disturbed(now);
-                open(now, "fault " + text, text);
+                open(now, "fault " + text, text, action.disruption());
             }
             case OVER -> {
                 layout.faults.remove(text);
@@ -227,7 +228,7 @@ final class Replay {
         lastDisturbance = Math.max(lastDisturbance, now);
         course.add(now, Kind.valueOf(action.what().name()), "-", 0, action.text());
         if (action.what() == ControllerAction.What.ASKED) {
-            open(now, "operator", "operator: " + action.text());
+            open(now, "operator", "operator: " + action.text(), Disruption.TASK);
         } else {
             close(now, "operator");
         }
@@ -245,7 +246,7 @@ final class Replay {
         String name = names.shown(process);
         disturbed(now);
         close(now, "pause " + process);
-        open(now, "down " + process, (kind == Kind.HALTED ? "halt " : "crash ") + name);
+        stop(now, "down " + process, kind == Kind.HALTED ? Disruption.HALT : Disruption.CRASH, process);
         course.add(now, kind, name, 0, why);
         int node = nodes.indexOf(process);
         if (node >= 0) {
@@ -265,9 +266,17 @@ final class Replay {
         return bands.containsKey(key);
     }
 
-    private void open(long now, String key, String what) {
+    private void stop(long now, String key, String kind, String process) {
+        String name = names.shown(process);
+        Disruption disruption = nodes.contains(process)
+                ? Disruption.ofNodes(kind, List.of(List.of(name)))
+                : Disruption.of(Disruption.Target.SERVERS, kind, "");
+        open(now, key, kind + " " + name, disruption);
+    }
+
+    private void open(long now, String key, String what, Disruption disruption) {
         close(now, key);
-        bands.put(key, course.open(now, what));
+        bands.put(key, course.open(now, what, disruption));
     }
 
     private void close(long now, String key) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.drydock.live.plan.Delays;
-import dev.drydock.record.BusyNote;
+import dev.drydock.record.Circumstance;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.LatencyBlock;
 import dev.drydock.record.LiveComparison;
@@ -19,7 +19,6 @@ import dev.drydock.record.LiveRecord.Sampled;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.SystemNote;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
@@ -41,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LiveComparerTest {
-    private static final String BUSY = BusyNote.BEGINNING + " for this run.";
+    private static final String BUSY = "The machine was too busy for this run.";
 
     @Test
     void theSameDistributionsAreInside() {
@@ -84,7 +83,7 @@ class LiveComparerTest {
     }
 
     private static Runs.Made ofZooKeeper(Runs.Made live) {
-        return new Runs.Made(live.run().noting(List.of(SystemNote.of("ZooKeeper 3.8.0", ""))), live.blocks());
+        return new Runs.Made(live.run().under(Map.of(Circumstance.SYSTEM, "ZooKeeper 3.8.0")), live.blocks());
     }
 
     @Test
@@ -261,7 +260,7 @@ class LiveComparerTest {
 
     @Test
     void aRealProxyIsAPossibleCauseInBothDirections() {
-        RunRecord live = losing(0.5, 0.1).run().noting(List.of(SystemNote.of("haproxy", "")));
+        RunRecord live = losing(0.5, 0.1).run().under(Map.of(Circumstance.SYSTEM, "haproxy"));
         assertThat(compare(losing(0.1, 0.5), new Runs.Made(live, List.of()), Runs.NOTHING_SEEN)
                         .variants())
                 .hasSize(2)
@@ -338,7 +337,10 @@ class LiveComparerTest {
 
     private static LiveComparison onABusyMachine(LiveRecord live) {
         Runs.Made slow = new Runs(2, 2).run(12);
-        return compare(new Runs(1, 1).run(20), new Runs.Made(slow.run().noting(List.of(BUSY)), slow.blocks()), live);
+        return compare(
+                new Runs(1, 1).run(20),
+                new Runs.Made(slow.run().noting(List.of(BUSY)).under(Map.of(Circumstance.BUSY, BUSY)), slow.blocks()),
+                live);
     }
 
     private static LiveComparison compared(double scale, int trials, LiveRecord live) {

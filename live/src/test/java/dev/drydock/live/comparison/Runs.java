@@ -1,6 +1,5 @@
 package dev.drydock.live.comparison;
 
-import dev.drydock.record.FaultBand;
 import dev.drydock.record.LatencyBlock;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.Machine;
@@ -11,6 +10,7 @@ import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.record.files.OldFaults;
 import dev.drydock.stats.Summaries;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -139,7 +139,7 @@ final class Runs {
                 new TreeMap<>(),
                 List.of(),
                 timeline,
-                List.of(new FaultBand("crash n1", 20 * SECOND, 30 * SECOND)),
+                List.of(OldFaults.band("crash n1", 20 * SECOND, 30 * SECOND)),
                 List.of());
     }
 }

@@ -13,7 +13,7 @@ import dev.drydock.live.process.LiveEvent.What;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.record.Action;
-import dev.drydock.record.FaultBand;
+import dev.drydock.record.Disruption;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.LiveRecord.Kind;
 import dev.drydock.record.LiveRecord.Sampled;
@@ -26,6 +26,7 @@ import dev.drydock.record.TraceEvent;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.Window;
+import dev.drydock.record.files.OldFaults;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +89,7 @@ class LiveOutcomeTest {
                 .containsEntry(Measures.RECOVERY, 300.0)
                 .containsEntry(Measures.UNAVAILABILITY, 310.0)
                 .containsEntry(Measures.OPERATIONS_OK, 3.0);
-        assertThat(outcome.record().faults()).containsExactly(new FaultBand("crash n1", 400, 800));
+        assertThat(outcome.record().faults()).containsExactly(OldFaults.band("crash n1", 400, 800));
         assertThat(outcome.record().timeline())
                 .contains(new TimelineEvent(400, TimelineEvent.Kind.CRASHED, "n1", 0, "killed"))
                 .contains(new TimelineEvent(600, TimelineEvent.Kind.LEADER, "n2", 2, ""));
@@ -147,12 +148,16 @@ class LiveOutcomeTest {
 
     @Test
     void aCutThatIsNotOverLeavesProgressUndecided() {
-        ControllerAction cut =
-                new ControllerAction(BEGAN + 900, ControllerAction.What.CUT, "-", "partition n1 | n2 n3");
+        ControllerAction cut = new ControllerAction(
+                BEGAN + 900,
+                ControllerAction.What.CUT,
+                "-",
+                "partition n1 | n2 n3",
+                Disruption.ofNodes(Disruption.PARTITION, List.of(List.of("n1"), List.of("n2", "n3"))));
         TrialOutcome outcome =
                 LiveOutcome.of(killedLeader(List.of(cut), List.of(ok(390)))).trial();
         assertThat(outcome.record().verdicts().getFirst().status()).isEqualTo(Verdict.Status.UNDECIDED);
-        assertThat(outcome.record().faults()).contains(new FaultBand("partition n1 | n2 n3", 900, 1_000));
+        assertThat(outcome.record().faults()).contains(OldFaults.band("partition n1 | n2 n3", 900, 1_000));
     }
 
     @Test

@@ -19,7 +19,6 @@ import dev.drydock.report.wording.OrdinaryWaits;
 import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.report.wording.ShownMeasures;
 import dev.drydock.report.wording.Words;
-import dev.drydock.report.wording.WrittenBound;
 import dev.drydock.verdict.Blame;
 import dev.drydock.verdict.Bound;
 import dev.drydock.verdict.Delay;
@@ -120,8 +119,8 @@ public final class Answer {
             return Stream.empty();
         }
         VariantRecord variant = run.variants().get(failure.variant());
-        List<Measure> bounded = WrittenBound.of(failure.what(), variant).map(Bound::measure).stream()
-                .toList();
+        List<Measure> bounded =
+                Bound.of(failure.what(), variant).map(Bound::measure).stream().toList();
         return new CauseAnswer(run, said).sentences(List.of(variant), bounded, Optional.empty()).stream();
     }
 

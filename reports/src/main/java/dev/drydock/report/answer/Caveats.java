@@ -14,7 +14,6 @@ import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.SettingWords;
-import dev.drydock.report.wording.WrittenBound;
 import dev.drydock.verdict.Blame;
 import dev.drydock.verdict.Bound;
 import dev.drydock.verdict.LeftOut;
@@ -266,7 +265,7 @@ final class Caveats {
 
     private static Stream<Measure> overturned(VariantRecord variant) {
         return variant.expectations().stream()
-                .flatMap(expectation -> WrittenBound.of(expectation.text(), variant).stream())
+                .flatMap(expectation -> Bound.of(expectation.text(), variant).stream())
                 .filter(bound -> PooledPercentile.of(bound.measure(), variant)
                         .filter(pooled -> bound.isMetBy(pooled.nanos())
                                 != bound.isMetBy(pooled.summary().mean().value()))

@@ -7,9 +7,8 @@ import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.DiskLoss;
-import dev.drydock.record.course.TimelineRecorder;
 import dev.drydock.report.wording.Failure;
-import dev.drydock.report.wording.Moment;
+import dev.drydock.verdict.Moment;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -63,9 +62,9 @@ final class DiskLossAnswer {
     /** Names the variants whose disks lied, but lost no write in the trials whose course is kept. */
     static Optional<String> harmlessLies(RunRecord run) {
         List<VariantRecord> untested = run.variants().stream()
-                .filter(variant -> variant.trials().stream().anyMatch(DiskLossAnswer::lies)
+                .filter(variant -> variant.trials().stream().anyMatch(DiskLoss::lies)
                         && variant.trials().stream()
-                                .allMatch(trial -> broken(trial).isEmpty() && !mayHaveLost(trial)))
+                                .allMatch(trial -> broken(trial).isEmpty() && !DiskLoss.mayHaveLied(trial)))
                 .toList();
         boolean areAllKept = untested.stream()
                 .flatMap(variant -> variant.trials().stream())
@@ -75,16 +74,6 @@ final class DiskLossAnswer {
                 : Optional.of(Caveats.with(run, untested) + "no lying disk lost a write"
                         + (areAllKept ? "" : " in the trials with a timeline")
                         + "; to test one, crash its node while it lies");
-    }
-
-    private static boolean lies(TrialRecord trial) {
-        return trial.faults().stream().anyMatch(fault -> fault.what().startsWith(DiskLoss.LYING));
-    }
-
-    /** A timeline that is cut off may lack the loss. */
-    private static boolean mayHaveLost(TrialRecord trial) {
-        return trial.timeline().stream()
-                .anyMatch(event -> DiskLoss.LIED.equals(event.text()) || TimelineRecorder.FULL.equals(event.text()));
     }
 
     private static Optional<String> of(TrialRecord trial) {

@@ -110,7 +110,7 @@ public final class FailureAnswer {
     /** Compares the measured value with the bound, if every trial has one and that is what broke the bound. */
     private static Optional<String> measured(RunRecord run, Failure failure) {
         VariantRecord variant = run.variants().get(failure.variant());
-        return WrittenBound.of(failure.what(), variant)
+        return Bound.of(failure.what(), variant)
                 .flatMap(bound -> summary(variant, bound)
                         .map(summary ->
                                 Findings.mean(variant, summary) + contrast(summary, WrittenBound.words(bound))));

@@ -7,7 +7,7 @@ import dev.drydock.record.SearchRecord.Side;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.wording.SearchWords;
-import dev.drydock.report.wording.WrittenBound;
+import dev.drydock.verdict.Bound;
 import dev.drydock.verdict.Variants;
 import java.util.Comparator;
 import java.util.List;
@@ -67,7 +67,7 @@ record ShortTrials(RunRecord run) {
     private double neededNanos(VariantRecord variant, List<String> conditions) {
         long duration = run.durationOf(variant);
         return conditions.stream()
-                .flatMap(condition -> WrittenBound.of(condition, variant).stream())
+                .flatMap(condition -> Bound.of(condition, variant).stream())
                 .flatMap(bound -> Variants.summary(variant, bound.measure().name())
                         .filter(summary -> summary.hasLowerBounds() && summary.min() < bound.value())
                         .map(summary -> MARGIN * (duration + bound.value() - summary.min()))

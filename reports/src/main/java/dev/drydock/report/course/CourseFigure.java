@@ -72,9 +72,8 @@ public final class CourseFigure {
             plots.add(figure.rates());
             plots.add(figure.latencies());
         }
-        List<FaultBand> faults = trial.faults().stream()
-                .filter(fault -> !fault.what().startsWith("operator: "))
-                .toList();
+        List<FaultBand> faults =
+                trial.faults().stream().filter(fault -> !fault.isOfOperator()).toList();
         List<Estimate> spans = faults.stream()
                 .map(fault -> span(fault.fromNanos(), fault.untilNanos()))
                 .toList();

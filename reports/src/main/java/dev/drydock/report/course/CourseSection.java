@@ -173,7 +173,7 @@ public final class CourseSection {
                         .flatMap(lane -> lane.segments().stream())
                         .forEach(segment -> seen.add(
                                 segment.state().name().toLowerCase(Locale.ROOT).replace('_', '-')));
-                trial.faults().forEach(band -> seen.add(band.what().startsWith("operator: ") ? "operator" : "fault"));
+                trial.faults().forEach(band -> seen.add(band.isOfOperator() ? "operator" : "fault"));
             }
         }
         return SWATCHES.stream()

@@ -26,7 +26,7 @@ final class BoundFigure {
 
     /** Draws the failure of an expectation; empty if it is not about a measure, or its mean is not what broke it. */
     static Optional<DomContent> of(RunRecord run, Failure failure) {
-        return WrittenBound.of(failure.what(), run.variants().get(failure.variant()))
+        return Bound.of(failure.what(), run.variants().get(failure.variant()))
                 .flatMap(bound -> Variants.summary(
                                 run.variants().get(failure.variant()),
                                 bound.measure().name())

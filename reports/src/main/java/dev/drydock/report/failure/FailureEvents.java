@@ -9,30 +9,19 @@ import dev.drydock.record.FaultBand;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TrialRecord;
-import dev.drydock.record.course.DiskLoss;
+import dev.drydock.record.Violation;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.Places;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the events of a trial that led to the violation of an invariant, as far as the record has them. */
 final class FailureEvents {
     private static final int MOST = 8;
-
-    /** Invariants begin with the time and the node, such as {@code at 12.345678 s, n3: }. */
-    private static final Pattern CAUSE = Pattern.compile("(?s)at (\\d+\\.\\d+) s, (n\\d+[^:]*): (.*)");
-
-    private static final Pattern NODE = Pattern.compile("\\bn\\d+\\b");
-    private static final Pattern TERM = Pattern.compile("\\bterm (\\d{1,18})\\b");
 
     /** One event in words. */
     record Event(long nanos, String text) {
@@ -45,24 +34,19 @@ final class FailureEvents {
 
     /** Lists the events in order of time, of which the last is the violation; empty if there is nothing to add to it. */
     static List<Event> of(RunRecord run, Failure failure) {
-        Matcher cause = CAUSE.matcher(failure.cause());
-        if (failure.first().isEmpty() || !cause.matches()) {
+        Violation violation = failure.violation().orElse(Violation.PLAIN);
+        if (violation.nodes().isEmpty()) {
             return List.of();
         }
-        long end = Math.round(Double.parseDouble(cause.group(1)) * 1e9);
-        Set<String> nodes =
-                NODE.matcher(failure.cause()).results().map(MatchResult::group).collect(Collectors.toSet());
-        Set<Long> terms = TERM.matcher(failure.cause())
-                .results()
-                .map(term -> Long.parseLong(term.group(1)))
-                .collect(Collectors.toSet());
-        TrialRecord trial = failure.first().get();
+        long end = violation.nanos();
+        List<Long> terms = violation.terms();
+        TrialRecord trial = failure.first().orElseThrow();
         SortedMap<String, String> places = Places.of(run);
         List<Event> events = new ArrayList<>();
         for (TimelineEvent event : trial.timeline()) {
             boolean matters = event.kind() == TimelineEvent.Kind.LEADER
                     ? terms.isEmpty() || terms.contains(event.term())
-                    : nodes.contains(event.node());
+                    : violation.nodes().contains(event.node());
             // What happens at the same moment is the violation itself, which is described last.
             if (event.timeNanos() < end - 1_000 && matters) {
                 words(event)
@@ -71,14 +55,14 @@ final class FailureEvents {
             }
         }
         for (FaultBand fault : trial.faults()) {
-            if (fault.fromNanos() <= end && !fault.what().matches("(crash|pause|halt) n\\d+")) {
+            if (fault.fromNanos() <= end && !fault.disruption().stopsNodes()) {
                 events.add(new Event(fault.fromNanos(), "fault: " + Places.named(places, fault.what())));
             }
         }
         events.sort(Comparator.comparingLong(Event::nanos));
         List<Event> last = new ArrayList<>(events.subList(Math.max(0, events.size() - MOST), events.size()));
         if (!last.isEmpty()) {
-            last.add(new Event(end, cause.group(3)));
+            last.add(new Event(end, violation.gist()));
         }
         return last;
     }
@@ -114,7 +98,7 @@ final class FailureEvents {
             case HALTED -> Optional.of("halted");
             case PAUSED -> Optional.of("was paused");
             case RESUMED -> Optional.of("continued");
-            case REMARK -> Optional.of(event.text()).filter(DiskLoss.LIED::equals);
+            case REMARK -> Optional.of(event.text()).filter(any -> event.mark() == TimelineEvent.Mark.LOST_WRITES);
             case MEMBERS -> Optional.of("learned the members " + event.text());
             default -> Optional.empty();
         };

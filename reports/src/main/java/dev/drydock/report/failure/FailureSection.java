@@ -9,6 +9,7 @@ import static j2html.TagCreator.pre;
 import static j2html.TagCreator.summary;
 import static j2html.TagCreator.text;
 
+import dev.drydock.record.Circumstance;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShortStory;
 import dev.drydock.record.TrialRecord;
@@ -30,7 +31,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -43,8 +43,6 @@ public final class FailureSection {
     private static final int MOST = 5;
 
     private static final int MOST_DRAWN = 20;
-
-    private static final Pattern SECOND_NAME = Pattern.compile("Your program knows (n\\d+) as n0.*");
 
     private final RunRecord run;
     private final List<Failure> shown;
@@ -156,24 +154,20 @@ public final class FailureSection {
                                 b(AnomalyWords.title(anomaly)),
                                 text(", which " + anomaly.level().word() + " forbids:")),
                         new AnomalyFigure(anomaly).html(),
-                        secondName()
-                                .<DomContent>map(note -> p(note.group()).withClass("note"))
+                        Circumstance.NODE_ZERO
+                                .of(run)
+                                .<DomContent>map(node -> p("Your program knows " + node + " as n0.")
+                                        .withClass("note"))
                                 .orElse(PageFrame.nothing())))
                 .orElseGet(() -> p(causeSentence(failure)));
     }
 
     /** Gives the node that a program knows as n0 both names, as the story does. */
     private String causeSentence(Failure failure) {
-        return secondName()
-                .map(note -> failure.causeSentence().replaceFirst("\\b" + note.group(1) + "\\b", "$0 (your n0)"))
+        return Circumstance.NODE_ZERO
+                .of(run)
+                .map(node -> failure.causeSentence().replaceFirst("\\b" + Pattern.quote(node) + "\\b", "$0 (your n0)"))
                 .orElse(failure.causeSentence());
-    }
-
-    private Optional<Matcher> secondName() {
-        return run.notes().stream()
-                .map(SECOND_NAME::matcher)
-                .filter(Matcher::matches)
-                .findFirst();
     }
 
     private static DomContent events(List<FailureEvents.Event> events) {

@@ -1,12 +1,12 @@
 package dev.drydock.report.live;
 
+import dev.drydock.record.Circumstance;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveComparison.Basis;
 import dev.drydock.record.LiveComparison.Compared;
 import dev.drydock.record.LiveComparison.Status;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.SystemNote;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.ShownMeasures;
 import java.util.DoubleSummaryStatistics;
@@ -26,7 +26,7 @@ public final class LiveAnswer {
     public static Optional<String> of(RunRecord live, LiveComparison comparison) {
         List<KeyMeasure> keys = KeyMeasure.of(live, comparison);
         String where =
-                SystemNote.systemOf(live).map(system -> " with " + system).orElse(" live");
+                Circumstance.SYSTEM.of(live).map(system -> " with " + system).orElse(" live");
         return Stream.concat(
                         keys.stream(),
                         ShownMeasures.answers(live).stream()

@@ -65,7 +65,7 @@ final class LiveLanes {
                                     band.what(),
                                     band.fromNanos(),
                                     band.untilNanos(),
-                                    band.what().startsWith("operator: ") ? "operator" : "fault")),
+                                    band.isOfOperator() ? "operator" : "fault")),
                     faults.stream()
                             .map(band -> band.what() + " " + span(band.fromNanos(), band.untilNanos()))
                             .toList()));

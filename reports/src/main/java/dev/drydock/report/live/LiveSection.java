@@ -18,7 +18,7 @@ import static j2html.TagCreator.summary;
 import static j2html.TagCreator.text;
 import static j2html.TagCreator.ul;
 
-import dev.drydock.record.BusyNote;
+import dev.drydock.record.Circumstance;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveComparison.OfVariant;
 import dev.drydock.record.LiveRecord;
@@ -62,7 +62,8 @@ public final class LiveSection {
                         trust(comparison),
                         each(
                                 comparison.notes().stream()
-                                        .filter(note -> !note.startsWith(BusyNote.BEGINNING))
+                                        .filter(note ->
+                                                !Circumstance.BUSY.of(run).equals(Optional.of(note)))
                                         .toList(),
                                 note -> p(note).withClass("note")),
                         curves(data),

@@ -1,8 +1,8 @@
 package dev.drydock.report.live;
 
 import dev.drydock.record.Block;
-import dev.drydock.record.BusyNote;
 import dev.drydock.record.Cell;
+import dev.drydock.record.Circumstance;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveComparison.Compared;
@@ -71,7 +71,7 @@ public record LiveText(RunRecord live, LiveComparison comparison) {
                             ranking.status() == Verdict.Status.BROKEN ? Need.MAIN : Need.USEFUL,
                             LiveWords.sentence(ranking)));
         }
-        if (BusyNote.of(live).isEmpty()) {
+        if (Circumstance.BUSY.of(live).isEmpty()) {
             addCauses(screen, shown.stream().filter(each -> each.status() == Status.OUTSIDE));
         }
         screen.say(comparison.holds() ? Need.EXTRA : Need.MAIN, LiveWords.others(comparison, keys));
@@ -109,7 +109,7 @@ public record LiveText(RunRecord live, LiveComparison comparison) {
                 style.bold("Possible causes") + "\n",
                 differing
                         .flatMap(each -> each.suggestions().stream())
-                        .filter(each -> !each.startsWith(BusyNote.BEGINNING))
+                        .filter(each -> !Circumstance.BUSY.of(live).equals(Optional.of(each)))
                         .distinct()
                         .sorted(Comparator.comparingInt(
                                 each -> order.contains(each) ? order.indexOf(each) : order.size()))

@@ -1,6 +1,6 @@
 package dev.drydock.report.live;
 
-import dev.drydock.record.BusyNote;
+import dev.drydock.record.Circumstance;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveComparison.Ranking;
 import dev.drydock.record.LiveComparison.Status;
@@ -22,7 +22,7 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
 
     static ModelVerdict of(RunRecord live, LiveComparison comparison) {
         List<KeyMeasure> keys = KeyMeasure.of(live, comparison);
-        if (BusyNote.of(live, Optional.of(comparison)).isPresent()) {
+        if (Circumstance.BUSY.of(live).isPresent()) {
             return undecided("This run does not judge the simulation, because the machine was too busy.");
         } else if (comparison.variants().stream()
                 .anyMatch(variant -> variant.againstItself().status() == Verdict.Status.BROKEN)) {

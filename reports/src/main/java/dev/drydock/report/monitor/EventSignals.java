@@ -6,7 +6,6 @@ import dev.drydock.record.ServerLoad;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.record.TrialRecord;
-import dev.drydock.record.course.TimelineRecorder;
 import dev.drydock.record.monitor.Metric;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,7 +28,7 @@ final class EventSignals {
 
     private EventSignals(TrialRecord trial) {
         this.trial = trial;
-        this.until = firstRemark(trial.timeline(), TimelineRecorder.FULL);
+        this.until = firstRemark(trial.timeline(), TimelineEvent.Mark.FULL);
         trial.timeline()
                 .forEach(event -> byProcess
                         .computeIfAbsent(event.node(), name -> new ArrayList<>())
@@ -51,14 +50,14 @@ final class EventSignals {
 
     /** Returns true if the timeline lacks the later events of some processes. */
     static boolean isCutOff(TrialRecord trial) {
-        return Stream.of(TimelineRecorder.FULL, TimelineRecorder.CRASHES_FULL)
-                .anyMatch(text -> firstRemark(trial.timeline(), text) < Long.MAX_VALUE);
+        return Stream.of(TimelineEvent.Mark.FULL, TimelineEvent.Mark.CRASHES_FULL)
+                .anyMatch(mark -> firstRemark(trial.timeline(), mark) < Long.MAX_VALUE);
     }
 
     /** Returns when a remark was first made; the largest time if it never was. */
-    private static long firstRemark(List<TimelineEvent> events, String text) {
+    private static long firstRemark(List<TimelineEvent> events, TimelineEvent.Mark mark) {
         return events.stream()
-                .filter(event -> event.kind() == Kind.REMARK && event.text().equals(text))
+                .filter(event -> event.mark() == mark)
                 .mapToLong(TimelineEvent::timeNanos)
                 .min()
                 .orElse(Long.MAX_VALUE);
@@ -146,7 +145,7 @@ final class EventSignals {
         String entry = CurveSignals.entry(trial).orElse("");
         Map<String, Long> knownUntil = new LinkedHashMap<>();
         for (ServerLoad load : trial.loads()) {
-            long listed = firstRemark(eventsOf(load, entry), TimelineRecorder.CRASHES_FULL);
+            long listed = firstRemark(eventsOf(load, entry), TimelineEvent.Mark.CRASHES_FULL);
             knownUntil.merge(load.service(), Math.min(until, listed), Math::min);
         }
         for (ServerLoad load : trial.loads()) {

@@ -7,7 +7,7 @@ import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.answer.Answer;
 import dev.drydock.report.wording.ShownMeasures;
-import dev.drydock.report.wording.WrittenBound;
+import dev.drydock.verdict.Bound;
 import dev.drydock.verdict.Ranking;
 import dev.drydock.verdict.Variants;
 import dev.drydock.verdict.pair.MeasurePair;
@@ -75,7 +75,7 @@ record ChangeRow(String variant, MeasurePair.Judged measure, Role role, boolean 
     private static List<String> turned(VariantPair.Judged variant, VariantRecord now) {
         return variant.verdicts().stream()
                 .filter(each -> each.b().isPresent() && !each.a().equals(each.b()))
-                .flatMap(each -> WrittenBound.of(each.name(), now).stream())
+                .flatMap(each -> Bound.of(each.name(), now).stream())
                 .map(bound -> bound.measure().name())
                 .toList();
     }

@@ -29,11 +29,6 @@ public record PlayerCommand(String start, List<Option> options) {
     private static final Set<String> KEPT = Set.of("--seed", "--set", "--model", "--plugin");
     private static final String CONSENT = "--allow-programs";
 
-    /** In a scenario with every default filled in. */
-    private static final Pattern GROUP = Pattern.compile("(?m)^nodes:\\n {2}group:");
-
-    private static final Pattern SERVICES = Pattern.compile("(?m)^(?:services|queues):\\n");
-
     private static final String POLICY = ".balancer.policy";
 
     /** An option with its value, which is quoted for a shell if necessary, and empty for a switch. */
@@ -53,8 +48,11 @@ public record PlayerCommand(String start, List<Option> options) {
      */
     public static Optional<PlayerCommand> of(RunRecord run) {
         Matcher command = SIMULATES.matcher(run.command());
-        boolean hasGroup = GROUP.matcher(run.scenario()).find();
-        if (!command.matches() || !(hasGroup || SERVICES.matcher(run.scenario()).find())) {
+        boolean hasGroup = run.setup().group() != null;
+        if (!command.matches()
+                || (!hasGroup
+                        && run.setup().services().isEmpty()
+                        && run.setup().queues().isEmpty())) {
             return Optional.empty();
         }
         List<String> words = words(command.group(2));

@@ -1,5 +1,6 @@
 package dev.drydock.report.sweep;
 
+import dev.drydock.record.Amount;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.figure.LineChart;
 import java.util.ArrayList;

@@ -23,6 +23,7 @@ import dev.drydock.report.wording.SearchWords;
 import dev.drydock.report.wording.Titles;
 import dev.drydock.report.wording.VariantWords;
 import dev.drydock.report.wording.WrittenBound;
+import dev.drydock.verdict.Bound;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -223,7 +224,7 @@ public final class SweepFigures {
         return Stream.ofNullable(run.search())
                 .flatMap(search -> search.conditions().stream())
                 .flatMap(condition -> run.variants().stream()
-                        .flatMap(variant -> WrittenBound.of(condition, variant).stream())
+                        .flatMap(variant -> Bound.of(condition, variant).stream())
                         .limit(1)
                         .filter(bound -> bound.measure().name().equals(measure.name()))
                         .map(bound -> new LineChart.Level("bound: " + WrittenBound.words(bound), bound.value())))

@@ -3,6 +3,7 @@ package dev.drydock.report.sweep;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.FigureOptions;
 import dev.drydock.record.Measure;
+import dev.drydock.record.NumericKey;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
@@ -46,7 +47,7 @@ public record SweptAxis(
 
     /** Returns the axes of a run: first the one with the most values, or with as many the one that sets the load. */
     public static List<SweptAxis> of(RunRecord run) {
-        List<NumericKey> numeric = NumericKey.all(run);
+        List<NumericKey> numeric = run.setup().numbers();
         List<SweptAxis> axes = new ArrayList<>();
         numeric.stream()
                 .flatMap(key -> of(run, key, numeric).stream())

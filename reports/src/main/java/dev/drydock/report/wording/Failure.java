@@ -3,6 +3,7 @@ package dev.drydock.report.wording;
 import dev.drydock.check.HistoryChecks;
 import dev.drydock.record.Anomaly;
 import dev.drydock.record.Checks;
+import dev.drydock.record.Circumstance;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TrialCommand;
@@ -10,8 +11,9 @@ import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.Violation;
 import dev.drydock.record.course.Completeness;
-import dev.drydock.verdict.Unrepeatable;
+import dev.drydock.verdict.Moment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -91,18 +93,12 @@ public record Failure(
                 first.flatMap(trial -> result(trial, verdict.name()))
                         .map(Verdict::detail)
                         .orElse(verdict.detail()),
-                failed(verdict, Math.max(1, broken.size())),
+                Math.max(verdict.violation().trials(), broken.size()),
                 variant.trialsDone(),
                 first,
-                first.filter(any -> !Unrepeatable.is(run))
+                first.filter(any -> Circumstance.UNREPEATABLE.of(run).isEmpty())
                         .map(trial -> TrialCommand.of(run, index, trial.number()))
                         .orElse(""));
-    }
-
-    /** Number of trials that failed, which the summary begins with, because only some of them are recorded. */
-    private static int failed(Verdict summary, int recorded) {
-        String count = summary.detail().replaceFirst("(?s)^(\\d{1,9}) of \\d+ trials?\\b.*", "$1");
-        return count.matches("\\d{1,9}") ? Integer.parseInt(count) : recorded;
     }
 
     private static Optional<Verdict> result(TrialRecord trial, String check) {
@@ -115,6 +111,16 @@ public record Failure(
     public OptionalLong moment() {
         return first.flatMap(trial -> result(trial, what).map(broken -> Moment.of(trial, broken)))
                 .orElse(OptionalLong.empty());
+    }
+
+    /** Returns how the check was broken in the first such trial; empty if the record does not have that. */
+    public Optional<Violation> violation() {
+        return first.flatMap(trial -> result(trial, what)).map(Verdict::violation);
+    }
+
+    /** Returns the first thing that went wrong, without its time or advice. */
+    public String gist() {
+        return first.flatMap(trial -> result(trial, what)).map(Verdict::gist).orElse(cause);
     }
 
     /** Returns the transactions that broke the check in the first such trial; empty for other checks. */
@@ -156,12 +162,5 @@ public record Failure(
     /** Returns the words after the name of a check, such as {@code failed in 3 of 20 trials}; empty for other expectations. */
     public String outcome() {
         return isOfCheck() ? "failed " + extent() : "";
-    }
-
-    /** Returns the stored detail of a check or an expectation, and says of its count of trials that those failed. */
-    public static String detail(Verdict.Status status, String stored) {
-        return status == Verdict.Status.BROKEN
-                ? stored.replaceFirst("^([^:]+: |)(\\d+ of \\d+ trials?, first in )", "$1failed in $2")
-                : stored;
     }
 }

@@ -1,15 +1,12 @@
 package dev.drydock.report.wording;
 
+import dev.drydock.record.Disruption;
 import dev.drydock.record.FaultBand;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Words the beginning and the end of a fault as events, for stories and the player. */
 public final class FaultEvents {
-    private static final Pattern OF_NODES =
-            Pattern.compile("(crash|halt|pause|isolate) (n\\d+(?: n\\d+)*)( \\(.*\\))?");
-    private static final String PARTITION = "partition ";
 
     private FaultEvents() {}
 
@@ -19,40 +16,35 @@ public final class FaultEvents {
     /** Returns its beginning, and its end unless it has no duration or lasts until the trial ends at this time. */
     public static List<Event> of(FaultBand band, long trialNanos) {
         boolean lasts = band.untilNanos() > band.fromNanos();
-        List<String> texts = texts(band.what(), lasts);
+        List<String> texts = texts(band, lasts);
         Event beginning = new Event(band.fromNanos(), texts.getFirst());
         return lasts && band.untilNanos() < trialNanos
                 ? List.of(beginning, new Event(band.untilNanos(), texts.getLast()))
                 : List.of(beginning);
     }
 
-    /** Returns true for a crash, a halt or a pause of nodes, which their own steps show too. */
-    public static boolean stopsNodes(FaultBand band) {
-        Matcher fault = OF_NODES.matcher(band.what());
-        return fault.matches() && !fault.group(1).equals("isolate");
-    }
-
-    private static List<String> texts(String what, boolean lasts) {
-        Matcher fault = OF_NODES.matcher(what);
-        if (fault.matches()) {
-            List<String> nodes = List.of(fault.group(2).split(" ", -1));
-            String who = Words.listed(nodes, "and");
-            String how = fault.group(3) == null ? "." : fault.group(3) + ".";
-            boolean one = nodes.size() == 1;
-            return switch (fault.group(1)) {
-                case "crash" ->
-                    List.of(who + (one ? " crashes" : " crash") + how, who + (one ? " restarts." : " restart."));
-                case "halt" ->
-                    List.of(who + (one ? " halts" : " halt") + how, who + (one ? " restarts." : " restart."));
-                case "pause" ->
-                    List.of(who + (one ? " pauses" : " pause") + how, who + (one ? " resumes." : " resume."));
-                default ->
-                    List.of("A partition cuts off " + who + how, "The partition that cut off " + who + " heals.");
-            };
-        } else if (what.startsWith(PARTITION)) {
-            String sides = what.substring(PARTITION.length());
-            return List.of("A partition splits the nodes: " + sides + ".", "The partition " + sides + " heals.");
-        }
-        return List.of((lasts ? "A fault begins: " : "A fault: ") + what + ".", "The fault ends: " + what + ".");
+    private static List<String> texts(FaultBand band, boolean lasts) {
+        Disruption fault = band.disruption();
+        String who = fault.nodes().isEmpty() ? "" : Words.listed(fault.nodes(), "and");
+        boolean one = fault.nodes().size() == 1;
+        String restart = who + (one ? " restarts." : " restart.");
+        return switch (who.isEmpty() ? "" : fault.kind()) {
+            case Disruption.CRASH -> List.of(who + (one ? " crashes." : " crash."), restart);
+            case Disruption.HALT -> List.of(who + (one ? " halts." : " halt."), restart);
+            case Disruption.PAUSE ->
+                List.of(who + (one ? " pauses." : " pause."), who + (one ? " resumes." : " resume."));
+            case Disruption.ISOLATE ->
+                List.of("A partition cuts off " + who + ".", "The partition that cut off " + who + " heals.");
+            case Disruption.PARTITION -> {
+                String sides = fault.sides().stream()
+                        .map(side -> String.join(" ", side))
+                        .collect(Collectors.joining(" | "));
+                yield List.of("A partition splits the nodes: " + sides + ".", "The partition " + sides + " heals.");
+            }
+            default ->
+                List.of(
+                        (lasts ? "A fault begins: " : "A fault: ") + band.what() + ".",
+                        "The fault ends: " + band.what() + ".");
+        };
     }
 }

@@ -1,8 +1,8 @@
 package dev.drydock.report.wording;
 
+import dev.drydock.record.Circumstance;
 import dev.drydock.record.ModelLimit;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.SystemNote;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -27,7 +27,7 @@ public final class LimitNotes {
 
     /** Returns a sentence with the versions of real systems that a live run measured, or that the model follows; empty if there are none. */
     public static Optional<String> versions(RunRecord run) {
-        return SystemNote.anyOf(run)
+        return Circumstance.realSystemOf(run)
                 .map(system -> "Measured with " + system + ".")
                 .or(() -> Stream.concat(
                                 library(run).map(library -> "Ran the code of " + library + ".").stream(),

@@ -2,18 +2,15 @@ package dev.drydock.report.wording;
 
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.RunSetup;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Finds where the nodes of a group are, so that reports can name places. */
 public final class Places {
-    /** The places of the group in a scenario with every default filled in. */
-    private static final Pattern OF_GROUP =
-            Pattern.compile("(?m)^nodes:\\n {2}group:\\n(?: {4}.*\\n)*? {4}place: \\[(.+)]$");
 
     private static final Pattern NODE = Pattern.compile("\\bn\\d+\\b");
 
@@ -21,20 +18,15 @@ public final class Places {
 
     /** Returns the place of each node by the node's name; empty if they are all in one place. */
     public static SortedMap<String, String> of(RunRecord run) {
-        return of(run.scenario());
+        return of(run.setup());
     }
 
-    /**
-     * Returns the place of each node by the node's name; empty if they are all in one place.
-     *
-     * @param scenario with every default filled in
-     */
-    public static SortedMap<String, String> of(String scenario) {
+    /** Like the other method, before there is a record. */
+    public static SortedMap<String, String> of(RunSetup setup) {
         SortedMap<String, String> places = new TreeMap<>();
-        Matcher group = OF_GROUP.matcher(scenario);
-        if (group.find()) {
+        if (setup.group() != null) {
             List<String> names =
-                    Stream.of(group.group(1).split(", ")).map(Places::readable).toList();
+                    setup.group().places().stream().map(Places::readable).toList();
             if (names.stream().distinct().count() > 1) {
                 for (int i = 0; i < names.size(); i++) {
                     places.put("n" + (i + 1), names.get(i));
@@ -68,13 +60,13 @@ public final class Places {
     /** Adds places to what faults hit: {@code crash n3} becomes {@code crash n3 London}. */
     public static List<FaultBand> named(SortedMap<String, String> places, List<FaultBand> faults) {
         return faults.stream()
-                .map(fault -> new FaultBand(named(places, fault.what()), fault.fromNanos(), fault.untilNanos()))
+                .map(fault -> new FaultBand(
+                        named(places, fault.what()), fault.fromNanos(), fault.untilNanos(), fault.disruption()))
                 .toList();
     }
 
     /** Capitalises plain words, such as the names of cities; names such as {@code us-east/a} stay as they are. */
-    private static String readable(String place) {
-        String name = place.replace("\"", "");
+    private static String readable(String name) {
         return name.matches("[a-z]+") ? Character.toUpperCase(name.charAt(0)) + name.substring(1) : name;
     }
 }

@@ -8,6 +8,7 @@ import dev.drydock.record.SearchRecord.Series;
 import dev.drydock.record.SearchRecord.Side;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.verdict.Bound;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,10 @@ public record SearchWords(RunRecord run) {
 
     /** Returns true if a condition is a check or an equality, which a single trial can break. */
     public boolean needsAllTrials() {
-        return run.search().conditions().stream().anyMatch(text -> !text.contains("<") && !text.contains(">"));
+        return run.search().conditions().stream()
+                .anyMatch(text -> run.variants().stream()
+                        .flatMap(variant -> Bound.of(text, variant).stream())
+                        .allMatch(Bound::isOfEquality));
     }
 
     /** Returns true if the ends of a boundary are whole numbers with none between them. */

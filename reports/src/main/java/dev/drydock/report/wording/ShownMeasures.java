@@ -1,6 +1,7 @@
 package dev.drydock.report.wording;
 
 import dev.drydock.record.Checks;
+import dev.drydock.record.Grounds;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
@@ -15,7 +16,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Chooses the measures that a report puts first: those that the scenario asks about, and those that say something. */
@@ -33,9 +33,6 @@ public final class ShownMeasures {
             QueueMeasures.REDELIVERED,
             QueueMeasures.DUPLICATES,
             QueueMeasures.DEAD_LETTERS);
-
-    /** Such as {@code p99(write) < 400ms}, which is about the measure {@code write.p99}. */
-    private static final Pattern FIGURE_OF = Pattern.compile("^(\\w+)\\(([^()]+)\\)");
 
     private ShownMeasures() {}
 
@@ -228,9 +225,11 @@ public final class ShownMeasures {
     private static Stream<Measure> expected(RunRecord run, List<Measure> measures) {
         return run.variants().stream()
                 .flatMap(variant -> variant.expectations().stream())
-                .map(expectation -> FIGURE_OF.matcher(expectation.text()).replaceFirst("$2.$1 "))
+                .flatMap(expectation -> Stream.ofNullable(expectation.grounds()))
+                .map(Grounds::asked)
                 .distinct()
-                .flatMap(text -> measures.stream().filter(measure -> text.startsWith(measure.name() + " ")));
+                .flatMap(name ->
+                        measures.stream().filter(measure -> measure.name().equals(name)));
     }
 
     private static boolean everPositive(RunRecord run, Measure measure) {

@@ -30,6 +30,7 @@ class AnomalyLayoutTest {
                         .mapToObj(i ->
                                 new Dependency(i, 40, (i + 1) % length, 70, Dependency.Kind.READ_WRITE, "k", false, ""))
                         .toList(),
+                List.of(),
                 List.of());
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.Violation;
 import dev.drydock.report.SampleRuns;
 import dev.drydock.report.TextReport;
 import dev.drydock.report.block.BlockText;
@@ -63,8 +64,10 @@ class MatrixTest {
             for (String drift : List.of("none", "large")) {
                 boolean stale = reads.equals("lease") && drift.equals("large");
                 Verdict verdict = stale
-                        ? new Verdict(
-                                "linearizable", Verdict.Status.BROKEN, "3 of 20 trials, first in trial 1: stale read")
+                        ? Verdict.broken(
+                                "linearizable",
+                                "failed in 3 of 20 trials, first in trial 1: stale read",
+                                Violation.PLAIN.firstOf(3))
                         : new Verdict("linearizable", Verdict.Status.HELD, "in all 20 trials");
                 variants.add(new VariantRecord(
                         new TreeMap<>(Map.of("reads", reads, "drift", drift)),

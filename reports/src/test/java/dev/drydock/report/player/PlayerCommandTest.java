@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.record.Comparing;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.RunRecordBuilder;
+import dev.drydock.record.RunSetup;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.SampleRuns;
 import java.util.ArrayList;
@@ -94,24 +95,26 @@ class PlayerCommandTest {
         assertThat(of(run, 3)).contains(" --set 'sweep." + policy + "=[jsq]' --variant 2 ");
     }
 
-    private static RunRecord of(String scenario) {
+    private static RunRecord of(Map<String, List<String>> services, Map<String, List<String>> queues) {
         return RunRecordBuilder.builder(run("drydock run my.yaml"))
-                .scenario(scenario)
+                .setup(new RunSetup(null, services, queues, List.of(), Map.of()))
                 .build();
     }
 
     @Test
     void servicesAreOnlyShownInABrowser() {
-        RunRecord run = of("services:\n  api: {}\n");
+        RunRecord run = of(Map.of("api", List.of()), Map.of());
 
         assertThat(PlayerCommand.of(run).orElseThrow().of(run, 0)).isEqualTo("drydock view my.yaml");
-        assertThat(PlayerCommand.of(of("queues:\n  orders: {}\n")).orElseThrow().start())
+        assertThat(PlayerCommand.of(of(Map.of(), Map.of("orders", List.of())))
+                        .orElseThrow()
+                        .start())
                 .isEqualTo("drydock view my.yaml");
     }
 
     @Test
     void containersAloneHaveNothingToStepThrough() {
-        assertThat(PlayerCommand.of(of("nodes:\n  containers: {}\n"))).isEmpty();
+        assertThat(PlayerCommand.of(of(Map.of(), Map.of()))).isEmpty();
     }
 
     @Test

@@ -2,13 +2,13 @@ package dev.drydock.report.wording;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drydock.record.FaultBand;
+import dev.drydock.record.files.OldFaults;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class FaultEventsTest {
     private static List<String> texts(String what, long until) {
-        return FaultEvents.of(new FaultBand(what, 1, until), 10).stream()
+        return FaultEvents.of(OldFaults.band(what, 1, until), 10).stream()
                 .map(FaultEvents.Event::text)
                 .toList();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.SampleFailures;
+import dev.drydock.verdict.Moment;
 import org.junit.jupiter.api.Test;
 
 class MomentTest {
@@ -18,14 +19,14 @@ class MomentTest {
     @Test
     void aWrongAnswerIsSeenWhenItArrives() {
         assertThat(of(trial, "linearizable", "no order explains it")).isEqualTo(21_416_000_000L);
-        assertThat(of(trial.withConflict(null), "linearizable", "client 78 read 57:42 (21.416 s), but write 124:10"))
+        assertThat(Moment.of(trial.withConflict(null), trial.verdicts().getLast())
+                        .orElseThrow())
                 .isEqualTo(21_416_000_000L);
     }
 
     @Test
     void anInvariantNamesItsMoment() {
-        assertThat(of(trial, "Election Safety", "at 20.900001 s, n4 Frankfurt: two leaders"))
-                .isEqualTo(20_900_001_000L);
+        assertThat(Moment.of(trial, trial.verdicts().getFirst()).orElseThrow()).isEqualTo(20_900_000_000L);
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.orchestrator.kube.Derivation;
 import dev.drydock.record.RunRecord;
-import dev.drydock.report.sweep.NumericKey;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.sim.orchestration.WorkloadSpec;
@@ -132,7 +131,7 @@ class OrchestratorRulesTest {
                 sweep: { nodes.containers.web.cpuLimit: [250m, 2] }
                 """)).run();
 
-        assertThat(NumericKey.all(run))
+        assertThat(run.setup().numbers())
                 .singleElement()
                 .satisfies(key -> assertThat(key.numbers().values()).containsExactly(0.25, 2.0));
     }

@@ -6,7 +6,6 @@ import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.Verdict.Status;
-import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.LimitNotes;
 import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.verdict.RunVerdict;
@@ -42,7 +41,7 @@ record Outcome(RunRecord run, int number) {
     }
 
     private static String line(Status status, String what, String detail) {
-        return "  " + RunOutcome.sign(status) + " " + what + ": " + Failure.detail(status, detail);
+        return "  " + RunOutcome.sign(status) + " " + what + ": " + detail;
     }
 
     /** Returns what failed, with the command that repeats it. */

@@ -315,7 +315,9 @@ final class TrialPlay implements Play {
     List<String> faultsAt(int position) {
         long now = position == 0 ? -1 : course.tape().time(position - 1);
         return faults().stream()
-                .filter(band -> band.fromNanos() <= now && now < band.untilNanos() && !FaultEvents.stopsNodes(band))
+                .filter(band -> band.fromNanos() <= now
+                        && now < band.untilNanos()
+                        && !band.disruption().stopsNodes())
                 .map(FaultBand::what)
                 .toList();
     }

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
  * @param edges the cycle in its order, that of the first case if there are several; without a cycle, the one read that matters, or
  *     nothing
  * @param sentences the whole explanation, which includes the sentences of the edges, and calls transactions by their labels
+ * @param cases of a proof by cases, the index of the first sentence of each, and then the end of the last; otherwise empty
  */
 public record Anomaly(
         String name,
@@ -21,16 +22,8 @@ public record Anomaly(
         IsolationLevel level,
         List<Participant> transactions,
         List<Dependency> edges,
-        List<String> sentences) {
-    /** How a proof by cases begins. */
-    public static final String BY_CASES =
-            "The history does not show the order of some writes, but every order gives a cycle";
-
-    /** How the first sentence of each case begins. */
-    public static final String CASE = "Case ";
-
-    /** How the sentence begins that counts the cases that are left out. */
-    public static final String OTHER_CASES = "The remaining orders take ";
+        List<String> sentences,
+        List<Integer> cases) {
 
     /**
      * A part of the explanation.
@@ -60,6 +53,7 @@ public record Anomaly(
         transactions = List.copyOf(transactions);
         edges = List.copyOf(edges);
         sentences = List.copyOf(sentences);
+        cases = List.copyOf(cases);
     }
 
     /** Returns both names: {@code write skew (G2-item)}. */
@@ -69,23 +63,22 @@ public record Anomaly(
 
     /** Returns true if its proof goes through the orders of writes that the history does not show. */
     public boolean byCases() {
-        return !sentences.isEmpty() && sentences.getFirst().startsWith(BY_CASES);
+        return !cases.isEmpty();
     }
 
     /** Returns the sentences with a passage for each case. A proof without cases is one passage. */
     public List<Passage> passages() {
         List<Passage> passages = new ArrayList<>();
         int start = 0;
-        for (int end = 1; end <= sentences.size(); end++) {
-            if (end == sentences.size()
-                    || sentences.get(end).startsWith(CASE)
-                    || sentences.get(end).startsWith(OTHER_CASES)) {
-                passages.add(
-                        sentences.get(start).startsWith(CASE)
-                                ? new Passage(sentences.get(start), sentences.subList(start + 1, end))
-                                : new Passage("", sentences.subList(start, end)));
-                start = end;
-            }
+        for (int end : cases) {
+            passages.add(
+                    start == 0
+                            ? new Passage("", sentences.subList(0, end))
+                            : new Passage(sentences.get(start), sentences.subList(start + 1, end)));
+            start = end;
+        }
+        if (start < sentences.size()) {
+            passages.add(new Passage("", sentences.subList(start, sentences.size())));
         }
         return passages;
     }

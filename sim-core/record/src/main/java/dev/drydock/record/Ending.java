@@ -23,7 +23,8 @@ public record Ending(
         String text,
 
         @Json("Its cause; may be empty.") String reason,
-        @Json("Trials that end in this state.") int trials) {
+        @Json("Trials that end in this state.") int trials,
+        @Json("The reason without what to do about it.") String cause) {
 
     /** How a part is left, the worst first. */
     public enum State {
@@ -52,12 +53,17 @@ public record Ending(
 
     /** Returns the ending of one trial. */
     public static Ending of(String subject, State state, boolean fails, String text, String reason) {
-        return new Ending(subject, state, fails, text, reason, 1);
+        return new Ending(subject, state, fails, text, reason, 1, reason);
     }
 
     /** Returns the ending of one trial that is reported, but fails nothing. */
     public static Ending noted(String subject, State state, String text) {
         return of(subject, state, false, text, "");
+    }
+
+    /** Returns this ending with what to do about its cause. */
+    public Ending advising(String advice) {
+        return new Ending(subject, state, fails, text, cause + "; " + advice, trials, cause);
     }
 
     /** Returns true if the other leaves the same part in the same state. */
@@ -67,7 +73,7 @@ public record Ending(
 
     /** Returns this ending with the trials of one that {@linkplain #isLike is like it}. */
     public Ending plus(Ending other) {
-        return new Ending(subject, state, fails, text, reason, trials + other.trials);
+        return new Ending(subject, state, fails, text, reason, trials + other.trials, cause);
     }
 
     /** Returns the text, followed by the reason in parentheses. */

@@ -7,7 +7,7 @@ import java.util.function.UnaryOperator;
  *
  * @param text the condition as written in the scenario, such as {@code p99(write) < 400ms}
  * @param detail a sentence with the measured result
- * @param grounds what decided a bound; null for a check, and in records of versions up to 0.3.0
+ * @param grounds the bound, and what decided it; null for a check
  */
 public record Expectation(String text, Verdict.Status status, String detail, Grounds grounds) {
     /** Creates a result without grounds. */

@@ -7,16 +7,24 @@ package dev.drydock.record;
  * @param fromNanos its start
  * @param untilNanos its end: when it was healed or the node restarted, or the end of the run
  */
-public record FaultBand(String what, long fromNanos, long untilNanos) {
-    /**
-     * Returns its description up to the first number or bracket. That leaves out which node it hit and how it ended, both of
-     * which can differ between variants with the same faults.
-     */
+public record FaultBand(String what, long fromNanos, long untilNanos, Disruption disruption) {
+
+    /** Creates the fault of a plug-in's part, whose kind is its description up to the first number or bracket. */
+    public FaultBand(String what, long fromNanos, long untilNanos) {
+        this(
+                what,
+                fromNanos,
+                untilNanos,
+                Disruption.of(Disruption.Target.OTHER, what.split("[0-9(]", 2)[0].trim(), ""));
+    }
+
+    /** Returns its kind, such as {@code crash}, without what it hit and how it ended. */
     public String kind() {
-        int end = 0;
-        while (end < what.length() && "0123456789(".indexOf(what.charAt(end)) < 0) {
-            end++;
-        }
-        return what.substring(0, end).trim();
+        return disruption.kind();
+    }
+
+    /** Returns true for a task of the operator, which is no fault. */
+    public boolean isOfOperator() {
+        return disruption.target() == Disruption.Target.OPERATOR;
     }
 }

@@ -4,6 +4,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -33,6 +34,7 @@ import java.util.TreeMap;
  * @param limits of the model that could change the answer, the most important first; empty in live and in older runs
  * @param systems the version of each real system that the model follows in this run, by name
  * @param figures how its figures are labelled and scaled; null if nothing is set or declared
+ * @param setup the parts of the scenario, its swept numbers, and the circumstances of the run
  */
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false)
@@ -61,8 +63,10 @@ public record RunRecord(
         SearchRecord search,
         List<ModelLimit> limits,
         SortedMap<String, String> systems,
-        FigureOptions figures) {
+        FigureOptions figures,
+        RunSetup setup) {
     public RunRecord {
+        setup = setup == null ? RunSetup.UNKNOWN.sweeping(variants) : setup;
         limits = List.copyOf(limits);
         systems = Collections.unmodifiableSortedMap(new TreeMap<>(systems));
         sections = List.copyOf(sections);
@@ -70,6 +74,62 @@ public record RunRecord(
         warnings = List.copyOf(warnings);
         variants = List.copyOf(variants);
         notes = List.copyOf(notes);
+    }
+
+    /** Creates a record that says nothing about the parts of its scenario. */
+    public RunRecord(
+            int format,
+            String version,
+            String file,
+            String title,
+            String about,
+            String scenario,
+            String source,
+            String digest,
+            long seed,
+            String command,
+            long durationNanos,
+            long warmupNanos,
+            int trialsPlanned,
+            boolean interrupted,
+            Machine machine,
+            List<VariantRecord> variants,
+            List<String> notes,
+            Comparing comparing,
+            List<String> answer,
+            List<String> warnings,
+            List<Section> sections,
+            SearchRecord search,
+            List<ModelLimit> limits,
+            SortedMap<String, String> systems,
+            FigureOptions figures) {
+        this(
+                format,
+                version,
+                file,
+                title,
+                about,
+                scenario,
+                source,
+                digest,
+                seed,
+                command,
+                durationNanos,
+                warmupNanos,
+                trialsPlanned,
+                interrupted,
+                machine,
+                variants,
+                notes,
+                comparing,
+                answer,
+                warnings,
+                sections,
+                search,
+                limits,
+                systems,
+                figures,
+                null);
     }
 
     /** Creates a record that says nothing about the model. */
@@ -262,7 +322,16 @@ public record RunRecord(
 
     /** Returns this run with other variants. */
     public RunRecord withVariants(List<VariantRecord> others) {
-        return RunRecordBuilder.builder(this).variants(others).build();
+        boolean same = others.stream().map(VariantRecord::settings).toList().equals(VariantNames.settings(this));
+        return RunRecordBuilder.builder(this)
+                .variants(others)
+                .setup(same ? setup : setup.sweeping(others))
+                .build();
+    }
+
+    /** Returns this run with further circumstances. */
+    public RunRecord under(Map<Circumstance, String> more) {
+        return RunRecordBuilder.builder(this).setup(setup.under(more)).build();
     }
 
     /** Returns this run with other names of its scenario file and in the command that repeats it. */

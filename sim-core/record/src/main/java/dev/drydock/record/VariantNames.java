@@ -97,11 +97,11 @@ public final class VariantNames {
         return keys(settings(run));
     }
 
-    private static List<? extends Map<String, String>> settings(RunRecord run) {
+    static List<? extends Map<String, String>> settings(RunRecord run) {
         return run.variants().stream().map(VariantRecord::settings).toList();
     }
 
-    private static List<String> keys(List<? extends Map<String, String>> variants) {
+    static List<String> keys(List<? extends Map<String, String>> variants) {
         return variants.stream()
                 .flatMap(variant -> variant.keySet().stream())
                 .distinct()

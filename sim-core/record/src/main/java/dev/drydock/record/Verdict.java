@@ -13,10 +13,19 @@ import java.util.function.UnaryOperator;
  * @param evidence what was looked at; null unless it held, and in records of versions up to 0.3.0
  * @param endings the parts of the system that were not whole at the end; only {@link Checks#COMPLETE} has any
  * @param anomaly the transactions that broke {@link Checks#CONSISTENT}; otherwise null
+ * @param violation how it was broken, even if the scenario expects that; otherwise null
+ * @param caveat what qualifies a pass, such as how few requests overlapped: sentences without the last full stop. The
+ *     detail ends with them, and a summary must keep them
  */
 public record Verdict(
-        String name, Status status, String detail, Evidence evidence, List<Ending> endings, Anomaly anomaly) {
-    private static final String AS_EXPECTED = "failed, as expected: ";
+        String name,
+        Status status,
+        String detail,
+        Evidence evidence,
+        List<Ending> endings,
+        Anomaly anomaly,
+        Violation violation,
+        Optional<String> caveat) {
 
     /** Possible results of a check. */
     public enum Status {
@@ -28,6 +37,13 @@ public record Verdict(
 
     public Verdict {
         endings = endings == null ? List.of() : List.copyOf(endings);
+        violation = violation == null && status == Status.BROKEN ? Violation.PLAIN : violation;
+    }
+
+    /** Creates a verdict that has only words for its violation, and no caveat. */
+    public Verdict(
+            String name, Status status, String detail, Evidence evidence, List<Ending> endings, Anomaly anomaly) {
+        this(name, status, detail, evidence, endings, anomaly, null, Optional.empty());
     }
 
     /** Creates a verdict without an anomaly. */
@@ -61,6 +77,11 @@ public record Verdict(
         return new Verdict(name, Status.BROKEN, how);
     }
 
+    /** Returns the verdict of a check that found this violation. */
+    public static Verdict broken(String name, String how, Violation violation) {
+        return new Verdict(name, Status.BROKEN, how, null, null, null, violation, Optional.empty());
+    }
+
     /** Returns the verdict of a check that could not decide, with the reason. */
     public static Verdict notChecked(String name, String why) {
         return new Verdict(name, Status.UNDECIDED, why);
@@ -68,37 +89,49 @@ public record Verdict(
 
     /** Returns this broken verdict as one that fails no run, because the scenario expects the failure. */
     public Verdict expected() {
-        return new Verdict(name, Status.HELD, AS_EXPECTED + detail, null, endings, anomaly);
+        return new Verdict(
+                name,
+                Status.HELD,
+                "failed, as expected: " + detail,
+                null,
+                endings,
+                anomaly,
+                violation == null ? Violation.PLAIN : violation,
+                caveat);
     }
 
     /** Returns true if the check was broken, as the scenario expects. */
     public boolean failedAsExpected() {
-        return status == Status.HELD && detail.startsWith(AS_EXPECTED);
+        return status == Status.HELD && violation != null;
     }
 
-    /**
-     * Returns what qualifies a pass of a check of {@linkplain Checks#OF_ANSWERS answers}, such as how few requests
-     * overlapped: the sentences of its detail after the first, without the last full stop. A summary must keep them.
-     */
-    public Optional<String> caveat() {
-        int end = detail.indexOf(". ");
-        return end >= 0 && status == Status.HELD && !failedAsExpected() && Checks.OF_ANSWERS.contains(name)
-                ? Optional.of(detail.substring(end + 2))
-                : Optional.empty();
+    /** Returns the first thing that went wrong, without its time or advice; the detail if there is nothing shorter. */
+    public String gist() {
+        return violation == null || violation.gist().isEmpty() ? detail : violation.gist();
+    }
+
+    /** Returns this pass with further sentences in its caveat, which lack the last full stop. */
+    public Verdict qualified(String sentences) {
+        String all = caveat.map(before -> before + ". ").orElse("") + sentences;
+        return new Verdict(
+                name, status, detail + ". " + sentences, evidence, endings, anomaly, violation, Optional.of(all));
     }
 
     /** Returns this verdict in other words. */
     public Verdict reworded(UnaryOperator<String> words) {
-        return new Verdict(name, status, words.apply(detail), evidence, endings, anomaly);
+        Violation other = violation == null || violation.gist().isEmpty()
+                ? violation
+                : violation.withGist(words.apply(violation.gist()));
+        return new Verdict(name, status, words.apply(detail), evidence, endings, anomaly, other, caveat.map(words));
     }
 
     /** Returns this verdict with the parts of the system that were not whole at the end. */
     public Verdict withEndings(List<Ending> others) {
-        return new Verdict(name, status, detail, evidence, others, anomaly);
+        return new Verdict(name, status, detail, evidence, others, anomaly, violation, caveat);
     }
 
     /** Returns this verdict with the transactions that broke it. */
     public Verdict withAnomaly(Anomaly shown) {
-        return new Verdict(name, status, detail, evidence, endings, shown);
+        return new Verdict(name, status, detail, evidence, endings, shown, violation, caveat);
     }
 }

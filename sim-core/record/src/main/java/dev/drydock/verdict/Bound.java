@@ -1,11 +1,16 @@
 package dev.drydock.verdict;
 
+import dev.drydock.record.Expectation;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureCatalogue;
+import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.Measures;
+import dev.drydock.record.VariantRecord;
 import dev.drydock.record.course.QueueMeasures;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -54,6 +59,23 @@ public record Bound(Measure measure, Comparison comparison, double value, boolea
                 case OTHER -> value != bound;
             };
         }
+    }
+
+    /** Returns the bound of an expectation, on the service that decided it; empty for a check. */
+    public static Optional<Bound> of(Expectation expectation, VariantRecord variant) {
+        return Optional.ofNullable(expectation.grounds())
+                .flatMap(grounds -> Variants.summary(variant, grounds.measure())
+                        .map(MeasureSummary::measure)
+                        .or(() -> Measures.named(grounds.measure()))
+                        .map(measure -> new Bound(measure, Comparison.of(grounds.sign()), grounds.limit(), false)));
+    }
+
+    /** Returns the bound of the variant's expectation with this text; empty if it has none, or that is a check. */
+    public static Optional<Bound> of(String condition, VariantRecord variant) {
+        return variant.expectations().stream()
+                .filter(each -> each.text().equals(condition))
+                .findFirst()
+                .flatMap(each -> of(each, variant));
     }
 
     /** Returns true if a value satisfies it. */

@@ -69,9 +69,7 @@ public record Recovery(long faultNanos, double share, long leaders) {
 
     /** Returns the faults of a trial, without the actions of its operator. */
     public static List<FaultBand> faults(TrialRecord trial) {
-        return trial.faults().stream()
-                .filter(band -> !band.what().startsWith("operator: "))
-                .toList();
+        return trial.faults().stream().filter(band -> !band.isOfOperator()).toList();
     }
 
     /** Successful operations per second, over the intervals that lie completely within a time range. */

@@ -158,7 +158,8 @@ public final class Variants {
         return variant.trials().stream()
                 .limit(1)
                 .flatMap(trial -> trial.faults().stream())
-                .map(FaultBand::kind)
+                .map(FaultBand::disruption)
+                .map(each -> each.target() + " " + each.kind() + " " + each.owner())
                 .distinct()
                 .sorted()
                 .toList();

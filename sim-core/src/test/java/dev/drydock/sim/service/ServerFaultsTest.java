@@ -9,6 +9,7 @@ import dev.drydock.record.FaultBand;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.files.OldFaults;
 import dev.drydock.sim.measure.MeasureSpec;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.service.spec.ServerFault;
@@ -75,7 +76,7 @@ class ServerFaultsTest {
         assertThat(measure(record, "errors")).isCloseTo(0.2, within(0.002));
         assertThat(measure(record, "unfinished")).isZero();
         assertThat(measure(record, "down")).isCloseTo(0.2, within(1e-9));
-        assertThat(record.faults()).containsExactly(new FaultBand("crash s1", 40 * SECOND, 60 * SECOND));
+        assertThat(record.faults()).containsExactly(OldFaults.band("crash s1", 40 * SECOND, 60 * SECOND));
         assertThat(record.timeline())
                 .extracting(TimelineEvent::kind)
                 .containsExactly(TimelineEvent.Kind.CRASHED, TimelineEvent.Kind.STARTED);

@@ -3,14 +3,12 @@ package dev.drydock.cli.live;
 import dev.drydock.cli.given.RecordedScenario;
 import dev.drydock.live.comparison.LiveComparer;
 import dev.drydock.live.comparison.Tolerances;
-import dev.drydock.record.BusyNote;
 import dev.drydock.record.History;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.FileTree;
 import dev.drydock.record.files.LiveFiles;
-import dev.drydock.record.files.RecordFileException;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.live.LiveResults;
 import dev.drydock.scenario.Protocols;
@@ -56,11 +54,7 @@ final class LiveComparisons {
     static LiveResults renew(
             RunFolder folder, RunFolder simulated, RunFolder to, Protocols protocols, Tolerances tolerances) {
         LiveFiles files = new LiveFiles(folder);
-        RunRecord stored = folder.read();
-        RunRecord measured = BusyNote.of(stored).isPresent()
-                ? stored
-                : stored.noting(
-                        BusyNote.of(stored, formerComparison(files)).stream().toList());
+        RunRecord measured = folder.read();
         RunRecord model = simulated.read();
         LiveRecord live = RecordedScenario.live(folder);
         LiveComparer.Input both = new LiveComparer.Input(
@@ -76,14 +70,5 @@ final class LiveComparisons {
             RunFolder.create(renewed.simulated().path()).write(model);
         }
         return new LiveResults(live, Optional.of(model), Optional.of(comparison));
-    }
-
-    /** A damaged comparison is no obstacle to making a new one. */
-    private static Optional<LiveComparison> formerComparison(LiveFiles files) {
-        try {
-            return files.comparison();
-        } catch (RecordFileException e) {
-            return Optional.empty();
-        }
     }
 }

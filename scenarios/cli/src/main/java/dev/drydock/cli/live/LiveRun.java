@@ -144,7 +144,7 @@ record LiveRun(
     }
 
     private static RunRecord withRemarks(RunRecord record, HostMeasurements seen) {
-        RunRecord remarked = record.noting(seen.notes());
+        RunRecord remarked = record.noting(seen.notes()).under(seen.circumstances());
         for (String warning : seen.warnings()) {
             remarked = remarked.warning(warning);
         }

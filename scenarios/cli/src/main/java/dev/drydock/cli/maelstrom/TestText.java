@@ -3,6 +3,7 @@ package dev.drydock.cli.maelstrom;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.workload.WorkloadKind;
 import dev.drydock.record.Checks;
+import dev.drydock.record.Circumstance;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShortStory;
@@ -29,7 +30,6 @@ import dev.drydock.scenario.program.SecondName;
 import dev.drydock.verdict.Blame;
 import dev.drydock.verdict.LeftOut;
 import dev.drydock.verdict.RunVerdict;
-import dev.drydock.verdict.Unrepeatable;
 import dev.drydock.verdict.Variants;
 import java.nio.file.Files;
 import java.util.List;
@@ -315,7 +315,7 @@ record TestText(TestOptions test, RunRecord run, TextStyle style) {
     }
 
     private String commands(Optional<Failure> wrong) {
-        if (Unrepeatable.is(run)) {
+        if (Circumstance.UNREPEATABLE.of(run).isPresent()) {
             return style.command("Run a new test:", run.command());
         }
         int trial = wrong.flatMap(Failure::first).map(TrialRecord::number).orElse(1);

@@ -2,7 +2,7 @@ package dev.drydock.cli.run;
 
 import dev.drydock.cli.junit.TestCase;
 import dev.drydock.cli.junit.TestSuite;
-import dev.drydock.record.BusyNote;
+import dev.drydock.record.Circumstance;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.SearchRecord;
@@ -53,7 +53,9 @@ public final class RunTests {
     }
 
     private List<TestCase> all() {
-        BusyNote.of(run).ifPresent(note -> tests.add(TestCase.skipped("the machine was fit to measure", note)));
+        Circumstance.BUSY
+                .of(run)
+                .ifPresent(note -> tests.add(TestCase.skipped("the machine was fit to measure", note)));
         run.warnings()
                 .forEach(warning ->
                         tests.add(TestCase.skipped("warning: " + warning.substring(0, warning.indexOf(' ')), warning)));

@@ -23,10 +23,10 @@ import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.wording.Places;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Variant;
-import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.run.Records;
 import dev.drydock.scenario.run.ReplayedTrial;
 import dev.drydock.scenario.run.RunPrograms;
+import dev.drydock.scenario.run.RunSetups;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.run.TrialSeeds;
 import java.nio.file.Path;
@@ -114,7 +114,7 @@ record TrialReplay(int variant, int trial, TraceFilter filter, Optional<OutputFi
                 throw new InputException(unreadable);
             });
         }
-        SortedMap<String, String> places = Places.of(new ScenarioLoader(protocols).print(chosen.scenario()));
+        SortedMap<String, String> places = Places.of(RunSetups.of(List.of(chosen.scenario())));
         Screen screen = new Screen(Console.style(command).less(history.isPresent() ? 1 : 0));
         if (filter.isGiven()) {
             command.getOut().println();

@@ -1,10 +1,10 @@
 package dev.drydock.scenario.keys;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.Amount;
 import dev.drydock.record.FigureOptions;
 import dev.drydock.record.FigureOptions.Axis;
 import dev.drydock.record.FigureOptions.End;
-import dev.drydock.report.sweep.Amount;
 import dev.drydock.scenario.form.Form;
 import dev.drydock.scenario.form.Forms;
 import dev.drydock.scenario.form.MapForm;

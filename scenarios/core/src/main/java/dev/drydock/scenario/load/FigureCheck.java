@@ -1,11 +1,11 @@
 package dev.drydock.scenario.load;
 
+import dev.drydock.record.Amount;
+import dev.drydock.record.Amount.Kind;
 import dev.drydock.record.FigureOptions;
 import dev.drydock.record.FigureOptions.End;
 import dev.drydock.record.Measure;
 import dev.drydock.record.VariantNames;
-import dev.drydock.report.sweep.Amount;
-import dev.drydock.report.sweep.Amount.Kind;
 import dev.drydock.scenario.keys.FigureKeys;
 import dev.drydock.scenario.text.Document;
 import dev.drydock.scenario.text.Nearest;

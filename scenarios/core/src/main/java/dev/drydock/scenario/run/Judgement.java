@@ -40,10 +40,16 @@ final class Judgement {
     /** Returns the verdicts of a run, in which expected failures count as held. */
     static List<Verdict> withoutExpected(List<Expect> expects, List<Verdict> verdicts) {
         return verdicts.stream()
-                .map(verdict -> verdict.status() == Status.BROKEN && isExpected(expects, verdict)
-                        ? verdict.expected()
-                        : verdict)
+                .map(verdict -> verdict.status() != Status.BROKEN
+                        ? verdict
+                        : isExpected(expects, verdict) ? verdict.expected() : unexpected(verdict))
                 .toList();
+    }
+
+    /** Says of the count of trials, with which a tally begins, that those failed. */
+    private static Verdict unexpected(Verdict broken) {
+        return Verdict.broken(broken.name(), "failed in " + broken.detail(), broken.violation())
+                .withEndings(broken.endings());
     }
 
     private static boolean isExpected(List<Expect> expects, Verdict verdict) {
@@ -86,7 +92,7 @@ final class Judgement {
         }
         Verdict any = meant.getFirst();
         return first(meant, Status.BROKEN)
-                .map(verdict -> Verdict.broken(text, detail.apply(verdict)))
+                .map(verdict -> Verdict.broken(text, detail.apply(unexpected(verdict))))
                 .or(() ->
                         first(meant, Status.UNDECIDED).map(verdict -> Verdict.notChecked(text, detail.apply(verdict))))
                 .orElseGet(() -> Verdict.held(

@@ -15,7 +15,6 @@ import dev.drydock.scenario.library.GrpcProvider;
 import dev.drydock.scenario.program.ProgramOptions;
 import dev.drydock.sim.measure.TrialRun;
 import dev.drydock.trial.TrialSpec;
-import dev.drydock.verdict.Unrepeatable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -72,11 +71,23 @@ final class RepeatedTrial {
 
     /** Returns the notices of a run whose guests cannot be repeated, or are not checked for that. */
     static Stream<String> notes(List<Variant> variants, Protocols protocols) {
+        return ofGuests(variants, protocols)
+                .flatMap(spec -> whyOnce(spec).stream())
+                .distinct();
+    }
+
+    /** Returns true if no seed repeats the trials of some variant. */
+    static boolean isImpossible(List<Variant> variants, Protocols protocols) {
+        return ofGuests(variants, protocols)
+                .flatMap(spec -> spec.guests().stream())
+                .anyMatch(group -> group.protocol().whyNotRepeatable().isPresent());
+    }
+
+    private static Stream<TrialSpec> ofGuests(List<Variant> variants, Protocols protocols) {
         return variants.stream()
                 .map(Variant::scenario)
                 .filter(scenario -> hasGuests(scenario, protocols))
-                .flatMap(scenario -> whyOnce(scenario.trial(protocols)).stream())
-                .distinct();
+                .map(scenario -> scenario.trial(protocols));
     }
 
     /** Returns the notice of guests whose first trial runs only once. */
@@ -84,7 +95,8 @@ final class RepeatedTrial {
         return spec.guests()
                 .map(group -> group.protocol())
                 .flatMap(protocol -> protocol.whyNotRepeatable()
-                        .map(Unrepeatable::note)
+                        .map(why -> "A seed does not repeat these trials, because " + why
+                                + ". No trial was run twice. Latencies include Drydock's own delay.")
                         .or(() -> protocol.options() instanceof ProgramOptions program && !program.runTwice()
                                 ? Optional.of("No trial was run twice, so it is not known whether a seed repeats them.")
                                 : Optional.empty()));

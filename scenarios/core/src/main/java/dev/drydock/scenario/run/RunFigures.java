@@ -2,12 +2,12 @@ package dev.drydock.scenario.run;
 
 import dev.drydock.record.FigureOptions;
 import dev.drydock.record.Measure;
+import dev.drydock.record.NumericKey;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.RunRecordBuilder;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.figure.Labels;
-import dev.drydock.report.sweep.NumericKey;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.form.Form;
 import dev.drydock.scenario.form.KeyLabels;
@@ -36,7 +36,7 @@ public final class RunFigures {
     /** Returns a run with its scenario's options and with the words that its swept keys and values declare. */
     static RunRecord added(RunRecord run, Optional<FigureOptions> set, Protocols protocols) {
         Map<String, String> declared = new TreeMap<>();
-        List<NumericKey> numbers = NumericKey.all(run);
+        List<NumericKey> numbers = run.setup().numbers();
         Form<?> form = numbers.isEmpty() ? null : ScenarioKeys.form(protocols);
         for (NumericKey key : numbers) {
             KeyLabels.about(form, key.key() + (key.inner().isEmpty() ? "" : "." + key.inner()))

@@ -1,7 +1,9 @@
 package dev.drydock.scenario.run;
 
+import dev.drydock.record.Circumstance;
 import dev.drydock.record.Machine;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.RunSetup;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.files.Digest;
 import dev.drydock.record.files.RunFolder;
@@ -17,7 +19,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Creates the record of a run. */
@@ -56,8 +60,31 @@ final class RunRecords {
                 asked.comparing().orElse(null),
                 scenario.answer(),
                 warnings(),
-                List.of());
+                List.of(),
+                null,
+                List.of(),
+                new TreeMap<>(),
+                null,
+                setup().sweeping(variants));
         return Limits.added(record, loaded.variants(), asked.protocols());
+    }
+
+    private RunSetup setup() {
+        List<Scenario> scenarios =
+                loaded.variants().stream().map(Variant::scenario).toList();
+        Map<Circumstance, String> circumstances = new TreeMap<>();
+        if (RepeatedTrial.isImpossible(loaded.variants(), asked.protocols())) {
+            circumstances.put(Circumstance.UNREPEATABLE, "");
+        }
+        List<Integer> zeros = scenarios.stream()
+                .map(each -> RunPrograms.secondName(each).node())
+                .filter(node -> node > 0)
+                .distinct()
+                .toList();
+        if (zeros.size() == 1) {
+            circumstances.put(Circumstance.NODE_ZERO, "n" + zeros.getFirst());
+        }
+        return RunSetups.of(scenarios).under(circumstances);
     }
 
     private List<String> notes(Run run, List<VariantRecord> variants) {

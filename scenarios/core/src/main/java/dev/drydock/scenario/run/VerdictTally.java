@@ -6,6 +6,7 @@ import dev.drydock.record.Evidence;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.Verdict.Status;
+import dev.drydock.record.Violation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +32,7 @@ final class VerdictTally {
         private int qualified;
         private int firstQualified;
         private String caveat = "";
+        private Violation violation;
         private Verdict lastHeld;
         private Evidence evidence;
         private final List<Ending> endings = new ArrayList<>();
@@ -52,6 +54,7 @@ final class VerdictTally {
                 case BROKEN -> {
                     broken++;
                     if (broken == 1) {
+                        violation = verdict.violation();
                         firstBroken = named(trial.number()) + ": " + verdict.detail();
                     }
                 }
@@ -76,7 +79,8 @@ final class VerdictTally {
         Verdict verdict(String name) {
             int all = held + broken + undecided;
             if (broken > 0) {
-                return Verdict.broken(name, count(broken, all) + ", first in " + firstBroken);
+                return Verdict.broken(
+                        name, count(broken, all) + ", first in " + firstBroken, violation.firstOf(broken));
             }
             if (undecided > 0) {
                 String extent = undecided < all
@@ -84,23 +88,22 @@ final class VerdictTally {
                         : all == 1 ? "" : " (in all " + all + " trials)";
                 return Verdict.notChecked(name, whyUndecided + extent);
             }
-            return all == 1
-                    ? lastHeld
-                    : Verdict.held(
-                            name,
-                            evidence,
-                            "in all " + all + " trials" + (evidence.unit().equals(TRIAL) ? "" : ", with %s")
-                                    + caveats());
+            if (all == 1) {
+                return lastHeld;
+            }
+            Verdict pass = Verdict.held(
+                    name,
+                    evidence,
+                    "in all " + all + " trials" + (evidence.unit().equals(TRIAL) ? "" : ", with %s"));
+            return qualified == 0 ? pass : pass.qualified(caveats());
         }
 
-        /** Returns the first caveat of a trial as further sentences, and counts the others. */
+        /** Returns the first caveat of a trial, and counts the others. */
         private String caveats() {
-            if (qualified == 0) {
-                return "";
-            }
+
             String others =
                     qualified == 1 ? "" : " (and similarly in " + CountText.grouped(qualified - 1, "other trial") + ")";
-            return ". In trial " + firstQualified + others + ", " + Character.toLowerCase(caveat.charAt(0))
+            return "In trial " + firstQualified + others + ", " + Character.toLowerCase(caveat.charAt(0))
                     + caveat.substring(1);
         }
 

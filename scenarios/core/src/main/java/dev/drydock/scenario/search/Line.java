@@ -1,8 +1,8 @@
 package dev.drydock.scenario.search;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.Amount;
 import dev.drydock.record.SearchRecord;
-import dev.drydock.report.sweep.Amount;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.run.PointRuns;

@@ -1,6 +1,6 @@
 package dev.drydock.scenario.search;
 
-import dev.drydock.report.sweep.Amount;
+import dev.drydock.record.Amount;
 import dev.drydock.scenario.text.Nearest;
 import java.util.LinkedHashMap;
 import java.util.List;

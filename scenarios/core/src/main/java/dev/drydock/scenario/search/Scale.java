@@ -1,7 +1,7 @@
 package dev.drydock.scenario.search;
 
+import dev.drydock.record.Amount;
 import dev.drydock.record.SearchRecord;
-import dev.drydock.report.sweep.Amount;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;

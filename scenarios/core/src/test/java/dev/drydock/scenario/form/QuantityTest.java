@@ -3,7 +3,7 @@ package dev.drydock.scenario.form;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.drydock.report.sweep.Amount;
+import dev.drydock.record.Amount;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.Setting;
 import java.util.List;

@@ -2,14 +2,15 @@ package dev.drydock.scenario.limit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.record.Circumstance;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.SystemNote;
 import dev.drydock.report.JsonReport;
 import dev.drydock.report.wording.LimitNotes;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.ScenarioText;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,11 +44,11 @@ class ProxyVersionsTest {
     void measured() {
         RunRecord run = run("policy: random");
 
-        assertThat(LimitNotes.versions(run.noting(List.of(SystemNote.of("nginx 1.31.1", "from the image a")))))
+        assertThat(LimitNotes.versions(run.under(Map.of(Circumstance.SYSTEM, "nginx 1.31.1"))))
                 .contains("Measured with nginx 1.31.1.");
-        assertThat(LimitNotes.versions(run.noting(List.of(SystemNote.ofRegistry("Consul 1.7.3")))))
+        assertThat(LimitNotes.versions(run.under(Map.of(Circumstance.REGISTRY, "Consul 1.7.3"))))
                 .contains("Measured with Consul 1.7.3.");
-        assertThat(JsonReport.of(run.noting(List.of(SystemNote.of("nginx 1.31.1", ""))), null))
+        assertThat(JsonReport.of(run.under(Map.of(Circumstance.SYSTEM, "nginx 1.31.1")), null))
                 .containsPattern("measuredSystem\\W+nginx 1.31.1");
         assertThat(JsonReport.of(run, null)).doesNotContain("measuredSystem");
     }

@@ -3,8 +3,8 @@ package dev.drydock.scenario.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.drydock.record.Amount;
 import dev.drydock.record.UnitTable;
-import dev.drydock.report.sweep.Amount;
 import dev.drydock.scenario.form.Forms;
 import dev.drydock.scenario.form.Quantity;
 import dev.drydock.scenario.text.Mistakes;

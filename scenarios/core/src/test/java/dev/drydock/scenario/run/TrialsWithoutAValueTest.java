@@ -107,7 +107,7 @@ class TrialsWithoutAValueTest {
                         "p99(cas) < 1s",
                         Status.UNDECIDED,
                         "none of 10 trials had a value",
-                        new Grounds("cas.p99", Grounds.Cause.NO_VALUE, null, 0)));
+                        new Grounds("cas.p99", Grounds.Cause.NO_VALUE, null, 0, "cas.p99", "<", 1e9)));
     }
 
     @Test

@@ -37,7 +37,7 @@ class MicroRaftTest {
         VariantRecord run = run("measure.trials=2");
 
         assertThat(check(run, Checks.CATCHES_UP).detail())
-                .startsWith("1 of 2 trials, first in trial 2")
+                .startsWith("failed in 1 of 2 trials, first in trial 2")
                 .contains("n3 has been at 'index 10' since 10.350 s, but n1 and n2 are at 'index 13'");
         assertThat(check(run, Checks.LINEARIZABLE).status()).isEqualTo(Status.HELD);
         assertThat(check(run, Checks.REPEATABLE).status()).isEqualTo(Status.HELD);

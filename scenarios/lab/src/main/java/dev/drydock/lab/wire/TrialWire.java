@@ -5,6 +5,7 @@ import dev.drydock.record.Beginning;
 import dev.drydock.record.Bottleneck;
 import dev.drydock.record.CheckedTrial;
 import dev.drydock.record.Conflict;
+import dev.drydock.record.Disruption;
 import dev.drydock.record.Ending;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.Exchange;
@@ -22,6 +23,7 @@ import dev.drydock.record.Track;
 import dev.drydock.record.TrialId;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.Violation;
 import java.util.Optional;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramIterationValue;
@@ -127,20 +129,32 @@ public final class TrialWire {
         out.text(verdict.name()).constant(verdict.status()).text(verdict.detail());
         out.nullable(verdict.evidence(), each -> out.number(each.count()).text(each.unit()));
         out.list(verdict.endings(), each -> write(out, each));
+        out.nullable(verdict.violation(), each -> write(out, each));
+        out.text(verdict.caveat().orElse(null));
+    }
+
+    private static void write(Output out, Violation violation) {
+        out.text(violation.symptom()).number(violation.nanos()).list(violation.nodes(), out::text);
+        out.list(violation.terms(), each -> out.number(each))
+                .text(violation.gist())
+                .number(violation.trials());
     }
 
     private static void write(Output out, Ending ending) {
         out.text(ending.subject()).constant(ending.state()).number(ending.fails() ? 1 : 0);
-        out.text(ending.text()).text(ending.reason()).number(ending.trials());
+        out.text(ending.text()).text(ending.reason()).number(ending.trials()).text(ending.cause());
     }
 
     private static void write(Output out, TimelineEvent event) {
         out.number(event.timeNanos()).constant(event.kind()).text(event.node());
-        out.number(event.term()).text(event.text());
+        out.number(event.term()).text(event.text()).nullable(event.mark(), out::constant);
     }
 
     private static void write(Output out, FaultBand band) {
         out.text(band.what()).number(band.fromNanos()).number(band.untilNanos());
+        Disruption disruption = band.disruption();
+        out.constant(disruption.target()).text(disruption.kind()).text(disruption.owner());
+        out.list(disruption.sides(), side -> out.list(side, out::text));
     }
 
     private static void write(Output out, SeriesPoint point) {
@@ -207,7 +221,7 @@ public final class TrialWire {
                 in.map(in::real),
                 in.list(() -> verdict(in)),
                 in.list(() -> event(in)),
-                in.list(() -> new FaultBand(in.text(), in.number(), in.number())),
+                in.list(() -> new FaultBand(in.text(), in.number(), in.number(), disruption(in))),
                 in.list(() -> point(in)),
                 in.list(() -> new ServerLoad(in.text(), in.text(), in.number(), in.real(), in.real())),
                 in.list(() -> new ReplicaPoint(in.number(), in.text(), in.integer(), in.integer(), in.integer())),
@@ -227,17 +241,40 @@ public final class TrialWire {
                 in.constant(Verdict.Status.values()),
                 in.text(),
                 in.nullable(() -> new Evidence(in.number(), in.text())),
-                in.list(() -> ending(in)));
+                in.list(() -> ending(in)),
+                null,
+                in.nullable(() -> violation(in)),
+                Optional.ofNullable(in.text()));
+    }
+
+    private static Violation violation(Input in) {
+        return new Violation(in.text(), in.number(), in.list(in::text), in.list(in::number), in.text(), in.integer());
+    }
+
+    private static Disruption disruption(Input in) {
+        return new Disruption(
+                in.constant(Disruption.Target.values()), in.text(), in.text(), in.list(() -> in.list(in::text)));
     }
 
     private static Ending ending(Input in) {
         return new Ending(
-                in.text(), in.constant(Ending.State.values()), in.number() == 1, in.text(), in.text(), in.integer());
+                in.text(),
+                in.constant(Ending.State.values()),
+                in.number() == 1,
+                in.text(),
+                in.text(),
+                in.integer(),
+                in.text());
     }
 
     private static TimelineEvent event(Input in) {
         return new TimelineEvent(
-                in.number(), in.constant(TimelineEvent.Kind.values()), in.text(), in.number(), in.text());
+                in.number(),
+                in.constant(TimelineEvent.Kind.values()),
+                in.text(),
+                in.number(),
+                in.text(),
+                in.nullable(() -> in.constant(TimelineEvent.Mark.values())));
     }
 
     private static SeriesPoint point(Input in) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Trials are made by reflection, so a component that is added to one of their records is tested too. */
 class TrialWireTest {
-    private static final Set<String> NULLABLE = Set.of("conflict", "evidence", "delay");
+    private static final Set<String> NULLABLE = Set.of("conflict", "evidence", "delay", "violation", "mark");
 
     private final Random random = new Random(1);
 
@@ -70,7 +70,7 @@ class TrialWireTest {
         return switch (plain.getSimpleName()) {
             case "boolean" -> random.nextBoolean();
             case "int", "Integer" -> random.nextInt() >> random.nextInt(32);
-            case "long" -> random.nextLong() >> random.nextInt(64);
+            case "long", "Long" -> random.nextLong() >> random.nextInt(64);
             case "double", "Double" -> random.nextInt(8) == 0 ? -0.0 : random.nextGaussian();
             case "String" -> oneOf(new String[] {"", "n1", "µs \ud83d\udea2", "\ud83d", "k" + random.nextInt(99)});
             case "Histogram" -> anyHistogram();

@@ -5,6 +5,7 @@ import dev.drydock.live.outcome.LiveRecords;
 import dev.drydock.live.outcome.LiveTrace;
 import dev.drydock.live.outcome.TrialData;
 import dev.drydock.live.proxy.ProxySystem.Configuration;
+import dev.drydock.record.Circumstance;
 import dev.drydock.record.LatencyBlock;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.TraceEvent;
@@ -25,6 +26,7 @@ import java.util.TreeMap;
 public final class HostMeasurements {
     private final IdentityHashMap<TrialSpec, Integer> variants = new IdentityHashMap<>();
     private final Set<String> systemNotes = new LinkedHashSet<>();
+    private final Map<Circumstance, String> realSystem = new TreeMap<>();
     private final Set<String> warnings = new LinkedHashSet<>();
     private final List<LiveRecord> records = new ArrayList<>();
     private final List<BusyMachine> machines = new ArrayList<>();
@@ -87,6 +89,17 @@ public final class HostMeasurements {
     /** Takes the cores that Java used in a container of the scenario besides its work. */
     synchronized void javaUsed(double cores) {
         javaCores.accept(cores);
+    }
+
+    synchronized void ran(Map<Circumstance, String> system) {
+        realSystem.putAll(system);
+    }
+
+    /** Says which real system ran, and whether the machine was too busy. */
+    public synchronized Map<Circumstance, String> circumstances() {
+        Map<Circumstance, String> all = new TreeMap<>(realSystem);
+        BusyMachine.note(machines).ifPresent(note -> all.put(Circumstance.BUSY, note));
+        return all;
     }
 
     /** Notes for the record: that the machine was too busy in some trial, which real system ran, and what is not measured. */

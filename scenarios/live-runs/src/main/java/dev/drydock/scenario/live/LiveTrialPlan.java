@@ -20,6 +20,7 @@ import dev.drydock.live.proxy.ProxySystem;
 import dev.drydock.live.system.StoreSystem;
 import dev.drydock.live.system.Systems;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.Circumstance;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.scenario.live.LiveTrials.LiveOptions;
 import dev.drydock.sim.cluster.ClusterSpec;
@@ -34,6 +35,7 @@ import dev.drydock.trial.TrialSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -207,11 +209,21 @@ final class LiveTrialPlan {
         return new LiveRecord(live.engine(), live.means(), sampled, live.usage(), notes, live.servers());
     }
 
+    /** Names the real system or registry, if there is one. */
+    Map<Circumstance, String> realSystem(RunResults collected) {
+        return store.map(each -> each.measured(collected.version()))
+                .or(() -> proxy().map(each -> each.measured(collected.version())))
+                .map(name -> Map.of(Circumstance.SYSTEM, name))
+                .or(() -> registry.map(each -> Map.of(Circumstance.REGISTRY, each.measured(collected.version()))))
+                .orElse(Map.of());
+    }
+
     /** Sentences about the real system, which belong beside the answer. */
     List<String> systemNotes(RunResults collected) {
         return store.map(each -> each.notes(collected.version()))
                 .or(() -> proxy().map(each -> each.notes(collected.version())))
-                .or(() -> registry.map(each -> List.of(each.measured(collected.version()))))
+                .or(() -> registry.map(
+                        each -> List.of("The registry of this run was " + each.measured(collected.version()) + ".")))
                 .orElse(List.of());
     }
 

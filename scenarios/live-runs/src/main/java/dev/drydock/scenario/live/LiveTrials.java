@@ -146,6 +146,7 @@ public final class LiveTrials implements TrialRunner {
             LiveOutcome measured = LiveOutcome.of(material);
             TrialOutcome outcome = withFinalReads(measured.trial(), plan.finalReads(collected));
             seen.noted(plan.systemNotes(collected));
+            seen.ran(plan.realSystem(collected));
             seen.warned(plan.warnings());
             seen.noted(measured.notes());
             measured.javaCores().ifPresent(seen::javaUsed);

@@ -189,12 +189,14 @@ final class ProxyMembers {
         return choice.installation(system::installation);
     }
 
+    /** Returns the name of the system with its version. */
+    String measured(String version) {
+        return (system.name() + " " + version).strip();
+    }
+
     /** Returns the sentences that name the proxy, and say where it differs from the scenario. */
     List<String> notes(String version) {
-        return Stream.of(
-                        List.of(choice.note((system.name() + " " + version).strip())),
-                        notes,
-                        system.notes(unplaced, version))
+        return Stream.of(List.of(choice.note(measured(version))), notes, system.notes(unplaced, version))
                 .flatMap(List::stream)
                 .toList();
     }

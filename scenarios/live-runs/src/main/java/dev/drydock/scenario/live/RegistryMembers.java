@@ -8,7 +8,6 @@ import dev.drydock.live.plan.RegistryPlan;
 import dev.drydock.live.plan.SystemPart;
 import dev.drydock.live.system.Systems;
 import dev.drydock.protocol.InputException;
-import dev.drydock.record.SystemNote;
 import dev.drydock.sim.cluster.ClusterSpec;
 import java.util.List;
 import java.util.Optional;
@@ -40,9 +39,9 @@ final class RegistryMembers {
         return system instanceof ConsulPlan;
     }
 
-    /** Returns the sentence that names the system. */
+    /** Returns the name of the system with its version. */
     String measured(String version) {
-        return SystemNote.ofRegistry((Systems.of(system).name() + " " + version).strip());
+        return (Systems.of(system).name() + " " + version).strip();
     }
 
     /** Returns the sentence that says which settings the real nodes do not have. */

@@ -67,10 +67,15 @@ final class StoreMembers {
         return choice.installation(nodes::installation);
     }
 
+    /** Returns the name of the system with its version. */
+    String measured(String version) {
+        return (nodes.name() + " " + version).strip();
+    }
+
     /** Returns the sentences that name the real system, and say how it differs from the scenario. */
     List<String> notes(String version) {
         return List.of(
-                choice.note((nodes.name() + " " + version).strip()),
+                choice.note(measured(version)),
                 "Of the settings under nodes, " + nodes.name() + " got the count and the timeouts; the others"
                         + (choice.ownNetworks() ? "" : ", and the latency between nodes,")
                         + " apply only to the simulation. Its elections and messages are not measured.",

@@ -6,7 +6,6 @@ import dev.drydock.live.proxy.ProxySystem;
 import dev.drydock.live.system.StoreSystem;
 import dev.drydock.live.system.Systems;
 import dev.drydock.protocol.InputException;
-import dev.drydock.record.SystemNote;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -80,10 +79,9 @@ public record SystemChoice(
     /** Returns the note that names the system, such as {@code etcd 3.4.23}, with its image and options. */
     String note(String system) {
         Stream<String> given = options.entrySet().stream().map(each -> "with " + each.getKey() + "=" + each.getValue());
-        return SystemNote.of(
-                system,
-                Stream.concat(image.map(each -> "from the image " + each).stream(), given)
-                        .collect(Collectors.joining(", ")));
+        return Stream.concat(image.map(each -> "from the image " + each).stream(), given)
+                .map(detail -> ", " + detail)
+                .collect(Collectors.joining("", "This run measured " + system, "."));
     }
 
     /** Returns the files of the system: those in the image if one is named, else those on this machine. */

@@ -1,6 +1,7 @@
 package dev.drydock.scenario.live;
 
 import dev.drydock.protocol.NodeId;
+import dev.drydock.record.Disruption;
 import dev.drydock.record.TraceEvent;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.cluster.ClusterSpec;
@@ -119,7 +120,7 @@ final class NotedNodes implements NodeMeans, FaultObserver {
     }
 
     @Override
-    public Runnable began(String what, boolean cuts) {
+    public Runnable began(String what, Disruption disruption, boolean cuts) {
         return () -> {};
     }
 

@@ -24,7 +24,7 @@ public final class Aftermath {
         long until = position < tape.count() ? tape.time(position) : Long.MAX_VALUE;
         List<Event> events = new ArrayList<>();
         faults.stream()
-                .filter(band -> !FaultEvents.stopsNodes(band))
+                .filter(band -> !band.disruption().stopsNodes())
                 .flatMap(band -> FaultEvents.of(band, end).stream())
                 .filter(event -> event.nanos() >= from && event.nanos() < until)
                 .forEach(events::add);

@@ -1,6 +1,7 @@
 package dev.drydock.orchestrator.deployment;
 
 import dev.drydock.record.Cause;
+import dev.drydock.record.Disruption;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TimelineEvent.Kind;
@@ -149,7 +150,7 @@ final class DeploymentCourse implements Course, MachineObserver {
 
     private void end(String workload, Rollouts all, RolloutStatus status) {
         all.longest = Math.max(all.longest, simulation.now() - all.since);
-        bands.add(new FaultBand("update " + workload + ending(status), all.since, simulation.now()));
+        bands.add(updateBand(workload, ending(status), all.since));
         all.since = -1;
     }
 
@@ -185,7 +186,8 @@ final class DeploymentCourse implements Course, MachineObserver {
     /** Records the end of an upgrade of machines that started at {@code since}. */
     void upgraded(String text, long since) {
         record(Kind.REMARK, "-", text + " is over");
-        bands.add(new FaultBand(text, since, simulation.now()));
+        bands.add(
+                new FaultBand(text, since, simulation.now(), Disruption.of(Disruption.Target.MACHINES, "upgrade", "")));
     }
 
     @Override
@@ -202,7 +204,7 @@ final class DeploymentCourse implements Course, MachineObserver {
     public void restored(int machine) {
         long from = crashed.remove(machine);
         if (!upgraded.remove(machine)) {
-            band("crash ", machine, from);
+            bands.add(band("crash", machine, from));
         }
         record(Kind.STARTED, machines.spec(machine).name(), "");
     }
@@ -213,13 +215,19 @@ final class DeploymentCourse implements Course, MachineObserver {
             cut.put(machine, simulation.now());
             record(Kind.PAUSED, machines.spec(machine).name(), "its network is cut");
         } else {
-            band("cut ", machine, cut.remove(machine));
+            bands.add(band("cut", machine, cut.remove(machine)));
             record(Kind.RESUMED, machines.spec(machine).name(), "its network is there again");
         }
     }
 
-    private void band(String what, int machine, long from) {
-        bands.add(new FaultBand(what + machines.spec(machine).name(), from, simulation.now()));
+    private FaultBand band(String kind, int machine, long from) {
+        Disruption disruption = Disruption.of(Disruption.Target.MACHINES, kind, "");
+        return new FaultBand(kind + " " + machines.spec(machine).name(), from, simulation.now(), disruption);
+    }
+
+    private FaultBand updateBand(String workload, String ending, long from) {
+        Disruption update = Disruption.of(Disruption.Target.WORKLOAD, "update", workload);
+        return new FaultBand("update " + workload + ending, from, simulation.now(), update);
     }
 
     private void record(Kind kind, String subject, String text) {
@@ -243,15 +251,12 @@ final class DeploymentCourse implements Course, MachineObserver {
     /** Returns the times of faults and updates; those under way end at the current time. */
     List<FaultBand> bands() {
         List<FaultBand> all = new ArrayList<>(bands);
-        crashed.forEach((machine, from) -> {
-            String what = upgraded.contains(machine) ? "upgrade " : "crash ";
-            all.add(new FaultBand(what + machines.spec(machine).name(), from, simulation.now()));
-        });
-        cut.forEach((machine, from) ->
-                all.add(new FaultBand("cut " + machines.spec(machine).name(), from, simulation.now())));
+        crashed.forEach(
+                (machine, from) -> all.add(band(upgraded.contains(machine) ? "upgrade" : "crash", machine, from)));
+        cut.forEach((machine, from) -> all.add(band("cut", machine, from)));
         rollouts.forEach((workload, each) -> {
             if (each.since >= 0) {
-                all.add(new FaultBand("update " + workload + " (unfinished)", each.since, simulation.now()));
+                all.add(updateBand(workload, " (unfinished)", each.since));
             }
         });
         return all;

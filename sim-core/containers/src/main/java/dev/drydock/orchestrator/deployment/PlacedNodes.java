@@ -227,9 +227,7 @@ final class PlacedNodes implements Serving.Tenant {
             OptionalInt lost =
                     homeless().filter(node -> !isExplained.test(disks[node])).findFirst();
             (lost.isPresent() ? lost : homeless().findFirst())
-                    .ifPresent(node -> nodes.absent(
-                            staysOut(node, idle.getFirst()) + "; with volume: network the disk would follow it",
-                            lost.isPresent()));
+                    .ifPresent(node -> nodes.absent(staysOut(node, idle.getFirst()), lost.isPresent()));
         }
     }
 

@@ -104,11 +104,17 @@ record WorkloadEnding(
             case NONE, UPDATING, COMPLETED, PAUSED -> "is stuck";
         };
         boolean back = status == RolloutStatus.ROLLBACK_COMPLETED || status == RolloutStatus.ROLLBACK_STARTED;
-        String reason = back && version.undone().count() > 0
-                ? described(version.undone())
-                : obstacle.map(Obstacle::toString).orElse("");
-        return Ending.of(
-                name(), back ? State.ROLLED_BACK : State.STUCK, true, "the update of " + name() + " " + what, reason);
+        State state = back ? State.ROLLED_BACK : State.STUCK;
+        String text = "the update of " + name() + " " + what;
+        return back && version.undone().count() > 0
+                ? Ending.of(name(), state, true, text, described(version.undone()))
+                : obstructed(state, true, text);
+    }
+
+    private Ending obstructed(State state, boolean fails, String text) {
+        Ending ending = Ending.of(
+                name(), state, fails, text, obstacle.map(Obstacle::reason).orElse(""));
+        return obstacle.map(found -> ending.advising("try: " + found.command())).orElse(ending);
     }
 
     /** Returns the ending of a workload that lacks replicas, or whose new version has yet to fail. */
@@ -135,14 +141,11 @@ record WorkloadEnding(
         boolean down = counts.serving() == 0;
         boolean ofUpdate =
                 version.isUpdateToBlame() && (hangs || version.crashes().count() > 0);
-        return Ending.of(
-                name(),
-                down ? State.DOWN : State.SHORT,
-                ofUpdate || isLost(),
-                name() + (down ? " is down at the end, with " : " ends with ") + share,
-                hangs
-                        ? (ofUpdate ? "the new version stops" : "its containers stop") + " answering"
-                        : obstacle.map(Obstacle::toString).orElse(""));
+        State state = down ? State.DOWN : State.SHORT;
+        boolean fails = ofUpdate || isLost();
+        String text = name() + (down ? " is down at the end, with " : " ends with ") + share;
+        String silence = (ofUpdate ? "the new version stops" : "its containers stop") + " answering";
+        return hangs ? Ending.of(name(), state, fails, text, silence) : obstructed(state, fails, text);
     }
 
     /** True if replicas that once served are gone for good, and the scenario neither keeps them away nor ends them. */

@@ -1,5 +1,6 @@
 package dev.drydock.sim.machine;
 
+import dev.drydock.record.Disruption;
 import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.fault.RecurringFaults;
@@ -42,6 +43,11 @@ public final class MachineFaults extends RecurringFaults<MachineFault, Machines>
     @Override
     protected String text(MachineFault fault, String who) {
         return fault.kind().text() + " " + who;
+    }
+
+    @Override
+    protected Disruption disruption(MachineFault fault) {
+        return Disruption.of(Disruption.Target.MACHINES, fault.kind().text(), "");
     }
 
     @Override

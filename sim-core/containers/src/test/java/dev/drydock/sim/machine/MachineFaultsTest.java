@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.protocol.placement.Resources;
-import dev.drydock.record.FaultBand;
+import dev.drydock.record.files.OldFaults;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
@@ -72,7 +72,7 @@ class MachineFaultsTest implements MachineObserver {
     void machinesCrashAndBoot() {
         MachineFaults faults = run(fault(new MachineFault.Crash(), "m2", 20, 30));
         assertThat(seen).containsExactly("20 crash 1", "50 up 1");
-        assertThat(faults.bands()).containsExactly(new FaultBand("crash m2", 20 * SECOND, 50 * SECOND));
+        assertThat(faults.bands()).containsExactly(OldFaults.band("crash m2", 20 * SECOND, 50 * SECOND));
         assertThat(faults.timeline()).extracting(event -> event.node()).containsExactly("m2", "m2");
     }
 

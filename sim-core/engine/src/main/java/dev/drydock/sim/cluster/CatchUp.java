@@ -5,6 +5,7 @@ import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.Checks;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.Violation;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -101,7 +102,8 @@ final class CatchUp {
                 ? Verdict.broken(
                         Checks.CATCHES_UP,
                         "at " + time(now) + ", " + difference + ", after " + TimeText.seconds(calm)
-                                + " without new operations or faults")
+                                + " without new operations or faults",
+                        Violation.of("", now))
                 : notChecked(difference + "; it may still catch up, so raise workload.quiet");
     }
 

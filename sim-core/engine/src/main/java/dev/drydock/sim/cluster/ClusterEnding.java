@@ -36,7 +36,10 @@ final class ClusterEnding {
         }
         return cluster.containers == null
                 ? group.ending("", false)
-                : group.ending(cluster.containers.absence(), cluster.containers.isLost());
+                : group.ending(cluster.containers.absence(), cluster.containers.isLost())
+                        .map(ending -> ending.cause().isEmpty()
+                                ? ending
+                                : ending.advising("with volume: network the disk would follow it"));
     }
 
     /** True if some node exchanges messages with enough running members to make a majority. */

@@ -116,7 +116,7 @@ public final class GroupNodes {
     }
 
     /**
-     * Notes at the end of the load why a node has no container.
+     * Notes at the end of the load why a node has no container: its disk is on another machine.
      *
      * @param forGood true if it does not return, although nothing in the scenario keeps it away
      */

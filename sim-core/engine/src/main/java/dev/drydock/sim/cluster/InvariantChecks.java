@@ -8,6 +8,7 @@ import dev.drydock.protocol.Watchers;
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.Violation;
 import dev.drydock.sim.node.Replicas;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,7 @@ final class InvariantChecks<S> {
 
     private static final class Checked<S> {
         private final Invariant<S> invariant;
-        private String violation;
+        private Verdict violation;
 
         Checked(Invariant<S> invariant) {
             this.invariant = invariant;
@@ -107,14 +108,17 @@ final class InvariantChecks<S> {
             verdicts.add(
                     each.violation == null
                             ? Verdict.held(name, new Evidence(steps, "step"), "checked after %s")
-                            : Verdict.broken(name, each.violation));
+                            : each.violation);
         }
         return verdicts;
     }
 
     private boolean note(int place, NodeId node, String sentence) {
         Checked<S> broken = all.get(place);
-        broken.violation = "at " + TimeText.seconds(now, 6) + ", " + node + ": " + sentence;
+        broken.violation = Verdict.broken(
+                broken.invariant.name(),
+                "at " + TimeText.seconds(now, 6) + ", " + node + ": " + sentence,
+                Violation.ofLaw(now, node.toString(), sentence));
         if (witness != null) {
             witness.broken(now, broken.invariant.name(), node + ": " + sentence);
         }

@@ -7,7 +7,9 @@ import dev.drydock.protocol.Note;
 import dev.drydock.protocol.Role;
 import dev.drydock.protocol.Tuning;
 import dev.drydock.record.Action;
+import dev.drydock.record.Disruption;
 import dev.drydock.record.Operation;
+import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.record.TraceEvent.What;
 import dev.drydock.record.course.GroupCondition;
@@ -18,6 +20,7 @@ import dev.drydock.sim.Simulation;
 import dev.drydock.sim.fault.FaultObserver;
 import dev.drydock.sim.measure.MeasureSpec;
 import dev.drydock.sim.node.NodeObserver;
+import dev.drydock.sim.node.Replicas;
 import dev.drydock.sim.node.SimNode;
 import dev.drydock.sim.node.Surroundings;
 import dev.drydock.sim.operator.OperatorObserver;
@@ -141,7 +144,8 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
                 tracing.tell(What.REMARK, name, "-", "the members are " + text(now));
             }
             case Note.Remark(String text) -> {
-                course.add(simulation.now(), Kind.REMARK, name, 0, text);
+                TimelineEvent.Mark mark = note.equals(Replicas.LOST_WRITES) ? TimelineEvent.Mark.LOST_WRITES : null;
+                course.add(new TimelineEvent(simulation.now(), Kind.REMARK, name, 0, text, mark));
                 tracing.tell(What.REMARK, name, "-", text);
             }
         }
@@ -162,14 +166,14 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
                 leadership.setRunning(now, node, true);
                 tracing.tell(What.START, name, "-", why);
             }
-            case CRASHED -> goesDown(node, "crash " + name, What.CRASH, why);
+            case CRASHED -> goesDown(node, Disruption.CRASH, What.CRASH, why);
             case HALTED -> {
                 lastHalt = now;
-                goesDown(node, "halt " + name, What.HALT, why);
+                goesDown(node, Disruption.HALT, What.HALT, why);
             }
             case PAUSED -> {
                 disturbed();
-                pauseBands[node] = course.open(now, "pause " + name);
+                pauseBands[node] = open(Disruption.PAUSE, node);
                 leadership.setRunning(now, node, false);
                 tracing.tell(What.PAUSE, name, "-", why);
             }
@@ -197,9 +201,9 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
     }
 
     @Override
-    public Runnable began(String what, boolean cuts) {
+    public Runnable began(String what, Disruption disruption, boolean cuts) {
         disturbed();
-        int band = course.open(simulation.now(), what);
+        int band = course.open(simulation.now(), what, disruption);
         traced(What.FAULT, what);
         return () -> {
             course.close(simulation.now(), band);
@@ -215,7 +219,7 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
     @Override
     public void asked(String what) {
         operates(true);
-        operatorBand = course.open(simulation.now(), "operator: " + what);
+        operatorBand = course.open(simulation.now(), "operator: " + what, Disruption.TASK);
         course.add(simulation.now(), Kind.ASKED, "-", 0, what);
     }
 
@@ -252,11 +256,16 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
         }
     }
 
-    private void goesDown(int node, String band, What what, String why) {
+    private int open(String kind, int node) {
+        NodeId id = nodes.get(node);
+        return course.open(simulation.now(), kind + " " + id, Disruption.ofNodes(kind, List.of(List.of(id))));
+    }
+
+    private void goesDown(int node, String kind, What what, String why) {
         long now = simulation.now();
         disturbed();
         course.close(now, pauseBands[node]);
-        downBands[node] = course.open(now, band);
+        downBands[node] = open(kind, node);
         leadership.crash(now, node);
         tracing.tell(what, nodes.get(node).toString(), "-", why);
     }

@@ -2,6 +2,7 @@ package dev.drydock.sim.fault;
 
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.balance.Randomness;
+import dev.drydock.record.Disruption;
 import dev.drydock.record.TraceEvent.What;
 import dev.drydock.sim.fault.NodeMeans.State;
 import java.util.ArrayList;
@@ -107,12 +108,13 @@ public final class ActiveFaults {
     }
 
     /** Reports the start of a fault. Returns what undoes the fault and reports its end. */
-    Runnable began(String what, Runnable undo) {
-        return began(what, false, undo);
+    Runnable began(String kind, List<NodeId> nodes, Runnable undo) {
+        return began(kind + " " + names(nodes), Disruption.ofNodes(kind, List.of(nodes)), false, undo);
     }
 
-    private Runnable began(String what, boolean cuts, Runnable undo) {
-        Runnable over = observer.began(what, cuts);
+    /** Like the other method, for a fault with a description of its own. */
+    Runnable began(String what, Disruption disruption, boolean cuts, Runnable undo) {
+        Runnable over = observer.began(what, disruption, cuts);
         return () -> {
             undo.run();
             over.run();
@@ -139,6 +141,8 @@ public final class ActiveFaults {
     Runnable slow(String what, List<NodeId> nodes, Damage damage, double factor) {
         return began(
                 String.format(Locale.ROOT, "%s %s (%.3g times)", what, names(nodes), factor),
+                Disruption.ofNodes(what, List.of(nodes)),
+                false,
                 damage(nodes, damage, factor));
     }
 
@@ -156,10 +160,10 @@ public final class ActiveFaults {
     }
 
     /** Cuts the links that match, given as sender and receiver, and reports that. Returns what undoes it. */
-    Runnable cut(String what, BiPredicate<NodeId, NodeId> links) {
+    Runnable cut(String kind, String where, List<List<NodeId>> sides, BiPredicate<NodeId, NodeId> links) {
         cuts.add(links);
         applyCuts();
-        return began(what, true, () -> {
+        return began(kind + " " + where, Disruption.ofNodes(kind, sides), true, () -> {
             cuts.remove(links);
             applyCuts();
         });

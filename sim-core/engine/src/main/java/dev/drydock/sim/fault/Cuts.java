@@ -4,6 +4,7 @@ import static dev.drydock.sim.fault.ActiveFaults.names;
 
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.balance.Randomness;
+import dev.drydock.record.Disruption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -23,13 +24,19 @@ final class Cuts {
         apart.add(faults.select(new NodeSelector.All(), taken, random));
         apart.removeIf(List::isEmpty);
         return faults.cut(
-                apart.stream().map(ActiveFaults::names).collect(Collectors.joining(" | ", "partition ", "")),
+                Disruption.PARTITION,
+                apart.stream().map(ActiveFaults::names).collect(Collectors.joining(" | ")),
+                apart,
                 (from, to) -> apart.stream().noneMatch(group -> group.contains(from) && group.contains(to)));
     }
 
     /** Cuts all links of these nodes. */
     static Runnable isolate(List<NodeId> nodes, ActiveFaults faults) {
-        return faults.cut("isolate " + names(nodes), (from, to) -> nodes.contains(from) || nodes.contains(to));
+        return faults.cut(
+                Disruption.ISOLATE,
+                names(nodes),
+                List.of(nodes),
+                (from, to) -> nodes.contains(from) || nodes.contains(to));
     }
 
     /** Cuts links in one direction. If the senders are "others", the receivers are selected first. */
@@ -44,7 +51,9 @@ final class Cuts {
         List<NodeId> senders = others ? second : first;
         List<NodeId> receivers = others ? first : second;
         return faults.cut(
-                "cut " + names(senders) + " > " + names(receivers),
+                "cut",
+                names(senders) + " > " + names(receivers),
+                List.of(senders, receivers),
                 (sender, receiver) -> senders.contains(sender) && receivers.contains(receiver));
     }
 
@@ -53,7 +62,7 @@ final class Cuts {
         NodeMeans group = faults.group();
         List<NodeId> members = group.nodes().stream().filter(group::isMember).toList();
         int leader = group.leader().map(members::indexOf).orElse(-1);
-        return faults.cut("topology " + shape.text(), (from, to) -> {
+        return faults.cut("topology", shape.text(), List.of(), (from, to) -> {
             int sender = members.indexOf(from);
             int receiver = members.indexOf(to);
             return sender >= 0 && receiver >= 0 && !shape.connects(sender, receiver, members.size(), leader);

@@ -1,15 +1,13 @@
 package dev.drydock.sim.fault;
 
-import static dev.drydock.sim.fault.ActiveFaults.names;
-
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.About.Unit;
 import dev.drydock.protocol.Bounds;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Range;
 import dev.drydock.protocol.balance.Randomness;
+import dev.drydock.record.Disruption;
 import dev.drydock.record.TraceEvent.What;
-import dev.drydock.record.course.DiskLoss;
 import dev.drydock.sim.fault.FaultTraits.Advice;
 import dev.drydock.sim.fault.FaultTraits.Effect;
 import dev.drydock.sim.fault.FaultTraits.Need;
@@ -145,7 +143,7 @@ public sealed interface Fault {
             } else if (up.isEmpty()) {
                 faults.missed();
             } else {
-                faults.began(DiskLoss.WIPE + names(up), ActiveFaults.NOTHING).run();
+                faults.began(Disruption.WIPE, up, ActiveFaults.NOTHING).run();
                 group.wipe(up);
             }
             SortedMap<NodeId, Integer> downs = new TreeMap<>();
@@ -352,7 +350,7 @@ public sealed interface Fault {
         @Override
         public Runnable hit(List<NodeId> nodes, ActiveFaults faults) {
             Runnable freed = faults.damage(nodes, Damage.FULL_DISK, 1);
-            return faults.began("full disk " + names(nodes), () -> {
+            return faults.began("full disk", nodes, () -> {
                 freed.run();
                 faults.group().start(faults.matching(nodes, State.HALTED::equals));
             });
@@ -378,7 +376,7 @@ public sealed interface Fault {
 
         @Override
         public Runnable hit(List<NodeId> nodes, ActiveFaults faults) {
-            return faults.began(DiskLoss.LYING + names(nodes), faults.damage(nodes, Damage.LYING_DISK, 1));
+            return faults.began(Disruption.LYING_DISK, nodes, faults.damage(nodes, Damage.LYING_DISK, 1));
         }
     }
 
@@ -398,7 +396,7 @@ public sealed interface Fault {
         @Override
         public Runnable hit(List<NodeId> nodes, ActiveFaults faults) {
             faults.damage(nodes, Damage.CORRUPT_JOURNAL, 1);
-            faults.began("corrupt " + names(nodes), ActiveFaults.NOTHING).run();
+            faults.began("corrupt", nodes, ActiveFaults.NOTHING).run();
             return ActiveFaults.NOTHING;
         }
     }
@@ -437,11 +435,10 @@ public sealed interface Fault {
         @Override
         public Runnable hit(List<NodeId> nodes, ActiveFaults faults) {
             faults.damage(nodes, Damage.CLOCK_JUMP, (double) jumpNanos);
-            String what = "clock " + names(nodes);
             if (driftPpm.isPresent()) {
-                return faults.began(what, faults.damage(nodes, Damage.CLOCK_DRIFT, driftPpm.getAsDouble()));
+                return faults.began("clock", nodes, faults.damage(nodes, Damage.CLOCK_DRIFT, driftPpm.getAsDouble()));
             }
-            faults.began(what, ActiveFaults.NOTHING).run();
+            faults.began("clock", nodes, ActiveFaults.NOTHING).run();
             return ActiveFaults.NOTHING;
         }
     }
@@ -485,6 +482,8 @@ public sealed interface Fault {
                             100 * duplicate,
                             100 * reorder,
                             slower),
+                    Disruption.ofNodes("network", List.of()),
+                    false,
                     better);
         }
     }

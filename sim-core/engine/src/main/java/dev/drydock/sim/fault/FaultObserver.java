@@ -1,5 +1,6 @@
 package dev.drydock.sim.fault;
 
+import dev.drydock.record.Disruption;
 import dev.drydock.record.TraceEvent;
 
 /** Receives reports of faults. */
@@ -12,7 +13,7 @@ public interface FaultObserver {
      * @param cuts whether it cuts links between nodes
      * @return called when the fault ends
      */
-    Runnable began(String what, boolean cuts);
+    Runnable began(String what, Disruption disruption, boolean cuts);
 
     /** Receives another event for the timeline. */
     void remarked(String text);

@@ -2,6 +2,7 @@ package dev.drydock.sim.fault;
 
 import dev.drydock.engine.Timer;
 import dev.drydock.engine.World;
+import dev.drydock.record.Disruption;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TraceEvent;
@@ -53,14 +54,14 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> im
     }
 
     /** One occurrence of a fault. */
-    private static final class Occurrence {
-        private final Recurring fault;
+    private final class Occurrence {
+        private final F fault;
         private final String what;
         private final long from;
         private long until = -1;
         private Runnable undo;
 
-        Occurrence(Recurring fault, String what, long from) {
+        Occurrence(F fault, String what, long from) {
             this.fault = fault;
             this.what = what;
             this.from = from;
@@ -94,6 +95,8 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> im
      */
     protected abstract String text(F fault, String who);
 
+    protected abstract Disruption disruption(F fault);
+
     /** Describes a fault that is planned for after the end of the run. */
     protected abstract String planned(F fault);
 
@@ -125,7 +128,7 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> im
 
     private static final class Deaf implements FaultObserver {
         @Override
-        public Runnable began(String what, boolean cuts) {
+        public Runnable began(String what, Disruption disruption, boolean cuts) {
             return () -> {};
         }
 
@@ -242,6 +245,10 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> im
     }
 
     private FaultBand band(Occurrence occurrence) {
-        return new FaultBand(occurrence.what, occurrence.from, occurrence.until < 0 ? world.now() : occurrence.until);
+        return new FaultBand(
+                occurrence.what,
+                occurrence.from,
+                occurrence.until < 0 ? world.now() : occurrence.until,
+                disruption(occurrence.fault));
     }
 }

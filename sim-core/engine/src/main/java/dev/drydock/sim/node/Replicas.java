@@ -1,8 +1,10 @@
 package dev.drydock.sim.node;
 
 import dev.drydock.protocol.Bytes;
+import dev.drydock.protocol.Note;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
+import dev.drydock.record.TimelineEvent;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -10,6 +12,9 @@ import java.util.function.IntPredicate;
 
 /** Follows the nodes of a group: how far each has applied the log, their snapshots, and whether one has lost writes. */
 public final class Replicas {
+    /** The note of a node that went down with a lying disk. */
+    public static final Note LOST_WRITES = new Note.Remark(TimelineEvent.Mark.LOST_WRITES.text());
+
     /** The highest index that each node has applied. A restart keeps it, because the node still has those entries. */
     private final long[] applied;
 

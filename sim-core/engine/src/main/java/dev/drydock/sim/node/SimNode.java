@@ -5,12 +5,10 @@ import dev.drydock.engine.node.NodeMoment;
 import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.NodeId;
-import dev.drydock.protocol.Note;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.Start;
 import dev.drydock.protocol.TimerName;
 import dev.drydock.record.TimelineEvent.Kind;
-import dev.drydock.record.course.DiskLoss;
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.disk.Disk;
@@ -245,7 +243,7 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
     private void settleDisk() {
         if (disk.loseUnwritten()) {
             replicas.forgets(index());
-            events.noted(new Note.Remark(DiskLoss.LIED));
+            events.noted(Replicas.LOST_WRITES);
         }
         events.stored(disk, membership);
     }

@@ -15,6 +15,7 @@ import dev.drydock.record.Checks;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.Verdict.Status;
+import dev.drydock.record.Violation;
 import dev.drydock.sim.fault.Fault;
 import dev.drydock.sim.fault.FaultSpec;
 import dev.drydock.sim.fault.NodeSelector;
@@ -105,7 +106,8 @@ class CatchUpTest {
                 .isEqualTo(Verdict.broken(
                         Checks.CATCHES_UP,
                         "at 12.000 s, n3 has been at 'count 0' since 2.000 s, but n1 and n2 are at 'count 99', after 10 s"
-                                + " without new operations or faults"));
+                                + " without new operations or faults",
+                        Violation.of("", 12_000_000_000L)));
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TraceEvent;
 import dev.drydock.record.TraceEvent.What;
 import dev.drydock.record.TrialRecord;
+import dev.drydock.record.files.OldFaults;
 import dev.drydock.sim.disk.DiskSpec;
 import dev.drydock.sim.fault.Fault;
 import dev.drydock.sim.fault.FaultSpec;
@@ -45,9 +46,9 @@ class FaultPlanTest {
                 at(300 * MILLI, new Fault.Restart(ALL)));
         assertThat(record.faults())
                 .containsExactly(
-                        new FaultBand("crash n2", 100 * MILLI, 300 * MILLI),
-                        new FaultBand("crash n4", 100 * MILLI, 300 * MILLI),
-                        new FaultBand("crash n1", 200 * MILLI, 300 * MILLI));
+                        OldFaults.band("crash n2", 100 * MILLI, 300 * MILLI),
+                        OldFaults.band("crash n4", 100 * MILLI, 300 * MILLI),
+                        OldFaults.band("crash n1", 200 * MILLI, 300 * MILLI));
     }
 
     @Test
@@ -62,8 +63,8 @@ class FaultPlanTest {
         assertThat(run(at(100 * MILLI, 100 * MILLI, new Fault.Crash(named("eu"), false)))
                         .faults())
                 .containsExactly(
-                        new FaultBand("crash n1", 100 * MILLI, 200 * MILLI),
-                        new FaultBand("crash n2", 100 * MILLI, 200 * MILLI));
+                        OldFaults.band("crash n1", 100 * MILLI, 200 * MILLI),
+                        OldFaults.band("crash n2", 100 * MILLI, 200 * MILLI));
     }
 
     @Test
@@ -71,7 +72,7 @@ class FaultPlanTest {
         TrialRecord record =
                 run(at(100 * MILLI, 100 * MILLI, new Fault.Partition(List.of(named("n1", "n2"), named("n3")))));
         assertThat(record.faults())
-                .containsExactly(new FaultBand("partition n1 n2 | n3 | n4 n5", 100 * MILLI, 200 * MILLI));
+                .containsExactly(OldFaults.band("partition n1 n2 | n3 | n4 n5", 100 * MILLI, 200 * MILLI));
         assertThat(reached(100 * MILLI, 200 * MILLI)).containsExactly("n2");
         assertThat(reached(210 * MILLI, 300 * MILLI)).containsExactly("n2", "n3", "n4", "n5");
     }
@@ -95,7 +96,7 @@ class FaultPlanTest {
     @Test
     void aPausedNodeHearsLater() {
         TrialRecord record = run(at(100 * MILLI, 100 * MILLI, new Fault.Pause(named("n3"))));
-        assertThat(record.faults()).containsExactly(new FaultBand("pause n3", 100 * MILLI, 200 * MILLI));
+        assertThat(record.faults()).containsExactly(OldFaults.band("pause n3", 100 * MILLI, 200 * MILLI));
         assertThat(reached(100 * MILLI, 200 * MILLI - 1)).containsExactly("n2", "n4", "n5");
         assertThat(trace.stream().filter(e -> delivered(e, "n3") && e.timeNanos() == 200 * MILLI))
                 .hasSize(10);
@@ -117,7 +118,7 @@ class FaultPlanTest {
     void aFullDiskHaltsTheNodeThatWritesAndRoomRestartsIt() {
         TrialRecord record = run(at(100 * MILLI, 100 * MILLI, new Fault.FullDisk(ALL)));
         assertThat(record.faults())
-                .contains(new FaultBand("full disk n1 n2 n3 n4 n5", 100 * MILLI, 200 * MILLI))
+                .contains(OldFaults.band("full disk n1 n2 n3 n4 n5", 100 * MILLI, 200 * MILLI))
                 .anySatisfy(band -> {
                     assertThat(band.what()).isEqualTo("halt n1");
                     assertThat(band.untilNanos()).isEqualTo(200 * MILLI);
@@ -153,10 +154,10 @@ class FaultPlanTest {
                 at(100 * MILLI, 100 * MILLI, new Fault.Clock(named("n2"), SECOND, OptionalDouble.empty())));
         assertThat(record.faults())
                 .containsExactly(
-                        new FaultBand("slow n1 (10.0 times)", 100 * MILLI, 200 * MILLI),
-                        new FaultBand("slow disk n1 (2.50 times)", 100 * MILLI, 200 * MILLI),
-                        new FaultBand("clock n1", 100 * MILLI, 200 * MILLI),
-                        new FaultBand("clock n2", 100 * MILLI, 100 * MILLI));
+                        OldFaults.band("slow n1 (10.0 times)", 100 * MILLI, 200 * MILLI),
+                        OldFaults.band("slow disk n1 (2.50 times)", 100 * MILLI, 200 * MILLI),
+                        OldFaults.band("clock n1", 100 * MILLI, 200 * MILLI),
+                        OldFaults.band("clock n2", 100 * MILLI, 100 * MILLI));
         // With a clock at half speed, timers that are set from then on take 20 ms.
         assertThat(trace.stream()
                         .filter(e -> e.what() == What.TIMEOUT
@@ -175,9 +176,9 @@ class FaultPlanTest {
                 new Fault.Crash(named("n2"), false)));
         assertThat(record.faults())
                 .containsExactly(
-                        new FaultBand("crash n2", 100 * MILLI, 200 * MILLI),
-                        new FaultBand("crash n2", 300 * MILLI, 400 * MILLI),
-                        new FaultBand("crash n2", 500 * MILLI, 550 * MILLI));
+                        OldFaults.band("crash n2", 100 * MILLI, 200 * MILLI),
+                        OldFaults.band("crash n2", 300 * MILLI, 400 * MILLI),
+                        OldFaults.band("crash n2", 500 * MILLI, 550 * MILLI));
     }
 
     @Test
@@ -186,11 +187,11 @@ class FaultPlanTest {
                 ALL, 100 * MILLI, Distribution.constant(100 * MILLI), Distribution.constant(50 * MILLI)));
         assertThat(record.faults())
                 .containsExactly(
-                        new FaultBand("crash n1", 100 * MILLI, 150 * MILLI),
-                        new FaultBand("crash n2", 200 * MILLI, 250 * MILLI),
-                        new FaultBand("crash n3", 300 * MILLI, 350 * MILLI),
-                        new FaultBand("crash n4", 400 * MILLI, 450 * MILLI),
-                        new FaultBand("crash n5", 500 * MILLI, 550 * MILLI));
+                        OldFaults.band("crash n1", 100 * MILLI, 150 * MILLI),
+                        OldFaults.band("crash n2", 200 * MILLI, 250 * MILLI),
+                        OldFaults.band("crash n3", 300 * MILLI, 350 * MILLI),
+                        OldFaults.band("crash n4", 400 * MILLI, 450 * MILLI),
+                        OldFaults.band("crash n5", 500 * MILLI, 550 * MILLI));
     }
 
     /** Of five nodes at most two may be lost permanently; all other faults end. */

@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.protocol.NodeId;
-import dev.drydock.record.FaultBand;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.record.TraceEvent;
 import dev.drydock.record.TraceEvent.What;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.files.OldFaults;
 import dev.drydock.sim.fault.Fault;
 import dev.drydock.sim.fault.FaultSpec;
 import dev.drydock.sim.fault.NodeSelector;
@@ -59,7 +59,7 @@ class OperatorTest {
                         "3400 REFUSED transfer to the best prepared: n1 leads",
                         "3500 ASKED members n1 n5",
                         "3502 DONE members n1 n5");
-        assertThat(record.faults()).contains(new FaultBand("operator: add n4", 100 * MILLI, 102 * MILLI));
+        assertThat(record.faults()).contains(OldFaults.band("operator: add n4", 100 * MILLI, 102 * MILLI));
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.drydock.record.History;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.Violation;
 import dev.drydock.record.WrittenValue;
 import java.util.Comparator;
 import java.util.List;
@@ -77,10 +78,12 @@ public record HistoryResult(Verdict verdict, Optional<Conflict> conflict) {
         Linearizability.NotLinearizable small = brief(wrong);
         Cause cause = cause(small, history);
         CauseText words = new CauseText(Places.TIMES);
+        String symptom = words.title(cause).toLowerCase(Locale.ROOT);
         Verdict verdict = Verdict.broken(
                 HistoryChecks.LINEARIZABLE,
-                words.title(cause).toLowerCase(Locale.ROOT) + " on key " + ShortText.of(wrong.key(), LONGEST_VALUE)
-                        + ": " + words.sentence(cause).replaceFirst("\\.$", ""));
+                symptom + " on key " + ShortText.of(wrong.key(), LONGEST_VALUE) + ": "
+                        + words.sentence(cause).replaceFirst("\\.$", ""),
+                Violation.of(symptom, wrong.culprit().completedNanos()));
         return new HistoryResult(verdict, Optional.of(conflict(small, cause)));
     }
 

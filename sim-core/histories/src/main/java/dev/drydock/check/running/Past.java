@@ -10,6 +10,7 @@ import dev.drydock.record.History;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.Violation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -111,6 +112,7 @@ final class Past {
                         culprit.process(),
                         OperationText.of(culprit),
                         culprit.completedNanos() / 1e9,
-                        replaced / 1e9));
+                        replaced / 1e9),
+                Violation.of("stale or unwritten value", culprit.completedNanos()));
     }
 }

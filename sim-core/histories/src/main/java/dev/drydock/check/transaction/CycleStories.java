@@ -119,12 +119,14 @@ final class CycleStories {
     }
 
     private void tellCases(List<Cycle> cases) {
-        story.say(Anomaly.BY_CASES + ". There are " + CountText.grouped(cases.size(), "case") + ".");
+        story.say("The history does not show the order of some writes, but every order gives a cycle. There are "
+                + CountText.grouped(cases.size(), "case") + ".");
         int told = Math.min(cases.size(), 1 + MOST_OTHER_CASES);
         BitSet explained = new BitSet();
         for (int i = 0; i < told; i++) {
             Cycle cycle = cases.get(i);
-            story.say(Anomaly.CASE + (i + 1) + ": suppose that " + supposed(cycle) + ".");
+            story.markCase();
+            story.say("Case " + (i + 1) + ": suppose that " + supposed(cycle) + ".");
             for (Cycle.Link link : cycle.links()) {
                 if (needsWholeRun(link) && !explained.get(link.guess().first())) {
                     int run = link.guess().first();
@@ -142,8 +144,9 @@ final class CycleStories {
                 conclude(cycle);
             }
         }
+        story.markCase();
         if (told < cases.size()) {
-            story.say(Anomaly.OTHER_CASES + CountText.grouped(cases.size() - told, "more case") + ".");
+            story.say("The remaining orders take " + CountText.grouped(cases.size() - told, "more case") + ".");
         }
     }
 

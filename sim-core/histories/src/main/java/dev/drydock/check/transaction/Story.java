@@ -20,11 +20,17 @@ final class Story {
     private final BitSet quoted = new BitSet();
     private final List<Dependency> edges = new ArrayList<>();
     private final List<String> sentences = new ArrayList<>();
+    private final List<Integer> cases = new ArrayList<>();
 
     Story(Writes writes, IntFunction<String> names) {
         this.writes = writes;
         this.names = names;
         history = writes.history;
+    }
+
+    /** Marks that a case begins with the next sentence, or that the last one has ended. */
+    void markCase() {
+        cases.add(sentences.size());
     }
 
     String label(int transaction) {
@@ -106,6 +112,6 @@ final class Story {
                                 .boxed()
                                 .toList()))
                 .toList();
-        return new Anomaly(name, code, level, participants, edges, sentences);
+        return new Anomaly(name, code, level, participants, edges, sentences, cases);
     }
 }

@@ -8,6 +8,7 @@ import dev.drydock.record.History;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.Violation;
 import dev.drydock.record.WrittenValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,11 +38,11 @@ class HistoryResultTest {
         HistoryResult result = HistoryResult.of(new History(operations));
 
         assertThat(result.verdict())
-                .isEqualTo(new Verdict(
+                .isEqualTo(Verdict.broken(
                         "linearizable",
-                        Verdict.Status.BROKEN,
                         "stale read on key k: client 8 read 7:2 (301.500 s), but write 7:300 (client 7, 299.500 s) had"
-                                + " replaced it before the read began"));
+                                + " replaced it before the read began",
+                        Violation.of("stale read", 301_500_000_000L)));
         Conflict conflict = result.conflict().orElseThrow();
         assertThat(conflict.operations())
                 .hasSizeBetween(2, 10)

@@ -5,6 +5,7 @@ import dev.drydock.record.Checks;
 import dev.drydock.record.Ending;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.Violation;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,7 +40,8 @@ public final class Completeness {
         }
         String listed = String.join("; ", missing.subList(0, Math.min(MOST_LISTED, missing.size())));
         int more = missing.size() - MOST_LISTED;
-        return Verdict.broken(NAME, more > 0 ? listed + "; and " + more + " more" : listed);
+        return Verdict.broken(
+                NAME, more > 0 ? listed + "; and " + more + " more" : listed, Violation.ofMissing(missing.getFirst()));
     }
 
     /**

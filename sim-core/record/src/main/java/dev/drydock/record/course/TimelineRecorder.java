@@ -1,5 +1,6 @@
 package dev.drydock.record.course;
 
+import dev.drydock.record.Disruption;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TimelineEvent.Kind;
@@ -10,11 +11,6 @@ import java.util.Set;
 
 /** Collects the timeline and the faults of a trial, up to the number that a record can hold. */
 public final class TimelineRecorder {
-    /** Text of the remark with which a timeline ends that has no room for more. */
-    public static final String FULL = "later events are not recorded";
-
-    /** Text of the remark, on one of its servers, from which on the crashes of a queue's consumers are missing. */
-    public static final String CRASHES_FULL = "later crashes by poison are not listed";
 
     private static final int MOST = 10_000;
 
@@ -23,12 +19,14 @@ public final class TimelineRecorder {
 
     private static final class Band {
         private final String what;
+        private final Disruption disruption;
         private final long from;
         private long until = Long.MAX_VALUE;
         /** Whether it ended before time 0. */
         private boolean past;
 
-        Band(String what, long from) {
+        Band(String what, Disruption disruption, long from) {
+            this.disruption = disruption;
             this.what = what;
             this.from = from;
         }
@@ -36,10 +34,13 @@ public final class TimelineRecorder {
 
     /** Adds an event to the timeline. */
     public void add(long now, Kind kind, String node, long term, String text) {
-        if (events.size() < MOST) {
-            events.add(new TimelineEvent(now, kind, node, term, text));
-        } else if (events.size() == MOST) {
-            events.add(new TimelineEvent(now, Kind.REMARK, "-", 0, FULL));
+        add(new TimelineEvent(now, kind, node, term, text));
+    }
+
+    /** Adds an event to the timeline. */
+    public void add(TimelineEvent event) {
+        if (events.size() <= MOST) {
+            events.add(events.size() < MOST ? event : TimelineEvent.Mark.FULL.at(event.timeNanos(), "-"));
         }
     }
 
@@ -58,7 +59,7 @@ public final class TimelineRecorder {
                 case PAUSED, RESUMED -> "pause";
                 default -> event.kind().name();
             };
-            if (!event.text().equals(FULL) && seen.add(event.node() + " " + aspect)) {
+            if (event.mark() != TimelineEvent.Mark.FULL && seen.add(event.node() + " " + aspect)) {
                 kept.add(event);
             }
         }
@@ -70,11 +71,11 @@ public final class TimelineRecorder {
     }
 
     /** Starts a fault and returns its number for {@link #close}; -1 if there are too many. */
-    public int open(long now, String what) {
+    public int open(long now, String what, Disruption disruption) {
         if (bands.size() == MOST) {
             return -1;
         }
-        bands.add(new Band(what, now));
+        bands.add(new Band(what, disruption, now));
         return bands.size() - 1;
     }
 
@@ -94,7 +95,8 @@ public final class TimelineRecorder {
     public List<FaultBand> bands(long end) {
         return bands.stream()
                 .filter(band -> !band.past)
-                .map(band -> new FaultBand(band.what, band.from, Math.max(band.from, Math.min(band.until, end))))
+                .map(band -> new FaultBand(
+                        band.what, band.from, Math.max(band.from, Math.min(band.until, end)), band.disruption))
                 .toList();
     }
 }

@@ -43,11 +43,12 @@ final class LaterComponents {
         fillCauses(trial);
         nulls(trial, "beginning", "conflict", "censored");
         trial.path("verdicts").forEach(LaterComponents::fillVerdict);
+        trial.path("timeline").forEach(event -> nulls(event, "mark"));
         trial.path("series").forEach(point -> nulls(point, "delay"));
     }
 
     private static void fillVerdict(JsonNode verdict) {
-        nulls(verdict, "evidence", "endings", "anomaly");
+        nulls(verdict, "evidence", "endings", "anomaly", "violation", "caveat");
         verdict.path("anomaly").path("transactions").forEach(transaction -> lists(transaction, "decisive"));
     }
 

@@ -237,6 +237,7 @@ public record RunFolder(Path path) {
             // All components are required, but latencies come from a separate file.
             tree.path("variants").forEach(variant -> ((ObjectNode) variant).putNull("latencies"));
             boolean isLarge = SampleFile.fillIn(tree);
+            OldRuns.upgrade(tree, new LiveFiles(this));
             LaterComponents.fill(tree);
             RunRecord run = RunJson.MAPPER.treeToValue(tree, RunRecord.class);
             return isLarge ? SampleFile.attach(run, file(SAMPLES)) : run;

@@ -12,6 +12,7 @@ import dev.drydock.record.Conflict;
 import dev.drydock.record.Ending;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.Expectation;
+import dev.drydock.record.FaultBand;
 import dev.drydock.record.FigureOptions;
 import dev.drydock.record.Grounds;
 import dev.drydock.record.Measure;
@@ -22,10 +23,13 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.SearchRecord;
 import dev.drydock.record.Section;
 import dev.drydock.record.SeriesPoint;
+import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.Violation;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.util.DefaultIndenter;
@@ -57,6 +61,8 @@ final class RunJson {
             .addMixIn(TrialRecord.class, TrialWithMore.class)
             .addMixIn(SeriesPoint.class, PointWithDelay.class)
             .addModule(new SimpleModule("measures").addSerializer(Measure.class, new ShortMeasure()))
+            .addMixIn(TimelineEvent.class, EventWithMark.class)
+            .addMixIn(FaultBand.class, StoredBand.class)
             .addMixIn(Verdict.class, VerdictWithEvidence.class)
             .addMixIn(Expectation.class, ExpectationWithGrounds.class)
             .addMixIn(Cause.class, CauseWithoutDefaults.class)
@@ -129,7 +135,21 @@ final class RunJson {
 
         @JsonInclude(JsonInclude.Include.NON_NULL)
         Anomaly anomaly();
+
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        Violation violation();
+
+        @JsonInclude(JsonInclude.Include.NON_ABSENT)
+        Optional<String> caveat();
     }
+
+    interface EventWithMark {
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        TimelineEvent.Mark mark();
+    }
+
+    @JsonIgnoreProperties("ofOperator")
+    private interface StoredBand {}
 
     interface ExpectationWithGrounds {
         @JsonInclude(JsonInclude.Include.NON_NULL)

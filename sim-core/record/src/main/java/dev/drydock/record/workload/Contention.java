@@ -34,9 +34,9 @@ final class Contention {
         return overlaps < ENOUGH;
     }
 
-    /** Says how many requests overlapped, as sentences to append to a pass. The unit is in the singular. */
+    /** Says how many requests overlapped, as the caveat of a pass. The unit is in the singular. */
     String remark(String unit) {
-        return ". " + (overlaps == 0 ? "No " + unit : (isLow() ? "Only " : "") + CountText.grouped(overlaps, unit))
+        return (overlaps == 0 ? "No " + unit : (isLow() ? "Only " : "") + CountText.grouped(overlaps, unit))
                 + " overlapped another on a key. To provoke more races, raise the rate and the number of clients,"
                 + " or use fewer keys";
     }

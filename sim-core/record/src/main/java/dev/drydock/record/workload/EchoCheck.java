@@ -20,6 +20,7 @@ final class EchoCheck extends WorkloadCheck {
                 && operation.result() instanceof WorkloadResult.Echoed(String back)
                 && !back.equals(sent)) {
             wrong(
+                    operation,
                     operation.node() + " returned \"" + ShortText.of(back, LONGEST_TEXT) + "\" to " + operation.client()
                             + ", which had sent \"" + sent + "\"",
                     operation);

@@ -25,6 +25,7 @@ final class IdCheck extends WorkloadCheck {
             WorkloadOperation first = given.putIfAbsent(id, operation);
             if (first != null && repeated++ == 0) {
                 wrong(
+                        operation,
                         operation.node() + " gave the id " + ShortText.of(id, LONGEST_TEXT) + " to "
                                 + operation.client()
                                 + ", but " + first.node() + " had given it to client " + first.process() + " at "

@@ -88,14 +88,17 @@ final class KnownLog {
 
     void acknowledged(long offset, long message, WorkloadOperation send) {
         if (offset < 0) {
-            check.wrong("negative offset: " + shown(send, at(message, offset)) + ", but polls begin at offset 0", send);
+            check.wrong(
+                    "negative offset", send, shown(send, at(message, offset)) + ", but polls begin at offset 0", send);
         }
         Slot slot = place(offset, message, send);
         Slot before = lastOfClient.put(send.process(), slot);
         WorkloadOperation earlier = lastSendOfClient.put(send.process(), send);
         if (before != null && before.offset > offset) {
             check.wrong(
-                    "sends out of order: " + shown(send, at(message, offset)) + ", but that client's earlier message "
+                    "sends out of order",
+                    send,
+                    shown(send, at(message, offset)) + ", but that client's earlier message "
                             + before.message + " had got the higher offset " + before.offset + " from "
                             + earlier.node(),
                     earlier,
@@ -110,8 +113,11 @@ final class KnownLog {
             if (i == 0 ? offset < from : offset <= before) {
                 Slot known = byOffset.get(offset);
                 check.wrong(
-                        "poll out of order: " + shown(poll, "offset " + offset + " of key " + key)
-                                + (i == 0 ? ", but the poll began at offset " : " right after offset ") + before,
+                        "poll out of order",
+                        poll,
+                        shown(poll, "offset " + offset + " of key " + key)
+                                + (i == 0 ? ", but the poll began at offset " : " right after offset ")
+                                + before,
                         known == null ? poll : known.witness,
                         poll);
                 return;
@@ -155,19 +161,24 @@ final class KnownLog {
         Slot there = byOffset.get(offset);
         if (!byMessage.containsKey(message)) {
             check.wrong(
-                    "invented message: " + shown(by, at(message, offset)) + ", but no client had sent it to that key",
+                    "invented message",
+                    by,
+                    shown(by, at(message, offset)) + ", but no client had sent it to that key",
                     there == null ? by : there.witness,
                     by);
         } else if (there != null) {
             check.wrong(
-                    "two messages at one offset: " + shown(by, at(message, offset)) + ", but "
+                    "two messages at one offset",
+                    by,
+                    shown(by, at(message, offset)) + ", but "
                             + shown(there.witness, "message " + there.message + " at that offset"),
                     there.witness,
                     by);
         } else if (slot != null) {
             check.wrong(
-                    "message at two offsets: " + shown(by, at(message, offset)) + ", but "
-                            + shown(slot.witness, "it at offset " + slot.offset),
+                    "message at two offsets",
+                    by,
+                    shown(by, at(message, offset)) + ", but " + shown(slot.witness, "it at offset " + slot.offset),
                     slot.witness,
                     by);
         }
@@ -194,8 +205,10 @@ final class KnownLog {
 
     private void wasRefused(Slot slot, WorkloadOperation send) {
         check.wrong(
-                "refused message: " + shown(slot.witness, slot.toString()) + ", but " + send.node()
-                        + " answered its send by " + send.client() + " with a definite error",
+                "refused message",
+                slot.witness,
+                shown(slot.witness, slot.toString()) + ", but " + send.node() + " answered its send by " + send.client()
+                        + " with a definite error",
                 send,
                 slot.witness);
     }
@@ -203,7 +216,9 @@ final class KnownLog {
     private void skipped(Slot missed, Slot above) {
         WorkloadOperation poll = above.gapPoll;
         check.wrong(
-                "skipped message: " + poll.node() + " left out offset " + missed.offset + " of key " + key
+                "skipped message",
+                poll,
+                poll.node() + " left out offset " + missed.offset + " of key " + key
                         + " and returned offset " + above.offset + inPoll(poll) + ", but "
                         + shown(missed.witness, "message " + missed.message + " at offset " + missed.offset),
                 missed.witness,
@@ -214,7 +229,9 @@ final class KnownLog {
     private void passedOver(Slot missed, Listing listing) {
         WorkloadOperation list = listing.operation();
         check.wrong(
-                "committed too far: " + list.node() + " told " + list.client() + " that key " + key
+                "committed too far",
+                list,
+                list.node() + " told " + list.client() + " that key " + key
                         + " is committed up to offset " + listing.offset() + ", but clients had committed "
                         + (listing.committed() == NONE ? "nothing" : "only up to offset " + listing.committed())
                         + ", so a new consumer would miss message " + missed.message + " at offset " + missed.offset,

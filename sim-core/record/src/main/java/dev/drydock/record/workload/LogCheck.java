@@ -77,6 +77,7 @@ final class LogCheck extends WorkloadCheck {
             return Optional.empty();
         }
         KnownLog.Slot first = lost.getFirst();
+        violatedBy("lost message", first.witness);
         if (lastFinalPoll != null) {
             blame(List.of(first.witness, lastFinalPoll));
         }
@@ -109,10 +110,10 @@ final class LogCheck extends WorkloadCheck {
 
     @Override
     Verdict conclusion(Evidence evidence) {
-        return held(
+        Verdict held = held(
                 evidence,
                 "none of %s was lost or shared an offset, and " + CountText.grouped(polls, "poll")
-                        + " returned them in order and without gaps"
-                        + (contention.isLow() ? contention.remark("send") : ""));
+                        + " returned them in order and without gaps");
+        return contention.isLow() ? held.qualified(contention.remark("send")) : held;
     }
 }

@@ -108,14 +108,16 @@ final class SetCheck extends WorkloadCheck {
     }
 
     private void invented(WorkloadOperation read, String value) {
-        wrong(read.node() + " returned a value to " + read.client() + " that no client had sent: " + value);
+        wrong(read, read.node() + " returned a value to " + read.client() + " that no client had sent: " + value);
     }
 
     private void requireNotRefused(long number, Value value) {
         if (value.known != null && value.addition != null && value.addition.outcome() == Outcome.FAIL) {
-            wrong(value.known.node() + " returned value " + number + " to " + value.known.client() + ", but "
-                    + value.addition.node() + " told client " + value.addition.process() + " at "
-                    + TimeText.seconds(value.addition.endedNanos(), 3) + " that it was certainly not added");
+            wrong(
+                    value.known,
+                    value.known.node() + " returned value " + number + " to " + value.known.client() + ", but "
+                            + value.addition.node() + " told client " + value.addition.process() + " at "
+                            + TimeText.seconds(value.addition.endedNanos(), 3) + " that it was certainly not added");
         }
     }
 
@@ -151,6 +153,7 @@ final class SetCheck extends WorkloadCheck {
                 .orElse(lost.getFirst());
         Value value = values.get(number);
         List<WorkloadOperation> lacking = lacking(number, value);
+        violatedBy("", value.addition.outcome() == Outcome.OK ? value.addition : value.known);
         String since = value.addition.outcome() == Outcome.OK
                 ? value.addition.node() + " acknowledged it to " + value.addition.client()
                 : value.known.node() + " returned it to " + value.known.client();

@@ -10,6 +10,7 @@ import dev.drydock.record.Evidence;
 import dev.drydock.record.IsolationLevel;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.Violation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -79,6 +80,7 @@ final class TransactionCheck extends WorkloadCheck {
                 noteReads(operation, steps);
             } else {
                 wrong(
+                        operation,
                         operation.node() + " answered the transaction ["
                                 + operation.command().argument() + "] of " + operation.client() + " with ["
                                 + result.text()
@@ -133,6 +135,16 @@ final class TransactionCheck extends WorkloadCheck {
             blame(verdict.anomaly().transactions().stream()
                     .map(each -> all.get(each.number()))
                     .toList());
+            long end = culprits().stream()
+                    .filter(each -> each.outcome() != Outcome.INFO)
+                    .mapToLong(WorkloadOperation::endedNanos)
+                    .max()
+                    .orElse(Violation.NO_TIME);
+            return Verdict.broken(
+                            verdict.name(),
+                            verdict.detail(),
+                            Violation.of(verdict.anomaly().name(), end))
+                    .withAnomaly(verdict.anomaly());
         }
         return verdict.status() == Verdict.Status.HELD ? weighed(verdict) : verdict;
     }
@@ -152,10 +164,10 @@ final class TransactionCheck extends WorkloadCheck {
                 && IsolationLevel.SERIALIZABLE.implies(level)
                 && all.size() <= MOST_CHECKED_TWICE
                 && judge.verdict(IsolationLevel.SERIALIZABLE, this::name).status() == Verdict.Status.HELD;
-        return held.reworded(detail -> detail
-                + (shared ? "" : ". No transaction read what another one wrote")
-                + (stronger ? ". The history is even serializable" : "")
-                + (stronger || contention.isLow() ? contention.remark(unit()) : ""));
+        Verdict weighed = stronger
+                ? held.qualified("The history is even serializable")
+                : shared ? held : held.qualified("No transaction read what another one wrote");
+        return stronger || contention.isLow() ? weighed.qualified(contention.remark(unit())) : weighed;
     }
 
     private String name(int number) {

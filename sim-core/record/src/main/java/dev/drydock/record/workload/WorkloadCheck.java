@@ -8,6 +8,7 @@ import dev.drydock.record.Evidence;
 import dev.drydock.record.IsolationLevel;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.Violation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -30,6 +31,8 @@ public abstract class WorkloadCheck {
 
     /** The first answer that is wrong whatever happens later; null if there is none. */
     private String wrong;
+
+    private Violation violation = Violation.PLAIN;
 
     private List<WorkloadOperation> culprits = List.of();
 
@@ -79,6 +82,7 @@ public abstract class WorkloadCheck {
         }
         if (!ok && operation.result() != null) {
             wrong(
+                    operation,
                     operation.node() + " answered the request '"
                             + operation.command().verb() + "' of " + operation.client()
                             + " with a result of the wrong type, "
@@ -100,7 +104,7 @@ public abstract class WorkloadCheck {
      */
     public final Verdict verdict(Optional<String> silence, Optional<String> obstacle) {
         if (wrong != null) {
-            return Verdict.broken(name, wrong + extent());
+            return Verdict.broken(name, wrong + extent(), violation);
         }
         List<String> lacks = new ArrayList<>();
         mismatch().ifPresent(lacks::add);
@@ -108,7 +112,7 @@ public abstract class WorkloadCheck {
         if (!lacks.isEmpty()) {
             String all = String.join("; ", lacks);
             return obstacle.map(why -> Verdict.notChecked(name, "not checked, because " + why + ": " + all))
-                    .orElseGet(() -> Verdict.broken(name, all));
+                    .orElseGet(() -> Verdict.broken(name, all, violation));
         } else if (acknowledged > 0) {
             return conclusion(new Evidence(acknowledged, unit()));
         }
@@ -158,11 +162,22 @@ public abstract class WorkloadCheck {
     }
 
     /** Notes a wrong answer; the verdict names the first. */
-    final void wrong(String how, WorkloadOperation... shownBy) {
+    final void wrong(WorkloadOperation answer, String how, WorkloadOperation... shownBy) {
+        wrong("", answer, how, shownBy);
+    }
+
+    /** Notes a wrong answer whose symptom has a name, such as {@code skipped message}. */
+    final void wrong(String symptom, WorkloadOperation answer, String how, WorkloadOperation... shownBy) {
         if (wrong == null) {
-            wrong = how;
+            wrong = symptom.isEmpty() ? how : symptom + ": " + how;
+            violatedBy(symptom, answer);
             blame(List.of(shownBy));
         }
+    }
+
+    /** Sets the symptom of the violation, and the answer that marks its moment. */
+    final void violatedBy(String symptom, WorkloadOperation answer) {
+        violation = Violation.of(symptom, answer.endedNanos());
     }
 
     /** Sets the {@link #culprits}. */

@@ -173,7 +173,7 @@ final class CalleeFaults {
 
     private static FaultBand withBacklog(FaultBand band) {
         long lasted = band.untilNanos() - band.fromNanos();
-        return new FaultBand(band.what(), band.fromNanos(), band.untilNanos() + lasted / 2);
+        return new FaultBand(band.what(), band.fromNanos(), band.untilNanos() + lasted / 2, band.disruption());
     }
 
     private static List<ServerFault> faultsOf(Service service) {

@@ -3,6 +3,7 @@ package dev.drydock.sim.service.fault;
 import dev.drydock.engine.server.Condition;
 import dev.drydock.engine.server.ServerMeans;
 import dev.drydock.engine.server.Trouble;
+import dev.drydock.record.Disruption;
 import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.sim.fault.RecurringFaults;
 import dev.drydock.sim.random.RandomStream;
@@ -55,6 +56,11 @@ public final class ServerFaults extends RecurringFaults<ServerFault, ServerMeans
     }
 
     @Override
+    protected Disruption disruption(ServerFault fault) {
+        return Disruption.of(Disruption.Target.SERVERS, fault.trouble().text(), prefix);
+    }
+
+    @Override
     protected String planned(ServerFault fault) {
         return fault.trouble().text() + " of servers of " + service.name();
     }
@@ -68,7 +74,7 @@ public final class ServerFaults extends RecurringFaults<ServerFault, ServerMeans
     protected Runnable begin(ServerFault fault, List<Integer> hit, String what) {
         Condition alone = Condition.of(List.of(fault.trouble()));
         // Servers report crashes and pauses themselves.
-        Runnable over = alone.down() || alone.paused() ? () -> {} : observer().began(what, false);
+        Runnable over = alone.down() || alone.paused() ? () -> {} : observer().began(what, disruption(fault), false);
         hit.forEach(server ->
                 troubles.computeIfAbsent(server, each -> new ArrayList<>()).add(fault.trouble()));
         change(hit);

@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.queue;
 
+import dev.drydock.record.Disruption;
 import dev.drydock.sim.fault.RecurringFaults;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.service.spec.QueueSpec;
@@ -27,6 +28,11 @@ public final class Outages extends RecurringFaults<QueueSpec.Outage, Broker> {
     @Override
     protected String text(QueueSpec.Outage outage, String who) {
         return planned(outage);
+    }
+
+    @Override
+    protected Disruption disruption(QueueSpec.Outage outage) {
+        return Disruption.of(Disruption.Target.BROKER, "outage", name(0));
     }
 
     @Override

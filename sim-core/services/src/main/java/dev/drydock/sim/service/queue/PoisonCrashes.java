@@ -2,7 +2,6 @@ package dev.drydock.sim.service.queue;
 
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TimelineEvent.Kind;
-import dev.drydock.record.course.TimelineRecorder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -24,7 +23,7 @@ final class PoisonCrashes {
             down.add(server);
             events.add(new TimelineEvent(now, Kind.CRASHED, server, 0, "on a poison message"));
         } else if (crashes == MOST + 1) {
-            events.add(new TimelineEvent(now, Kind.REMARK, server, 0, TimelineRecorder.CRASHES_FULL));
+            events.add(TimelineEvent.Mark.CRASHES_FULL.at(now, server));
         }
     }
 
@@ -38,8 +37,8 @@ final class PoisonCrashes {
     /** Returns the events in order, with a prefix before the names of servers. */
     List<TimelineEvent> timeline(String prefix) {
         return events.stream()
-                .map(event ->
-                        new TimelineEvent(event.timeNanos(), event.kind(), prefix + event.node(), 0, event.text()))
+                .map(event -> new TimelineEvent(
+                        event.timeNanos(), event.kind(), prefix + event.node(), 0, event.text(), event.mark()))
                 .toList();
     }
 }

@@ -6,6 +6,7 @@ import dev.drydock.engine.server.Condition;
 import dev.drydock.engine.server.Intake;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.protocol.balance.LoadChanges;
+import dev.drydock.record.Disruption;
 import dev.drydock.record.FaultBand;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.processor.ControlGroup;
@@ -265,7 +266,11 @@ public final class SimServers {
         if (pauses != null && pauses.size() == MOST_PAUSES) {
             pauses = null;
         } else if (pauses != null) {
-            pauses.add(new FaultBand("pause", simulation.now(), simulation.now() + nanos));
+            pauses.add(new FaultBand(
+                    "pause",
+                    simulation.now(),
+                    simulation.now() + nanos,
+                    Disruption.of(Disruption.Target.SERVERS, Disruption.PAUSE, "")));
         }
     }
 

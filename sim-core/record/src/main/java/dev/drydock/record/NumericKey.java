@@ -1,8 +1,5 @@
-package dev.drydock.report.sweep;
+package dev.drydock.record;
 
-import dev.drydock.record.RunRecord;
-import dev.drydock.record.VariantNames;
-import dev.drydock.record.VariantRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,10 +21,10 @@ public record NumericKey(
         String key, String inner, Amount.Kind kind, Map<String, Double> numbers, Map<String, String> written) {
     private static final Pattern ENTRY = Pattern.compile("([\\w-]+): ([^,{}\\[\\]]+)(?=[,}])");
 
-    /** Returns the numeric keys of a run, in the order of all swept keys. */
-    public static List<NumericKey> all(RunRecord run) {
-        return VariantNames.keys(run).stream()
-                .flatMap(key -> of(run, key).stream())
+    /** Reads the numeric keys from the settings of variants, sorted. Reports take them from {@link RunSetup#numbers}. */
+    public static List<NumericKey> read(List<? extends Map<String, String>> settings) {
+        return VariantNames.keys(settings).stream()
+                .flatMap(key -> of(settings, key).stream())
                 .toList();
     }
 
@@ -36,9 +33,9 @@ public record NumericKey(
         return Optional.ofNullable(variant.settings().get(key)).map(numbers::get);
     }
 
-    private static Optional<NumericKey> of(RunRecord run, String key) {
-        List<String> texts = run.variants().stream()
-                .map(variant -> variant.settings().get(key))
+    private static Optional<NumericKey> of(List<? extends Map<String, String>> settings, String key) {
+        List<String> texts = settings.stream()
+                .map(variant -> variant.get(key))
                 .filter(Objects::nonNull)
                 .distinct()
                 .toList();

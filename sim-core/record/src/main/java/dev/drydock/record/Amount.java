@@ -1,13 +1,12 @@
-package dev.drydock.report.sweep;
+package dev.drydock.record;
 
-import dev.drydock.record.UnitTable;
 import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A swept value as a number.
+ * A value of a scenario as a number.
  *
  * @param value in the smallest unit of its kind, as measures are stored
  */

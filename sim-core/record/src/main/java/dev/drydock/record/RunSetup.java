@@ -1,0 +1,65 @@
+package dev.drydock.record;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What was run. Lists have the different values of all variants.
+ *
+ * @param group null if there is none
+ * @param services the policies of each service, in the order of the scenario
+ * @param queues the brokers of each queue, such as {@code Kafka}
+ * @param numbers the swept keys whose values are numbers
+ */
+public record RunSetup(
+        Group group,
+        Map<String, List<String>> services,
+        Map<String, List<String>> queues,
+        List<NumericKey> numbers,
+        Map<Circumstance, String> circumstances) {
+    /** That of a record which says nothing about it. */
+    public static final RunSetup UNKNOWN = new RunSetup(null, Map.of(), Map.of(), List.of(), Map.of());
+
+    /**
+     * The group of nodes, and its network.
+     *
+     * @param workloads the kinds of workload that the scenario names
+     * @param places of the nodes, from n1 on; empty if they have none, or not the same in all variants
+     * @param loss shares of the messages
+     */
+    public record Group(
+            List<String> protocols,
+            List<Integer> counts,
+            List<String> workloads,
+            List<String> places,
+            List<Double> loss,
+            List<Double> duplicate,
+            List<Double> reorder) {}
+
+    public RunSetup {
+        services = Collections.unmodifiableMap(new LinkedHashMap<>(services));
+        queues = Collections.unmodifiableMap(new LinkedHashMap<>(queues));
+        numbers = List.copyOf(numbers);
+        circumstances = Collections.unmodifiableMap(new TreeMap<>(circumstances));
+    }
+
+    /** Returns it with the numbers that these variants sweep. */
+    public RunSetup sweeping(List<VariantRecord> variants) {
+        return new RunSetup(
+                group,
+                services,
+                queues,
+                NumericKey.read(variants.stream().map(VariantRecord::settings).toList()),
+                circumstances);
+    }
+
+    /** Returns it with further circumstances. */
+    public RunSetup under(Map<Circumstance, String> more) {
+        Map<Circumstance, String> all = new TreeMap<>(circumstances);
+        all.putAll(more);
+        return new RunSetup(group, services, queues, numbers, all);
+    }
+}
