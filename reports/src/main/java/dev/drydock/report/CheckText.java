@@ -30,17 +30,16 @@ final class CheckText {
 
     private final RunRecord run;
     private final Optional<FailureText> failure;
-    private final String answer;
+
     private final TextStyle style;
 
     /** The result of an expectation or a check, in all variants that have it. */
     private record Result(Verdict.Status status, String what) {}
 
-    /** @param answer details that it quotes are not repeated */
-    CheckText(RunRecord run, Optional<FailureText> failure, String answer, TextStyle style) {
+    CheckText(RunRecord run, Optional<FailureText> failure, TextStyle style) {
         this.run = run;
         this.failure = failure;
-        this.answer = answer;
+
         this.style = style;
     }
 
@@ -59,13 +58,10 @@ final class CheckText {
                 .filter(result ->
                         failed.stream().noneMatch(other -> other.what().equals(result.what())))
                 .toList();
-        // The answer is about the first failure.
-        List<Result> further = failed.stream()
-                .filter(result -> !brief(result, results.get(result)).isEmpty() || !answer.contains(result.what()))
-                .toList();
-        list(screen, Need.ESSENTIAL, further, results);
+
+        list(screen, Need.ESSENTIAL, failed, results);
         Screen.Part others = list(screen, Need.USEFUL, met, results);
-        if (!further.isEmpty()) {
+        if (!failed.isEmpty()) {
             others.joined();
         }
     }
@@ -180,11 +176,8 @@ final class CheckText {
             boolean isRepeated = verdicts.stream()
                     .anyMatch(law -> law.status() == Verdict.Status.BROKEN
                             && expectation.detail().equals(law.name() + ": " + law.detail()));
-            boolean isQuoted = run.variants().size() == 1
-                    && expectation.status() == Verdict.Status.BROKEN
-                    && expectation.detail().length() > style.width() / 2
-                    && answer.contains(expectation.detail());
-            String detail = isRepeated ? "see below" : isQuoted ? "see above" : detail(index, expectation);
+
+            String detail = isRepeated ? "see below" : detail(index, expectation);
             String padding = " ".repeat(longest - expectation.text().length() + 3);
             text.append(line(expectation.status(), expectation.text() + padding + detail));
         }

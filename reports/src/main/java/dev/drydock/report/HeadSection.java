@@ -36,7 +36,11 @@ final class HeadSection {
      * @param beside comparison of a live run with its simulation
      */
     static DomContent of(
-            RunRecord run, boolean live, Optional<LiveComparison> beside, Optional<FailureSection> failure) {
+            RunRecord run,
+            Answer answer,
+            boolean live,
+            Optional<LiveComparison> beside,
+            Optional<FailureSection> failure) {
         String subject = Setup.of(run).subject();
         return header(
                         p(live ? "Drydock live run" : run.comparing() == null ? "Drydock run" : "Drydock comparison")
@@ -46,19 +50,14 @@ final class HeadSection {
                         each(
                                 Circumstance.BUSY.of(run).stream().toList(),
                                 note -> p(note).withClass("banner undecided")),
-                        failure.map(FailureSection::html).orElseGet(() -> answer(Answer.of(run, beside))),
+                        failure.map(section -> section.html(answer.text()))
+                                .orElseGet(
+                                        () -> answer(Optional.of(answer.text()).filter(text -> !text.isEmpty()))),
                         failure.isPresent()
                                 ? answer(beside.flatMap(found -> LiveAnswer.of(run, found)))
                                 : PageFrame.nothing(),
-                        each(
-                                run.limits(),
-                                limit -> p(LimitNotes.sentence(limit)).withClass("banner undecided")),
-                        each(
-                                run.warnings(),
-                                warning -> p(strong("Warning: "), text(warning)).withClass("banner undecided")),
-                        failure.isPresent() && !run.interrupted()
-                                ? p(RunOutcome.sentence(run)).withClass("note")
-                                : outcome(run),
+                        each(answer.notices(), notice -> p(notice).withClass("banner undecided")),
+                        outcome(run),
                         iff(LimitNotes.versions(run), versions -> p(versions).withClass("note")),
                         each(Interrupted.gaps(run), gap -> p(gap).withClass("note")),
                         PageFrame.contents())
@@ -74,7 +73,7 @@ final class HeadSection {
     }
 
     private static DomContent outcome(RunRecord run) {
-        return div(strong(RunOutcome.word(run) + " "), text(RunOutcome.sentence(run)))
+        return div(strong(RunOutcome.word(run) + " "), text(RunOutcome.sentence(run, false)))
                 .withClass("banner " + state(run));
     }
 

@@ -7,6 +7,7 @@ import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Section;
 import dev.drydock.report.Sections.Ranked;
+import dev.drydock.report.answer.Answer;
 import dev.drydock.report.block.BlockHtml;
 import dev.drydock.report.chart.PageData;
 import dev.drydock.report.comparison.ComparisonSection;
@@ -105,6 +106,7 @@ public final class HtmlReport {
         conflicts.ifPresent(figure -> numbers.putAll(figure.data()));
         List<String> scripts = new ArrayList<>(List.of(pageScript(beside.isPresent(), sweep.isPresent())));
         conflicts.ifPresent(figure -> scripts.add(ConflictFigure.script()));
+        Answer answer = Answer.to(whole, beside.flatMap(LiveResults::comparison));
         return PageFrame.render(
                 run.title(),
                 resource("report.css")
@@ -115,11 +117,12 @@ public final class HtmlReport {
                 Optional.of(charts),
                 numbers,
                 run.version(),
-                HeadSection.of(whole, beside.isPresent(), beside.flatMap(LiveResults::comparison), failure),
+                HeadSection.of(whole, answer, beside.isPresent(), beside.flatMap(LiveResults::comparison), failure),
                 main(
                                 each(
                                         sections(
                                                 run,
+                                                answer,
                                                 data,
                                                 beside.map(found -> LiveSection.of(run, found, live.orElseThrow())),
                                                 failure,
@@ -144,6 +147,7 @@ public final class HtmlReport {
     /** Returns all sections by rank: those that only a page has, and those that are described as blocks. */
     private static List<Ranked> sections(
             RunRecord run,
+            Answer answer,
             PageData data,
             Optional<DomContent> live,
             Optional<FailureSection> failure,
@@ -177,7 +181,7 @@ public final class HtmlReport {
             all.add(new Ranked(120, PageFrame.folded(comparison.pairs())));
         }
         all.add(new Ranked(proof(run, live.isPresent() || ranks, curved) + 1, AboutSection.of(run, live.isPresent())));
-        all.addAll(Sections.ofPage(run));
+        all.addAll(Sections.ofPage(run, answer.rest()));
         all.sort(Comparator.comparingInt(Ranked::rank));
         return all;
     }

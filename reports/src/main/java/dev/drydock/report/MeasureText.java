@@ -37,6 +37,9 @@ final class MeasureText {
     private static final int FEW_MEASURES = 5;
     private static final int FEWEST_ROWS = 3;
 
+    /** More rankings than these do not fit a short screen, which then has a grid of all variants. */
+    private static final int MOST_RANKINGS = 2;
+
     private final RunRecord run;
     private final Screen screen;
     private final TextStyle style;
@@ -68,23 +71,30 @@ final class MeasureText {
         if (!style.isShort() || need == Need.NEVER) {
             return;
         }
-        if (ranks) {
-            Contest contest = contests.getFirst();
-            Block.Table table = rankings.table(contest, style);
-            int last = table.rows().size() - 1;
-            List<Integer> contenders = IntStream.rangeClosed(0, last)
-                    .filter(row -> contest.rows().get(row).rank() > 0)
-                    .boxed()
-                    .toList();
-            Stream<Integer> ends = Stream.concat(
-                    contenders.stream().limit(2), contenders.reversed().stream().limit(1));
-            rows(List.of(), table, Stream.concat(ends, contenders.stream()).toList());
+        List<Contest> ranked = contests.stream()
+                .filter(contest -> contest.comparison().isPresent())
+                .toList();
+        if (!ranked.isEmpty() && contests.size() <= MOST_RANKINGS) {
+            ranked.forEach(contest -> ranking(contest, rankings.table(contest, style)));
         } else if (run.variants().size() == 1) {
             one();
         } else {
             several();
         }
         screen.add(Need.USEFUL, rankings.toDecide(style)).joined().shortOnly();
+    }
+
+    private void ranking(Contest contest, Block.Table table) {
+        List<Integer> contenders = IntStream.range(0, table.rows().size())
+                .filter(row -> contest.rows().get(row).rank() > 0)
+                .boxed()
+                .toList();
+        Stream<Integer> ends = Stream.concat(
+                contenders.stream().limit(2), contenders.reversed().stream().limit(1));
+        rows(
+                contest.label().isEmpty() ? List.of() : List.of(new Block.Heading(contest.label())),
+                table,
+                Stream.concat(ends, contenders.stream()).toList());
     }
 
     private List<Block> full(boolean ranks) {

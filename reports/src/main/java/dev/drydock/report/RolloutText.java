@@ -57,7 +57,7 @@ public record RolloutText(RunRecord record, List<String> workloads, List<String>
                 List.of(table(begun.stream()
                         .map(variant -> row(variant, name(variant, orchestrator), workloads.getFirst()))
                         .toList())));
-        LimitText.add(screen, record);
+        record.limits().forEach(limit -> screen.say(Need.ESSENTIAL, LimitNotes.sentence(limit)));
         warn(screen, record.warnings());
         VariantRecord worst = begun.stream()
                 .filter(variant -> new UpdateVerdict(variant, workloads).status() != Status.HELD)
@@ -109,7 +109,7 @@ public record RolloutText(RunRecord record, List<String> workloads, List<String>
                 Need.USEFUL,
                 List.of(table(
                         workloads.stream().map(each -> row(variant, each, each)).toList())));
-        LimitText.add(screen, record);
+        record.limits().forEach(limit -> screen.say(Need.ESSENTIAL, LimitNotes.sentence(limit)));
         warn(screen, warnings);
         describeCourse(screen, Need.EXTRA, variant, "");
         LimitNotes.versions(record).ifPresent(screen::footnote);

@@ -22,10 +22,8 @@ import java.util.stream.Stream;
 
 /** The sections that terminal, page and JSON render from blocks. */
 final class Sections {
-    /** A page draws it in its own way, and JSON has its content with each variant. */
-    private static final WhySection WHY = new WhySection();
 
-    /** Drydock's others. They are not stored, so that stored runs get the sections of the version that reads them. */
+    /** Drydock's own, apart from Why. They are not stored, so that stored runs get the sections of the version that reads them. */
     private static final List<SectionProvider> OWN = List.of(
             new SearchSection(false),
             new SearchSection(true),
@@ -44,18 +42,23 @@ final class Sections {
 
     private Sections() {}
 
-    /** Returns those that a terminal shows: of a search only its own, because the others list every point. */
-    static List<Section> ofTerminal(RunRecord run) {
+    /** Returns those that a terminal shows: of a search only its own and the findings, because the others list every point. */
+    static List<Section> ofTerminal(RunRecord run, List<String> findings) {
+        WhySection why = new WhySection(findings);
         return run.search() == null
-                ? of(Stream.concat(Stream.of(WHY), OWN.stream()), run)
-                : List.of(Section.of(new SearchSection(false), run));
+                ? of(Stream.concat(Stream.of(why), OWN.stream()), run)
+                : Stream.of(new SearchSection(false), why)
+                        .map(each -> Section.of(each, run))
+                        .filter(section -> !section.blocks().isEmpty())
+                        .toList();
     }
 
     /** Returns those of a page. */
-    static List<Ranked> ofPage(RunRecord run) {
+    static List<Ranked> ofPage(RunRecord run, List<String> findings) {
+        WhySection why = new WhySection(findings);
         BlockHtml html = new BlockHtml();
         List<Ranked> all = new ArrayList<>();
-        WHY.html(run, html).ifPresent(content -> all.add(new Ranked(WHY.rank(), content)));
+        why.html(run, html).ifPresent(content -> all.add(new Ranked(why.rank(), content)));
         for (Section section : of(OWN.stream(), run)) {
             DomContent content = html.of(section);
             all.add(new Ranked(section.rank(), FOLDED.contains(section.name()) ? PageFrame.folded(content) : content));

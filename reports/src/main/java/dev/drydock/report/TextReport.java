@@ -91,13 +91,12 @@ public final class TextReport {
     }
 
     private void describe(Optional<String> play) {
-        String answer = Answer.of(whole, beside).orElse("");
+        Answer answer = Answer.to(whole, beside);
         Optional<FailureText> failure = FailureText.of(run, style);
         screen.add(Need.ESSENTIAL, busyNote(run, beside, style)).last(WARNINGS);
         screen.add(Need.MAIN, List.of(new Block.Heading(run.title())));
-        screen.say(Need.ESSENTIAL, answer).joined().last(ANSWER);
-        LimitText.add(screen, run).joined().last(ANSWER);
-        warnings();
+        screen.say(Need.ESSENTIAL, answer.text()).joined().last(ANSWER);
+        notices(answer.notices());
         screen.add(Need.USEFUL, faint(subtitle())).joined();
         LimitNotes.versions(run).ifPresent(screen::footnote);
         run.notes().stream()
@@ -107,17 +106,18 @@ public final class TextReport {
         failure.ifPresent(first -> failure(first.render(play)));
         Optional<LiveText> live = beside.map(comparison -> new LiveText(run, comparison));
         live.ifPresent(text -> text.addKeyMeasures(screen));
-        List<Section> sections = Sections.ofTerminal(run);
+        List<Section> sections = Sections.ofTerminal(run, answer.rest());
         // The rows of the services of a chain have its main measures, and the answer has its largest cause.
         boolean chain = run.variants().size() == 1
                 && sections.stream().anyMatch(section -> section.name().equals(ServicesSection.NAME));
         if (run.search() == null && !Variants.measures(run).isEmpty()) {
-            Need need =
-                    live.isPresent() ? Need.NEVER : chain ? Need.EXTRA : failure.isPresent() ? Need.USEFUL : Need.MAIN;
+            Need need = live.isPresent()
+                    ? Need.NEVER
+                    : chain ? Need.EXTRA : failure.isPresent() && run.comparing() == null ? Need.USEFUL : Need.MAIN;
             MeasureText.add(run, screen, need, live.map(LiveText::hasIntervals).orElse(true));
         }
-        sections.forEach(section -> section(inOrderOfInterest(section), chain));
-        new CheckText(run, failure, answer, style).addTo(screen);
+        sections.forEach(section -> section(section, chain));
+        new CheckText(run, failure, style).addTo(screen);
         String gaps = Interrupted.gaps(whole).stream()
                 .map(gap -> TextStyle.wrap(style.shown(gap), style.width() - 2, "  ") + "\n")
                 .collect(Collectors.joining());
@@ -126,7 +126,7 @@ public final class TextReport {
                 && RunVerdict.status(whole) == Verdict.Status.HELD
                 && !whole.interrupted();
         String word = isOff ? "" : RunOutcome.word(whole);
-        String outcome = wrapped((word + " " + RunOutcome.sentence(whole)).strip());
+        String outcome = wrapped((word + " " + RunOutcome.sentence(whole, !style.isShort())).strip());
         screen.add(
                         Need.ESSENTIAL,
                         gaps
@@ -136,15 +136,18 @@ public final class TextReport {
                 .last(OUTCOME);
     }
 
-    private void warnings() {
-        List<String> all = run.warnings().stream()
-                .map(warning -> style.of(Verdict.Status.UNDECIDED, wrapped("Warning: " + warning)) + "\n")
+    private void notices(List<String> notices) {
+        List<String> all = notices.stream()
+                .map(notice -> style.of(Verdict.Status.UNDECIDED, wrapped(notice)) + "\n")
                 .toList();
-        screen.add(Need.ESSENTIAL, String.join("", all)).joined().last(WARNINGS).shortly(1, all.size(), count -> {
-            String rest = "… and " + CountText.grouped(all.size() - count, "more warning");
-            return String.join("", all.subList(0, count))
-                    + (count < all.size() ? style.of(Verdict.Status.UNDECIDED, wrapped(rest)) : "");
-        });
+        screen.add(Need.ESSENTIAL, String.join("", all))
+                .joined()
+                .last(run.warnings().isEmpty() ? ANSWER : WARNINGS)
+                .shortly(1, all.size(), count -> {
+                    String rest = "… and " + CountText.grouped(all.size() - count, "more warning");
+                    return String.join("", all.subList(0, count))
+                            + (count < all.size() ? style.of(Verdict.Status.UNDECIDED, wrapped(rest)) : "");
+                });
     }
 
     /** Without room for the drawing and the story, a short screen has the cause and the command that shows the rest. */
@@ -155,21 +158,6 @@ public final class TextReport {
                 : style.command("Repeat trial " + first.first().orElseThrow().number() + ":", first.command());
         List<String> forms = List.of(repeat, wrapped(first.causeSentence()) + "\n" + repeat, text);
         screen.add(Need.MAIN, text).shortly(0, forms.size() - 1, forms::get);
-    }
-
-    /** Puts where the time went before the causes if those are only of repetitions, which say less. */
-    private Section inOrderOfInterest(Section section) {
-        boolean timeFirst = section.name().equals(WhySection.NAME)
-                && run.variants().stream()
-                        .flatMap(variant -> variant.causes().stream())
-                        .noneMatch(cause -> cause.share() > 0 || cause.fate().isLoss());
-        return timeFirst
-                ? new Section(
-                        section.name(),
-                        section.title(),
-                        section.rank(),
-                        section.blocks().reversed())
-                : section;
     }
 
     /** A short screen has the beginning of a section, up to its first table. */

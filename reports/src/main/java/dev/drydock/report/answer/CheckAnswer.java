@@ -32,7 +32,7 @@ final class CheckAnswer {
     private CheckAnswer() {}
 
     /** Returns a sentence without its capital letter and full stop; the run must have no failures. */
-    static String of(RunRecord run, List<String> checks) {
+    static String of(RunRecord run, List<String> checks, boolean withEvidence) {
         List<String> held = new ArrayList<>();
         List<String> others = new ArrayList<>();
         SettingWords words = new SettingWords(run);
@@ -56,24 +56,13 @@ final class CheckAnswer {
         }
         if (!held.isEmpty()) {
             boolean history = held.contains(HELD.get(Checks.LINEARIZABLE));
+            String evidence = (history && held.size() == 1 ? ", so no client saw a lost write or a stale read" : "")
+                    + " (" + (history ? operations(run) : "") + CountText.grouped(Variants.trialsDone(run), "trial")
+                    + ")";
             others.add(Words.listed(held, "and")
-                    + (history && held.size() == 1 ? ", so no client saw a lost write or a stale read" : "") + " ("
-                    + (history ? operations(run) : "") + CountText.grouped(Variants.trialsDone(run), "trial") + ")");
+                    + (withEvidence ? evidence : history && held.size() == 1 ? ", so no write was lost" : ""));
         }
-        return String.join("; ", others) + caveat(run, checks, words);
-    }
-
-    /** Returns the first caveat of a pass as further sentences. */
-    private static String caveat(RunRecord run, List<String> checks, SettingWords words) {
-        return run.variants().stream()
-                .flatMap(variant -> checks.stream()
-                        .flatMap(check -> meant(variant, check))
-                        .flatMap(verdict -> verdict.caveat().stream())
-                        .map(caveat ->
-                                ". " + (run.variants().size() == 1 ? "" : "With " + words.of(List.of(variant)) + ": ")
-                                        + caveat))
-                .findFirst()
-                .orElse("");
+        return String.join("; ", others);
     }
 
     private static Stream<Verdict> meant(VariantRecord variant, String check) {

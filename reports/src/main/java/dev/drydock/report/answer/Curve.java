@@ -7,6 +7,7 @@ import dev.drydock.record.VariantRecord;
 import dev.drydock.report.sweep.SweptAxis;
 import dev.drydock.verdict.Contrast;
 import dev.drydock.verdict.LeftOut;
+import dev.drydock.verdict.Margin;
 import dev.drydock.verdict.Overload;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
@@ -45,9 +46,11 @@ record Curve(List<Point> points, List<VariantRecord> variants) {
             return summary.mean().samples() > 1 && other.summary.mean().samples() > 1;
         }
 
-        /** Returns true if the difference is significant, as one of so many that could have been picked. */
+        /** Returns true if the difference is noticeable, and significant as one of so many that could have been picked. */
         boolean differs(Point other, double tests) {
-            return isTestable(other) && against(other).differs(tests);
+            return isTestable(other)
+                    && Margin.isNoticeable(summary, other.summary)
+                    && against(other).differs(tests);
         }
 
         /** Compares it with a point with which it {@link #isTestable}. */
@@ -128,14 +131,16 @@ record Curve(List<Point> points, List<VariantRecord> variants) {
                 .toList();
     }
 
-    /** Returns the point from which on the last three or more differ little, even at the ends of their intervals. */
+    /** Returns the point from which on it is level: the means are alike, or three or more differ little even by their intervals. */
     Optional<Point> plateau() {
-        double last = points.getLast().mean();
-        int from = points.size();
-        while (from > 1 && isNear(points.get(from - 1), last)) {
-            from--;
-        }
-        return points.size() - from >= 3 ? Optional.of(points.get(from)) : Optional.empty();
+        Point last = points.getLast();
+        return IntStream.range(1, points.size() - 1)
+                .mapToObj(from -> points.subList(from, points.size()))
+                .filter(tail -> tail.stream()
+                        .allMatch(point -> !Margin.isNoticeable(point.summary, last.summary)
+                                || (tail.size() >= 3 && isNear(point, last.mean()))))
+                .map(List::getFirst)
+                .findFirst();
     }
 
     private boolean isNear(Point point, double level) {

@@ -6,14 +6,9 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.sweep.SweptAxis;
-import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.MoreTrialsWords;
-import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.SettingWords;
-import dev.drydock.report.wording.VariantWords;
-import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.Contrast;
-import dev.drydock.verdict.Overload;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -27,10 +22,7 @@ import java.util.Optional;
  */
 final class CurveAnswer {
     /** Curves that are described one by one; of more, only the lowest and the highest are. */
-    private static final int MOST_DESCRIBED = 3;
-
-    /** Points of a single curve that are listed one by one; of more, only the shape is described. */
-    private static final int MOST_LISTED = 4;
+    private static final int MOST_DESCRIBED = 2;
 
     /** Of more curves, crossings are not looked for. */
     private static final int MOST_CROSSED = 12;
@@ -44,11 +36,6 @@ final class CurveAnswer {
     private final SettingWords words;
     private final List<Curve> curves;
 
-    /** Whether the text so far has named the key, and has said what a range in brackets is. */
-    private boolean keyNamed;
-
-    private boolean intervalNamed;
-
     private CurveAnswer(RunRecord run, SweptAxis axis, Measure measure) {
         this.run = run;
         this.axis = axis;
@@ -57,18 +44,14 @@ final class CurveAnswer {
         this.curves = Curve.of(axis, measure);
     }
 
-    /**
-     * Returns a sentence without its capital letter and full stop; empty if no curve shows a change.
-     *
-     * @param first true to give intervals
-     */
-    static Optional<String> of(RunRecord run, Measure measure, boolean first) {
+    /** Returns the statement, and then clauses with details; empty if no curve shows a change. */
+    static Optional<List<String>> of(RunRecord run, Measure measure) {
         return SweptAxis.main(run)
                 .filter(axis -> !measure.is(Traits.Kind.INDICATOR))
-                .flatMap(axis -> new CurveAnswer(run, axis, measure).sentence(first));
+                .flatMap(axis -> new CurveAnswer(run, axis, measure).clauses());
     }
 
-    private Optional<String> sentence(boolean first) {
+    private Optional<List<String>> clauses() {
         Optional<Double> common = curves.stream()
                 .limit(1)
                 .flatMap(curve -> curve.points().reversed().stream())
@@ -83,25 +66,26 @@ final class CurveAnswer {
         List<String> clauses = new ArrayList<>();
         for (Curve curve : flatLast(described)) {
             String with = curve.variants().size() == run.variants().size() ? "" : "with " + name(curve) + ", ";
-            clauses.add(with + (clauses.isEmpty() ? "the " + measure.phrase() : "it") + " " + course(curve, first));
+            clauses.add(with + (clauses.isEmpty() ? "the " + measure.phrase() : "it") + " "
+                    + course(curve, clauses.isEmpty()));
         }
+        List<String> details = new ArrayList<>();
         if (many) {
-            clauses.add(
-                    "of " + curves.size() + " curves, these two are the highest and lowest at " + axis.name() + " = "
+            details.add(
+                    "of " + curves.size() + " curves, the answer has the highest and lowest at " + axis.name() + " = "
                             + axis.written(described
                                     .getFirst()
                                     .at(common.orElseThrow())
                                     .orElseThrow()
                                     .variant()));
         }
-        crossing().ifPresent(clauses::add);
+        crossing().ifPresent((many ? details : clauses)::add);
         axis.together(run).ifPresent(clauses::add);
-        clauses.addAll(KeyEffects.clauses(run, measure, axis.rest()));
+        details.addAll(KeyEffects.clauses(run, measure, axis.rest()));
         clauses.addAll(new SweepAnswer(run, measure).gaps(true));
         boolean single = run.variants().stream().allMatch(variant -> variant.trialsDone() == 1);
-        return Optional.of(
-                (!first ? "" : single ? "in single trials, " : "on average over " + VariantWords.trialsEach(run) + ", ")
-                        + String.join("; ", clauses));
+        details.addFirst((single ? "in single trials, " : "") + String.join("; ", clauses));
+        return Optional.of(details);
     }
 
     /** Puts the curves that do not change, or far less than another, behind the rest. */
@@ -129,71 +113,52 @@ final class CurveAnswer {
     }
 
     /** Such as {@code fell from 9 ms at count = 1 to 2 ms at 4, then rose to 5 ms at 16}. */
-    private String course(Curve curve, boolean intervals) {
+    private String course(Curve curve, boolean withKey) {
+        String key = withKey ? axis.name() + " = " : "";
         List<Curve.Point> stops = curve.stops(curves.size());
         List<Curve.Point> all = curve.points();
         if (curve.isConstant()) {
-            return "stayed at " + Findings.value(all.getFirst().summary()) + " from " + place(all.getFirst()) + " to "
-                    + place(all.getLast());
+            return "stayed at " + MeasureWords.value(all.getFirst().summary()) + " from " + key + place(all.getFirst())
+                    + " to " + place(all.getLast());
         }
-        boolean plain = stops.size() == 2 && curves.size() == 1;
-        boolean listed = plain && all.size() > 2 && all.size() <= MOST_LISTED;
+
         StringBuilder text = new StringBuilder();
         for (int i = 1; i < stops.size(); i++) {
             Curve.Point from = stops.get(i - 1);
             Curve.Point to = stops.get(i);
             boolean certain = stops.size() > 2 ? to.isTestable(from) : to.differs(from, curves.size());
             String verb = !certain ? "went" : to.mean() > from.mean() ? "rose" : "fell";
-            text.append(i == 1 ? verb + " from " + stated(from, intervals && curves.size() == 1) : ", then " + verb);
-            if (listed) {
-                List<String> between = new ArrayList<>();
-                all.subList(1, all.size() - 1).forEach(point -> between.add(stated(point, false)));
-                text.append(" through ").append(Words.listed(between, "and"));
-            }
-            text.append(" to ").append(stated(to, intervals));
+            text.append(i == 1 ? verb + " from " + stated(from, key) : ", then " + verb);
+            Optional<Curve.Point> level = curve.plateau().filter(any -> certain && stops.size() == 2);
+            text.append(" to ").append(stated(level.orElse(to), ""));
             if (stops.size() == 2 && !certain && to.isTestable(from)) {
                 Contrast ends = to.against(from);
                 text.append(
                         ends.isWithinMargin()
-                                ? ", which is no significant change"
+                                ? ", which is hardly a change"
                                 : ", but the trials are too few to tell whether it changes (try "
                                         + MoreTrialsWords.option(ends.trialsToDecide(curves.size())) + ")");
-            } else if (plain && certain && !listed) {
-                text.append(shape(curve));
+            } else if (level.isPresent()) {
+                text.append(", then levelled off");
+            } else if (certain && stops.size() == 2 && curves.size() == 1) {
+                curve.steepest()
+                        .ifPresent(step -> text.append(
+                                ", mostly between " + place(step.getFirst()) + " and " + place(step.getLast())));
             }
         }
         return text.toString();
     }
 
-    private String shape(Curve curve) {
-        return curve.plateau()
-                .map(point -> ", with little change from " + place(point) + " on")
-                .or(() -> curve.steepest()
-                        .map(step -> ", mostly between " + place(step.getFirst()) + " and " + place(step.getLast())))
-                .orElse("");
-    }
-
-    private String stated(Curve.Point point, boolean withInterval) {
+    private String stated(Curve.Point point, String key) {
         MeasureSummary summary = point.summary();
-        String interval = withInterval ? Words.interval(summary.mean(), measure.unit()) : "";
-        String value = interval.isEmpty()
-                ? Findings.value(summary)
-                : Quantities.value(summary.mean(), measure.unit())
-                        + (intervalNamed ? interval.replaceFirst("\\(.* interval ", "(") : interval);
-        intervalNamed |= !interval.isEmpty();
         int trials = point.variant().trialsDone();
         int values = summary.mean().samples();
-        return value + " at " + place(point)
-                + (values < trials ? " (in the " + values + " of " + trials + " trials that had a value)" : "")
-                + point.leftOut()
-                        .map(out -> " (where " + LeftOutWords.clause(out) + ")")
-                        .orElse("");
+        return MeasureWords.value(summary) + " at " + key + place(point)
+                + (values < trials ? " (in the " + values + " of " + trials + " trials that had a value)" : "");
     }
 
     private String place(Curve.Point point) {
-        String key = keyNamed ? "" : axis.name() + " = ";
-        keyNamed = true;
-        return key + axis.written(point.variant());
+        return axis.written(point.variant());
     }
 
     private Optional<String> crossing() {
@@ -216,22 +181,22 @@ final class CurveAnswer {
 
     /**
      * Says from or until which value of the key variants have no steady state, such as {@code from load = 90% on, }; empty
-     * unless they are the ends of a few curves.
+     * unless that is the same for all curves that have such variants.
      */
-    static Optional<String> overloadedEnds(RunRecord run) {
+    static Optional<String> overloadedEnds(RunRecord run, List<VariantRecord> overloaded) {
         return SweptAxis.main(run).flatMap(axis -> {
             Map<String, List<VariantRecord>> byEnd = new LinkedHashMap<>();
             for (SweptAxis.Line line : axis.lines()) {
                 List<VariantRecord> all = line.variants();
-                int count = (int) all.stream().filter(Overload::of).count();
+                int count = (int) all.stream().filter(overloaded::contains).count();
                 if (count == 0) {
                     continue;
                 }
                 List<VariantRecord> upper = all.subList(all.size() - count, all.size());
                 String end;
-                if (upper.stream().allMatch(Overload::of)) {
+                if (upper.stream().allMatch(overloaded::contains)) {
                     end = "from " + axis.name() + " = " + axis.written(upper.getFirst()) + " on";
-                } else if (all.subList(0, count).stream().allMatch(Overload::of)) {
+                } else if (all.subList(0, count).stream().allMatch(overloaded::contains)) {
                     end = "below " + axis.name() + " = " + axis.written(all.get(count));
                 } else {
                     return Optional.empty();
@@ -243,11 +208,9 @@ final class CurveAnswer {
                     variants.size() == run.variants().size()
                             ? end
                             : end + " with " + new SettingWords(run).of(variants)));
-            return ends.isEmpty()
-                            || ends.size() > MOST_DESCRIBED
-                            || run.variants().stream().allMatch(Overload::of)
+            return ends.isEmpty() || ends.size() > 1 || run.variants().stream().allMatch(overloaded::contains)
                     ? Optional.empty()
-                    : Optional.of(Words.listed(ends, "and") + ", ");
+                    : Optional.of(ends.getFirst() + ", ");
         });
     }
 }

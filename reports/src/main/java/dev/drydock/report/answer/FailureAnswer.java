@@ -3,6 +3,8 @@ package dev.drydock.report.answer;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Checks;
 import dev.drydock.record.Ending;
+import dev.drydock.record.Expectation;
+import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
@@ -10,52 +12,53 @@ import dev.drydock.record.course.ClientProgress;
 import dev.drydock.record.course.Completeness;
 import dev.drydock.report.wording.EndingWords;
 import dev.drydock.report.wording.Failure;
-import dev.drydock.report.wording.RunOutcome;
+import dev.drydock.report.wording.Quantities;
+import dev.drydock.report.wording.Words;
 import dev.drydock.report.wording.WrittenBound;
 import dev.drydock.verdict.Bound;
 import dev.drydock.verdict.Endings;
 import dev.drydock.verdict.Variants;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** States in a sentence what failed in a run. */
 public final class FailureAnswer {
-    private static final int MOST_NAMED = 3;
 
     private FailureAnswer() {}
 
     /**
-     * States the first failure and names the others, such as {@code Failed: the history is not linearizable in 2 of 4
-     * trials. Also failed: p99(write) < 400ms.}
+     * States the first failure, and then names the others.
+     *
+     * @param leads false if it follows another result, and so leaves out the values
      */
-    static String of(RunRecord run, List<Failure> failures) {
+    static List<String> of(RunRecord run, boolean leads) {
+        List<Failure> failures = Failure.of(run);
         Failure first = failures.getFirst();
-        long alike = failures.stream()
+        List<VariantRecord> alike = failures.stream()
                 .filter(each -> each.what().equals(first.what()))
-                .count();
-        List<String> others = failures.stream()
-                .map(Failure::what)
-                .distinct()
-                .filter(what -> !what.equals(first.what()))
+                .map(each -> run.variants().get(each.variant()))
                 .toList();
-        int more = others.size() - MOST_NAMED;
-        return "Failed: " + clause(run, first)
-                + ending(run, first).map(FailureAnswer::reason).orElseGet(() -> missing(first))
-                + (alike == 1 ? "" : ", and the same with " + CountText.of(alike - 1, "other variant"))
-                + "."
-                + (others.isEmpty()
-                        ? ""
-                        : " Also failed: " + others.stream().limit(MOST_NAMED).collect(Collectors.joining(", "))
-                                + (more > 0 ? " and " + more + " more" : "") + ".");
+        List<String> others =
+                failures.stream().map(Failure::what).distinct().skip(1).toList();
+        String clause = leads || first.isOfCheck()
+                ? clause(run, first, false)
+                        + reason(run, first)
+                        + (alike.size() == 1
+                                ? ""
+                                : ", and likewise in " + CountText.of(alike.size() - 1, "other variant"))
+                : "the expectation " + first.what() + " was not met in " + alike.size() + " of "
+                        + run.variants().size() + " variants";
+        String sentence = EndingWords.capital(clause, run) + ".";
+        return others.isEmpty() ? List.of(sentence) : List.of(sentence, "Also failed: " + Words.few(others) + ".");
     }
 
     /** States one failure in a sentence. */
     public static String sentence(RunRecord run, Failure failure) {
-        return RunOutcome.capital(clause(run, failure)) + ".";
+        return Words.sentence(clause(run, failure, true));
     }
 
-    private static String clause(RunRecord run, Failure failure) {
+    /** Within an answer, it leaves the interval to the tables, and losses and backlogs to their own findings. */
+    private static String clause(RunRecord run, Failure failure, boolean alone) {
         String label = failure.label().isEmpty() ? "" : "with " + failure.label() + ", ";
         Optional<Ending> ending = ending(run, failure);
         if (ending.isPresent()) {
@@ -64,7 +67,7 @@ public final class FailureAnswer {
         return label
                 + (failure.isOfCheck()
                         ? check(failure) + " " + failure.extent()
-                        : measured(run, failure).orElse(failure.what() + " was not met: " + failure.cause()));
+                        : bound(run.variants().get(failure.variant()), failure, alone));
     }
 
     /** Returns the state that the system is left in, if that is what failed. */
@@ -76,17 +79,12 @@ public final class FailureAnswer {
                 .findFirst();
     }
 
-    private static String reason(Ending ending) {
-        return ending.reason().isEmpty() ? "" : " (" + ending.reason().split("; ", 2)[0] + ")";
-    }
-
-    /** Returns the first thing that did not happen, without the advice that may follow it. */
-    private static String missing(Failure failure) {
-        return failure.isOfCheck()
-                        && failure.what().equals(Completeness.NAME)
-                        && !failure.cause().isEmpty()
-                ? " (" + failure.cause().split("; | \\(", 2)[0] + ")"
-                : "";
+    /** Returns why the system is not whole, or else the first thing that did not happen. */
+    private static String reason(RunRecord run, Failure failure) {
+        String reason = ending(run, failure)
+                .map(Ending::cause)
+                .orElse(failure.isOfCheck() && failure.what().equals(Completeness.NAME) ? failure.gist() : "");
+        return reason.isEmpty() ? "" : " (" + reason + ")";
     }
 
     private static String check(Failure failure) {
@@ -107,23 +105,38 @@ public final class FailureAnswer {
         };
     }
 
-    /** Compares the measured value with the bound, if every trial has one and that is what broke the bound. */
-    private static Optional<String> measured(RunRecord run, Failure failure) {
-        VariantRecord variant = run.variants().get(failure.variant());
-        return Bound.of(failure.what(), variant)
-                .flatMap(bound -> summary(variant, bound)
-                        .map(summary ->
-                                Findings.mean(variant, summary) + contrast(summary, WrittenBound.words(bound))));
+    private static String bound(VariantRecord variant, Failure failure, boolean alone) {
+        Optional<MeasureSummary> value = value(failure.what(), variant);
+        if (value.isPresent()) {
+            String expected =
+                    WrittenBound.words(Bound.of(failure.what(), variant).orElseThrow());
+            // "Instead of" must follow a value, and a time that never ended has none.
+            return MeasureWords.mean(variant, value.get(), alone)
+                    + (alone && !MeasureWords.isUnended(value.get())
+                            ? " instead of " + expected
+                            : " (expected: " + expected + ")");
+        }
+        return "the expectation " + failure.what() + " was not met"
+                + variant.expectations().stream()
+                        .filter(each -> !alone && each.text().equals(failure.what()) && each.grounds() != null)
+                        .map(Expectation::grounds)
+                        .findFirst()
+                        .map(grounds -> switch (grounds.cause()) {
+                            case LOST -> ", because losses count against it";
+                            case BACKLOG -> "";
+                            case LATE ->
+                                ": " + Quantities.format(grounds.mean().value(), Measure.Unit.SHARE)
+                                        + " were slower or lost";
+                            default -> ": " + failure.cause();
+                        })
+                        .orElse(": " + failure.cause());
     }
 
-    /** "Instead of" must follow a value, and a time that never ended has none. */
-    private static String contrast(MeasureSummary summary, String bound) {
-        return Findings.isUnended(summary) ? " (expected: " + bound + ")" : " instead of " + bound;
-    }
-
-    private static Optional<MeasureSummary> summary(VariantRecord variant, Bound bound) {
-        return Variants.summary(variant, bound.measure().name())
-                .filter(summary -> summary.samples().size() == variant.trialsDone()
-                        && !bound.isMetBy(summary.mean().value()));
+    /** Returns the values of a bounded measure, if every trial has one and their mean is what broke the bound. */
+    static Optional<MeasureSummary> value(String expectation, VariantRecord variant) {
+        return Bound.of(expectation, variant)
+                .flatMap(bound -> Variants.summary(variant, bound.measure().name())
+                        .filter(summary -> summary.samples().size() == variant.trialsDone()
+                                && !bound.isMetBy(summary.mean().value())));
     }
 }

@@ -41,7 +41,7 @@ final class KeyEffects {
             }
             keys.computeIfAbsent(effect.kind(), some -> new ArrayList<>()).add(VariantNames.shortKey(run, key));
             Losses losses = new Losses(measure);
-            if (!SingleAnswer.isOfLosses(measure)
+            if (!Losses.areCountedBy(measure, "")
                     && groups.stream().anyMatch(group -> {
                         VariantRecord least = losses.least(group);
                         return group.stream().anyMatch(variant -> losses.isMore(variant, least));
@@ -80,6 +80,14 @@ final class KeyEffects {
             }
         }
         return clauses;
+    }
+
+    /** Returns true if some key has a proven effect, so that the values can be stated without these clauses. */
+    static boolean anyMatters(RunRecord run, Measure measure) {
+        return VariantNames.keys(run).stream()
+                .map(key -> groups(run, key))
+                .anyMatch(
+                        groups -> groups.isEmpty() || Effect.of(groups, measure).kind() == Effect.Kind.CHANGES);
     }
 
     /** Names the two values that need the most trials, if the key has others too. */

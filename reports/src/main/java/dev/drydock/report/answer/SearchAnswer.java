@@ -1,5 +1,6 @@
 package dev.drydock.report.answer;
 
+import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.SearchRecord;
@@ -9,24 +10,23 @@ import dev.drydock.record.SearchRecord.Result;
 import dev.drydock.record.SearchRecord.Series;
 import dev.drydock.record.SearchRecord.Side;
 import dev.drydock.record.VariantRecord;
-import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.report.wording.SearchWords;
 import dev.drydock.report.wording.SettingWords;
 import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.Bottlenecks;
 import dev.drydock.verdict.LeftOut;
-import dev.drydock.verdict.Overload;
+import dev.drydock.verdict.Variants;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The answer of a search for a boundary. A check that failed comes before it. */
+/** The answer of a search for a boundary. */
 final class SearchAnswer {
     /** Of more series, only the extremes are named. */
     private static final int MOST_NAMED = 3;
@@ -35,20 +35,46 @@ final class SearchAnswer {
     private final SearchRecord search;
     private final SearchWords words;
 
-    private SearchAnswer(RunRecord run) {
+    SearchAnswer(RunRecord run) {
         this.run = run;
         this.search = run.search();
         this.words = new SearchWords(run);
     }
 
-    static String of(RunRecord run) {
-        List<Failure> failures = Failure.of(run);
-        SearchAnswer answer = new SearchAnswer(run);
-        return (failures.isEmpty() ? "" : FailureAnswer.of(run, failures) + " ")
-                + answer.results() + "."
-                + answer.caveats()
-                        .map(clause -> " " + RunOutcome.capital(clause) + ".")
-                        .collect(Collectors.joining());
+    /** Returns the points next to a boundary that meet the conditions; without a boundary, all that do. */
+    List<VariantRecord> lastMet() {
+        return points(Boundary::meets, Side.MEETS);
+    }
+
+    /** Likewise, those that break them. */
+    List<VariantRecord> firstBroken() {
+        return points(Boundary::breaks, Side.BREAKS);
+    }
+
+    private List<VariantRecord> points(Function<Boundary, SearchRecord.Value> end, Side side) {
+        return search.series().stream()
+                .flatMap(series -> series.boundaries().isEmpty()
+                        ? series.points().stream().filter(point -> point.side() == side)
+                        : series.boundaries().stream().map(each -> point(series, end.apply(each))))
+                .map(words::variant)
+                .toList();
+    }
+
+    /** Returns the boundaries, and then the points at which a time would never end. */
+    List<String> sentences() {
+        String idle = search.series().stream().allMatch(this::isUnmoved)
+                ? " The key has no effect: all its values gave the same trials."
+                : "";
+        List<String> sentences = new ArrayList<>(List.of(results() + "." + idle));
+        for (Measure measure : words.measures()) {
+            List<VariantRecord> endless = run.variants().stream()
+                    .filter(variant -> Bottlenecks.isEndless(measure, variant))
+                    .toList();
+            if (!endless.isEmpty()) {
+                sentences.add(Words.sentence(new SettingWords(run).with(endless) + MeasureWords.endless(measure)));
+            }
+        }
+        return sentences;
     }
 
     private String results() {
@@ -128,7 +154,9 @@ final class SearchAnswer {
     private String whyNotChecked(Series series) {
         return series.points().stream()
                 .filter(point -> point.side() == Side.NOT_CHECKED)
-                .filter(point -> !new ShortTrials(run).affect(point))
+                .filter(point -> words.measures().stream()
+                        .flatMap(measure -> Variants.summary(words.variant(point), measure.name()).stream())
+                        .noneMatch(MeasureSummary::hasLowerBounds))
                 .findFirst()
                 .map(point -> ". At " + point.value().text() + ": " + point.reason())
                 .orElse("");
@@ -192,61 +220,6 @@ final class SearchAnswer {
                         : " (" + Quantities.percent(search.confidence()) + " interval "
                                 + SearchWords.interval(boundary))
                 + ")";
-    }
-
-    /** Names what is wrong at points that meet the conditions, and a key that changed nothing. */
-    private Stream<String> caveats() {
-        List<VariantRecord> met = search.series().stream()
-                .flatMap(series -> series.points().stream())
-                .filter(point -> point.side() == Side.MEETS)
-                .map(words::variant)
-                .toList();
-        Optional<String> losses = met.stream()
-                .filter(variant -> lost(variant).isPresent())
-                .max(Comparator.comparingDouble(
-                        variant -> lost(variant).orElseThrow().share()))
-                .map(variant ->
-                        where(variant) + LeftOutWords.clause(lost(variant).orElseThrow()));
-        Optional<String> overload = met.stream()
-                .filter(Overload::of)
-                .findFirst()
-                .map(variant -> where(variant) + "the backlog kept growing");
-        Optional<String> idle = Optional.of("the key has no effect: all its values gave the same trials")
-                .filter(any -> search.series().stream().allMatch(this::isUnmoved));
-        List<VariantRecord> lastMet = search.series().stream()
-                .flatMap(series -> series.boundaries().stream().map(each -> point(series, each.meets())))
-                .map(words::variant)
-                .toList();
-        Optional<String> percentile = Caveats.percentile(run, lastMet.isEmpty() ? met : lastMet, words.measures());
-        Optional<String> endless = words.measures().stream()
-                .flatMap(measure -> Optional.of(run.variants().stream()
-                                .filter(variant -> Bottlenecks.isEndless(measure, variant))
-                                .toList())
-                        .filter(some -> !some.isEmpty())
-                        .map(some -> Caveats.with(run, some) + Findings.endless(measure))
-                        .stream())
-                .findFirst();
-        return Stream.of(
-                        endless,
-                        new ShortTrials(run).advice(),
-                        losses,
-                        overload,
-                        percentile,
-                        idle,
-                        Caveats.warmup(run, false))
-                .flatMap(Optional::stream);
-    }
-
-    /** Returns what a bounded measure leaves out, or else many lost requests. */
-    private Optional<LeftOut> lost(VariantRecord variant) {
-        return words.measures().stream()
-                .flatMap(measure -> LeftOut.of(measure, variant).stream())
-                .findFirst()
-                .or(() -> LeftOut.lost(variant).filter(lost -> lost.share() > LeftOut.MANY));
-    }
-
-    private String where(VariantRecord variant) {
-        return "although it holds with " + new SettingWords(run).of(List.of(variant)) + ", ";
     }
 
     private boolean isUnmoved(Series series) {

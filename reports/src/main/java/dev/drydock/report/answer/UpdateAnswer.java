@@ -67,12 +67,9 @@ public final class UpdateAnswer {
         Optional<String> broken = Failure.of(run).stream()
                 .filter(each -> run.variants().get(each.variant()).settings().equals(variant.settings()))
                 .findFirst()
-                .map(Failure::cause);
+                .map(Failure::gist);
         if (broken.isPresent()) {
-            String cause = broken.get().split("; ", 2)[0];
-            boolean isCut = cause.chars().filter(c -> c == '(').count()
-                    > cause.chars().filter(c -> c == ')').count();
-            return (hasEnded(verdict) ? times(verdict) + ", but " : "") + cause + (isCut ? ")" : "");
+            return (hasEnded(verdict) ? times(verdict) + ", but " : "") + broken.get();
         }
         return verdict.open()
                 .map(ending -> EndingWords.counted(ending, variant) + "; a longer --for would decide it")
@@ -80,12 +77,7 @@ public final class UpdateAnswer {
     }
 
     private static String reason(Ending ending) {
-        return ending.reason().isEmpty() ? "" : " (" + cause(ending) + ")";
-    }
-
-    /** Returns the reason without the command that the timeline gives. */
-    public static String cause(Ending ending) {
-        return ending.reason().split("; try: ", 2)[0];
+        return ending.reason().isEmpty() ? "" : " (" + ending.cause() + ")";
     }
 
     private static boolean hasEnded(UpdateVerdict verdict) {

@@ -67,7 +67,7 @@ public record ComparisonJson(
                     comparison.measure().better(),
                     comparison.confidence(),
                     comparison.trials(),
-                    RankingAnswer.sentence(contest),
+                    RankingAnswer.sentence(contest, true),
                     contest.winner().map(Row::name),
                     contest.rows().stream()
                             .map(row -> Contender.of(contest, ranking, row))

@@ -150,7 +150,7 @@ final class Contests {
             return "about " + CountText.grouped(MoreTrialsWords.roughly(ranking.trialsToDecide(pair)), "trial")
                     + " should decide";
         } else if (pair.moreTrials().isEmpty()) {
-            return "no difference was observed";
+            return pair.isIdentical() ? "no difference was observed" : "too small a difference to matter";
         }
         long more = pair.moreTrials().getAsLong();
         return (more == 1 ? "" : "about ") + CountText.grouped(MoreTrialsWords.roughly(more), "more trial")

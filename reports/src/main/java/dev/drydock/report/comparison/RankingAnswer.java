@@ -1,14 +1,11 @@
 package dev.drydock.report.comparison;
 
-import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Comparing;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.comparison.Contest.Drawback;
 import dev.drydock.report.comparison.Contest.Row;
-import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.MoreTrialsWords;
 import dev.drydock.report.wording.Quantities;
@@ -19,7 +16,6 @@ import dev.drydock.verdict.Ranking;
 import dev.drydock.verdict.Relation;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -27,28 +23,27 @@ import java.util.stream.Stream;
 
 /** Answers which variant is best, for runs that compare variants. */
 public final class RankingAnswer {
-    private static final int MOST_NAMED = 3;
 
     private RankingAnswer() {}
 
-    /**
-     * Names the best variant of each comparison, and the comparisons without a ranking; empty if the run ranks nothing.
-     *
-     * @param all the comparisons of the run
-     */
-    public static Optional<String> of(RunRecord run, List<Contest> all) {
+    /** Names the best variant of each comparison, and the comparisons without a ranking. */
+    public static String of(RunRecord run) {
+        List<Contest> all = Contest.of(run);
         List<Contest> ranked =
                 all.stream().filter(contest -> contest.comparison().isPresent()).toList();
         List<Contest> unranked =
                 all.stream().filter(contest -> contest.comparison().isEmpty()).toList();
         if (ranked.isEmpty()) {
-            return Optional.empty();
+            return "Nothing was ranked" + why(run.comparing());
         }
         RankingsAnswer several = new RankingsAnswer(run, ranked, all.size());
-        return Optional.of((ranked.size() == 1
-                        ? TitleAnswer.of(run.title(), ranked.getFirst()) + labelled(ranked.getFirst())
-                        : several.sentences())
-                + (unranked.isEmpty() ? "" : " Nothing was ranked " + several.where(unranked) + why(run.comparing())));
+        Contest first = ranked.getFirst();
+        return (ranked.size() > 1
+                        ? several.sentences()
+                        : (first.label().isEmpty() ? "" : "With " + first.label() + ": ")
+                                + sentence(first, false)
+                                + TitleAnswer.of(run.title(), first))
+                + (unranked.isEmpty() ? "" : " Nothing was ranked " + several.where(unranked) + why(run.comparing()));
     }
 
     /** Names the best of a comparison in a few words, such as {@code jsq}, {@code jsq or random} or {@code no clear best}. */
@@ -56,49 +51,17 @@ public final class RankingAnswer {
         return RankingsAnswer.leader(contest);
     }
 
-    /** Returns the variants that are in no ranking, and whose losses the answer therefore does not name. */
-    public static List<VariantRecord> unranked(List<Contest> all) {
-        return all.stream()
-                .flatMap(contest -> contest.comparison()
-                        .map(comparison -> comparison.leftOut().stream().map(contest.records()::get))
-                        .orElseGet(contest.records()::stream))
-                .toList();
-    }
-
-    /** Returns the variants that are compared, without the references. */
-    public static List<VariantRecord> contenders(List<Contest> all) {
-        Stream<VariantRecord> ranked = all.stream()
-                .flatMap(contest -> contest.rows().stream()
-                        .filter(row -> !row.isReference())
-                        .map(row -> contest.records().get(row.at())));
-        return Stream.concat(ranked, unranked(all).stream()).toList();
-    }
-
-    /** Says why a run that was to rank variants ranks none; only for runs without a ranking. */
-    public static Optional<String> none(RunRecord run) {
-        return Optional.ofNullable(run.comparing()).map(terms -> "Nothing was ranked" + why(terms));
-    }
-
     private static String why(Comparing terms) {
         return ": fewer than two variants have a value for " + terms.measure() + " in every trial.";
     }
 
-    /** Returns true if the answer of the run, which is above everything else, already contains this comparison. */
-    static boolean isGiven(RunRecord run, Contest contest) {
-        return contest.label().isEmpty() && Failure.of(run).isEmpty();
-    }
-
-    private static String labelled(Contest contest) {
-        return (contest.label().isEmpty() ? "" : "With " + contest.label() + ": ") + sentence(contest);
-    }
-
     /**
-     * Says first which variants failed a check, are refused, lose more requests or have no steady state, then names the best of the
-     * others, such as {@code jsq has
-     * the lowest 99th percentile of the sojourn time: 49.4 ms (95 % interval 47.1 to 51.7 ms). All others are significantly
-     * worse.}
+     * Names the best variant, such as {@code jsq has the lowest mean sojourn time: 49.4 ms (95 % interval 47.1 to 51.7 ms).}, and
+     * then those that are ranked last whatever their value.
+     *
+     * @param alone false within an answer, whose caveat names the variants without a steady state
      */
-    static String sentence(Contest contest) {
+    static String sentence(Contest contest, boolean alone) {
         List<Row> ranked = contest.rows().stream()
                 .filter(row -> !row.isReference())
                 .map(contest::spelledOut)
@@ -106,49 +69,17 @@ public final class RankingAnswer {
         if (ranked.isEmpty()) {
             return "Only references were compared.";
         }
-        List<String> sentences = new ArrayList<>();
-        List<Row> failed = having(ranked, Drawback.FAILED_CHECK);
-        if (!failed.isEmpty()) {
-            sentences.add(failures(contest, failed, failed.size() == ranked.size()));
-        }
-        List<Row> refused = having(ranked, Drawback.REFUSED);
-        if (!refused.isEmpty()) {
-            sentences.add(
-                    Words.listed(names(refused.stream()), "and") + " " + CountText.form(refused.size(), "is", "are")
-                            + " ranked last: the real system refuses such a setting.");
-        }
-        List<Row> losing = having(ranked, Drawback.LOSES_MORE);
-        if (!losing.isEmpty()) {
-            Row least = ranked.stream()
-                    .filter(row -> !failed.contains(row) && !refused.contains(row))
-                    .min(Comparator.comparingDouble(Row::lost))
-                    .orElseThrow();
-            Row most = losing.getLast();
-            // Before "Of the other variants", a name would seem to be ruled out too.
-            String lowest = having(ranked, Drawback.NONE).size() > 1
-                    ? "against " + Contests.lost(least) + " at best"
-                    : "and " + least.name() + " loses " + Contests.lost(least);
-            sentences.add(most.name() + " loses " + Contests.lost(most) + " of the "
-                    + contest.comparison().orElseThrow().measure().noun() + "s, " + lowest
-                    + alsoLosing(losing.subList(0, losing.size() - 1)) + ".");
-        }
-        List<String> overloaded =
-                having(ranked, Drawback.NO_STEADY_STATE).stream().map(Row::name).toList();
-        if (!overloaded.isEmpty()) {
-            sentences.add(Words.listed(overloaded, "and") + " " + CountText.form(overloaded.size(), "has", "have")
-                    + " no steady state: the backlog kept growing, so latencies measure the length of the run.");
-        }
-        List<String> unfinished = names(having(ranked, Drawback.LEAVES_UNFINISHED).stream());
-        if (!unfinished.isEmpty()) {
-            sentences.add(Words.listed(unfinished, "and") + " only "
-                    + CountText.form(unfinished.size(), "looks", "look") + " better: most of the "
-                    + contest.comparison().orElseThrow().measure().noun()
-                    + "s that no longer fail are never finished.");
-        }
         List<Row> competing = having(ranked, Drawback.NONE);
-        if (!competing.isEmpty()) {
-            String best = best(contest, competing, losing.isEmpty());
-            sentences.add(sentences.isEmpty() || competing.size() == 1 ? best : "Of the other variants, " + best);
+        List<String> sentences = new ArrayList<>();
+        sentences.add(
+                competing.isEmpty()
+                        ? "No variant is the best."
+                        : best(contest, competing, competing.size() == ranked.size()));
+        for (Drawback drawback : Drawback.values()) {
+            List<Row> last = having(ranked, drawback);
+            if (!last.isEmpty() && drawback != Drawback.NONE && (alone || drawback != Drawback.NO_STEADY_STATE)) {
+                sentences.add(Words.few(names(last.stream())) + " " + drawback(contest, last) + ".");
+            }
         }
         List<String> without = contest.comparison().orElseThrow().leftOut().stream()
                 .map(contest.names()::get)
@@ -159,37 +90,42 @@ public final class RankingAnswer {
         return String.join(" ", sentences);
     }
 
-    /** Names further variants that lose more than the best, those that lose most first. */
-    private static String alsoLosing(List<Row> rows) {
-        List<String> named = new ArrayList<>(rows.reversed().stream()
-                .limit(MOST_NAMED)
-                .map(row -> row.name() + " loses " + Contests.lost(row))
-                .toList());
-        if (rows.size() > MOST_NAMED) {
-            named.add(CountText.of(rows.size() - MOST_NAMED, "more variant") + " "
-                    + CountText.form(rows.size() - MOST_NAMED, "loses", "lose") + " too many");
-        }
-        return rows.isEmpty() ? "" : "; " + Words.listed(named, "and");
-    }
-
-    private static String failures(Contest contest, List<Row> failed, boolean all) {
-        List<String> checks = failed.stream()
-                .flatMap(row -> Variants.failedChecks(contest.records().get(row.at())).stream())
-                .distinct()
-                .toList();
-        String what = " failed a check (" + String.join(", ", checks) + ")";
-        return all
-                ? "Every variant" + what + ", so none is the best."
-                : Words.listed(names(failed.stream()), "and") + what + " and "
-                        + CountText.form(failed.size(), "is", "are") + " ranked last.";
+    private static String drawback(Contest contest, List<Row> rows) {
+        String things = contest.comparison().orElseThrow().measure().noun() + "s";
+        boolean one = rows.size() == 1;
+        return switch (rows.getFirst().drawback()) {
+            case FAILED_CHECK ->
+                "failed a check ("
+                        + String.join(
+                                ", ",
+                                rows.stream()
+                                        .flatMap(row -> Variants.failedChecks(
+                                                contest.records().get(row.at()))
+                                                .stream())
+                                        .distinct()
+                                        .toList())
+                        + ")";
+            case REFUSED -> (one ? "is" : "are") + " ranked last: the real system refuses such a setting";
+            case LOSES_MORE ->
+                (one ? "loses " : "lose ")
+                        + Quantities.range(
+                                        rows.getFirst().lost(), rows.getLast().lost(), Measure.Unit.SHARE)
+                                .replace("–", "to")
+                        + " of the " + things;
+            case NO_STEADY_STATE -> (one ? "has" : "have") + " no steady state";
+            case LEAVES_UNFINISHED ->
+                (one ? "only looks" : "only look") + " better: most of the " + things
+                        + " that no longer fail are never finished";
+            case NONE -> "";
+        };
     }
 
     private static List<Row> having(List<Row> rows, Drawback drawback) {
         return rows.stream().filter(row -> row.drawback() == drawback).toList();
     }
 
-    /** @param nameLosses true to name the share of requests that the best variant's value leaves out */
-    private static String best(Contest contest, List<Row> competing, boolean nameLosses) {
+    /** @param ofAll false if others have a drawback, and may have better values */
+    private static String best(Contest contest, List<Row> competing, boolean ofAll) {
         Row best = competing.getFirst();
         Comparison comparison = contest.comparison().orElseThrow();
         Measure measure = comparison.measure();
@@ -199,13 +135,11 @@ public final class RankingAnswer {
         String value = (unended ? "more than " : "") + Quantities.value(best.mean(), measure.unit())
                 + (unended ? "" : Words.interval(best.mean(), measure.unit()))
                 + LeftOut.of(measure, variant)
-                        .map(out -> nameLosses || !measure.is(Traits.Kind.LATENCY)
-                                ? ", but " + LeftOutWords.clause(out)
-                                : " for the " + measure.noun() + "s that succeed")
+                        .map(out -> ", but " + LeftOutWords.clause(out))
                         .orElse("")
                 + ".";
         if (competing.size() == 1) {
-            return "The " + measure.phrase() + " with " + best.name() + " is " + value;
+            return best.name() + " ranks first: its " + measure.phrase() + " is " + value;
         }
         Ranking ranking = contest.ranking();
         if (competing.stream()
@@ -213,19 +147,9 @@ public final class RankingAnswer {
                 .allMatch(pair -> pair.isIdentical() && ranking.relation(pair) == Relation.EQUAL)) {
             return Words.listed(names(competing.stream()), "and") + " have the same " + measure.phrase() + ": " + value;
         }
-        String superlative = Contests.best(measure) + ": " + value;
+        String superlative = Contests.best(measure) + (ofAll ? "" : " of those that count") + ": " + value;
         if (contest.winner().isPresent()) {
-            return best.name() + " has the " + superlative
-                    + (competing.size() == 2
-                            ? " " + competing.getLast().name() + " is"
-                            : nameLosses
-                                            && competing.size()
-                                                    == contest.rows().stream()
-                                                            .filter(row -> !row.isReference())
-                                                            .count()
-                                    ? " All others are"
-                                    : " The rest are")
-                    + " significantly worse.";
+            return best.name() + " has the " + superlative;
         }
         return (competing.getLast().rank() == 1
                         ? Words.listed(names(competing.stream()), "and") + " are tied so far in the " + measure.phrase()
@@ -239,12 +163,11 @@ public final class RankingAnswer {
         Function<Relation, Optional<String>> those = relation -> Optional.of(names(competing.stream()
                         .filter(row -> row.againstBest().map(ranking::relation).equals(Optional.of(relation)))))
                 .filter(names -> !names.isEmpty())
-                .map(names -> Words.listed(names, "and"));
+                .map(Words::few);
         Row first = competing.getFirst();
         String it = competing.getLast().rank() == 1 ? first.name() : "it";
         return those.apply(Relation.EQUAL)
-                        .map(names ->
-                                " The difference from " + names + " is not significant, and " + Contests.WITHIN + ".")
+                        .map(names -> " The difference from " + names + " is " + Contests.WITHIN + ".")
                         .orElse("")
                 + those.apply(Relation.TOO_FEW_TRIALS)
                         .map(names -> " " + (trials == 1 ? "One trial is" : trials + " trials are")

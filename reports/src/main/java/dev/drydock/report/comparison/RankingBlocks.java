@@ -77,7 +77,7 @@ public final class RankingBlocks {
     List<Block> after(Contest contest) {
         String result = contest.comparison().isEmpty()
                 ? "Fewer than two variants have the measure " + contest.terms().measure() + "."
-                : RankingAnswer.isGiven(run, contest) ? "" : RankingAnswer.sentence(contest);
+                : contest.label().isEmpty() ? "" : RankingAnswer.sentence(contest, true);
         return List.of(result, Contests.leftOut(run, contest)).stream()
                 .filter(text -> !text.isBlank())
                 .<Block>map(Block.Note::new)

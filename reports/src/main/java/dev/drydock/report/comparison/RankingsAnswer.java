@@ -6,10 +6,10 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.comparison.Contest.Drawback;
 import dev.drydock.report.comparison.Contest.Row;
-import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.report.wording.SettingWords;
 import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.LeftOut;
+import dev.drydock.verdict.Relation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -29,11 +29,11 @@ record RankingsAnswer(RunRecord run, List<Contest> contests, int all) {
     private static final int MOST_NAMED = 3;
 
     String sentences() {
-        List<String> sentences = new ArrayList<>(List.of(leads()));
+        List<String> sentences = new ArrayList<>();
         rankedLast(Drawback.FAILED_CHECK, "that failed a check").ifPresent(sentences::add);
         rankedLast(Drawback.REFUSED, "that the real system refuses").ifPresent(sentences::add);
         losses().ifPresent(sentences::add);
-        rankedLast(Drawback.NO_STEADY_STATE, "without a steady state").ifPresent(sentences::add);
+
         rankedLast(Drawback.LEAVES_UNFINISHED, "that only leave the work unfinished")
                 .ifPresent(sentences::add);
         if (contests.stream()
@@ -41,7 +41,8 @@ record RankingsAnswer(RunRecord run, List<Contest> contests, int all) {
                         contest -> !contest.comparison().orElseThrow().leftOut().isEmpty())) {
             sentences.add("variants without a value in every trial are not ranked");
         }
-        return sentences.stream().map(each -> RunOutcome.capital(each) + ".").collect(Collectors.joining(" "));
+        return leads()
+                + sentences.stream().map(each -> " " + Words.sentence(each)).collect(Collectors.joining());
     }
 
     private Optional<String> rankedLast(Drawback drawback, String which) {
@@ -69,14 +70,15 @@ record RankingsAnswer(RunRecord run, List<Contest> contests, int all) {
         if (rest > 0) {
             parts.add("for " + CountText.grouped(rest, "more comparison") + " see below");
         }
-        return Contests.best(measure()) + ": " + String.join("; ", parts);
+        return "Best by " + measure().phrase() + ": " + String.join("; ", parts) + ".";
     }
 
     /** Names the best variant, and those that the trials do not tell from it. */
     static String leader(Contest contest) {
         List<Row> competing = contest.rows().stream().filter(Row::competes).toList();
         List<String> best = competing.stream()
-                .filter(Row::isBesideBest)
+                .filter(row -> row.isBesideBest()
+                        || row.againstBest().map(contest.ranking()::relation).equals(Optional.of(Relation.EQUAL)))
                 .map(contest::spelledOut)
                 .map(Row::name)
                 .sorted()

@@ -20,7 +20,7 @@ final class TitleAnswer {
     /**
      * Compares the variant with a second one that the title names, or else with the baseline or the worst.
      *
-     * @return a sentence with a blank after it; nothing if the sentences about the ranking say all
+     * @return a sentence with a blank before it; nothing if the sentences about the ranking say all
      */
     static String of(String title, Contest contest) {
         List<Row> sound = contest.rows().stream()
@@ -44,9 +44,9 @@ final class TitleAnswer {
         return comparison
                 .pair(first.at(), second.at())
                 .filter(pair -> first.at() != second.at())
-                .map(pair -> "The " + measure.phrase() + " is " + value(first, measure) + ", against "
+                .map(pair -> " The value is " + value(first, measure) + ", against "
                         + value(second, measure)
-                        + (pair.finding() == Finding.CANNOT_TELL ? "; the difference is not significant. " : ". "))
+                        + (pair.finding() == Finding.CANNOT_TELL ? "; the difference is not significant." : "."))
                 .orElse("");
     }
 

@@ -14,7 +14,6 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShortStory;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.files.RunFolder;
-import dev.drydock.report.answer.Answer;
 import dev.drydock.report.answer.FailureAnswer;
 import dev.drydock.report.block.BlockHtml;
 import dev.drydock.report.history.AnomalyFigure;
@@ -97,9 +96,10 @@ public final class FailureSection {
                 + AnomalyFigure.styles();
     }
 
-    public DomContent html() {
+    /** Returns the section, headed by the answer of the run. */
+    public DomContent html(String answer) {
         return div(
-                        p(LineBreaks.unbroken(Answer.of(run).orElseThrow())).withClass("answer"),
+                        p(LineBreaks.unbroken(answer)).withClass("answer"),
                         conflicts().map(this::history).orElse(PageFrame.nothing()),
                         each(
                                 shown.stream()
@@ -135,7 +135,7 @@ public final class FailureSection {
     private DomContent failure(Failure failure) {
         List<FailureEvents.Event> events = failure.isOfInvariant() ? FailureEvents.of(run, failure) : List.of();
         Optional<DomContent> bound = failure.isOfCheck() ? Optional.empty() : BoundFigure.of(run, failure);
-        boolean isAnswer = shown.getFirst().equals(failure);
+        boolean isAnswer = run.comparing() == null && shown.getFirst().equals(failure);
         return div(
                         isAnswer ? PageFrame.nothing() : p(b(FailureAnswer.sentence(run, failure))),
                         bound.orElseGet(() -> events.isEmpty()

@@ -9,8 +9,8 @@ import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.chart.Lanes;
-import dev.drydock.report.wording.ClientTimeout;
 import dev.drydock.report.wording.Quantities;
+import dev.drydock.verdict.Delay;
 import dev.drydock.verdict.Recovery;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
@@ -103,8 +103,11 @@ final class Liveness {
                         .map(summary -> "; no leader for "
                                 + Quantities.time(summary.median().value()))
                         .orElse("")
-                + ClientTimeout.of(variant)
-                        .map(timeout -> "; clients waited for their timeout of " + timeout)
+                + Variants.summary(variant, Measures.OUTAGE)
+                        .flatMap(outage -> Delay.of(outage.measure(), List.of(variant)))
+                        .filter(delay -> delay.share() > 0.5
+                                && delay.part().cause().key().equals("workload.timeout"))
+                        .map(delay -> "; clients waited for their timeout")
                         .orElse("");
     }
 

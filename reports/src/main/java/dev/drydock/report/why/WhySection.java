@@ -22,6 +22,13 @@ public final class WhySection implements SectionProvider {
     /** Its name. */
     public static final String NAME = "why";
 
+    private final List<Block> findings;
+
+    /** Creates the section with the findings that the answer leaves out, in sentences. */
+    public WhySection(List<String> findings) {
+        this.findings = findings.stream().<Block>map(Block.Sentence::new).toList();
+    }
+
     @Override
     public String name() {
         return NAME;
@@ -37,14 +44,22 @@ public final class WhySection implements SectionProvider {
         return 90;
     }
 
-    /** Returns the causes, and the time of the first population unless that is a single number. */
+    /** Returns the causes, the time of the first population unless that is a single number, and the findings. */
     @Override
     public List<Block> blocks(RunRecord run) {
+        if (run.search() != null) {
+            return findings;
+        }
+        // Causes that are only of repetitions say less than where the time went.
+        boolean timeFirst = run.variants().stream()
+                .flatMap(variant -> variant.causes().stream())
+                .noneMatch(cause -> cause.share() > 0 || cause.fate().isLoss());
         List<Block> blocks = new ArrayList<>(CauseTable.of(run));
         Times.of(run).stream()
                 .limit(1)
                 .filter(times -> times.parts().size() > 1 || run.variants().size() > 1)
-                .forEach(times -> blocks.add(TimeTable.of(run, times)));
+                .forEach(times -> blocks.add(timeFirst ? 0 : blocks.size(), TimeTable.of(run, times)));
+        blocks.addAll(findings);
         return blocks;
     }
 
@@ -52,11 +67,11 @@ public final class WhySection implements SectionProvider {
     public Optional<DomContent> html(RunRecord run, BlockHtml html) {
         List<Block> causes = CauseTable.of(run);
         List<Times> times = Times.of(run);
-        if (causes.isEmpty() && times.isEmpty()) {
+        if (findings.isEmpty() && causes.isEmpty() && times.isEmpty()) {
             return Optional.empty();
         }
         CauseWords words = new CauseWords(run);
-        return Optional.of(section(h2(title()), html.of(causes), each(times, each -> {
+        return Optional.of(section(h2(title()), html.of(findings), html.of(causes), each(times, each -> {
                     String heading = "Where the time of the " + words.things(each.of()) + " went";
                     DomContent bars = new TimeBars(run, each).html();
                     DomContent table = html.of(List.of(TimeTable.of(run, each)));

@@ -2,9 +2,6 @@ package dev.drydock.report.wording;
 
 import dev.drydock.record.Measure;
 import dev.drydock.verdict.LeftOut;
-import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Says which requests a measure does not count. */
 public final class LeftOutWords {
@@ -21,21 +18,6 @@ public final class LeftOutWords {
     /** Like {@link #clause}, without the name of the service. */
     public static String withoutOwner(LeftOut out) {
         return out.summary().measure().traits().clause().replace("%s", percentage(out));
-    }
-
-    /** Returns true if a text has this share of the same service's requests, or of the group's operations. */
-    public static boolean isStatedIn(LeftOut out, String text) {
-        Measure measure = out.summary().measure();
-        String what = measure.noun() + "s";
-        Matcher stated = Pattern.compile(
-                        "(?:[Ii]n ([^ ]+), |^|[ (])" + Pattern.quote(percentage(out)) + " of the " + what)
-                .matcher(text);
-        while (stated.find()) {
-            if (measure.owner().equals(Objects.requireNonNullElse(stated.group(1), ""))) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private static String percentage(LeftOut out) {

@@ -53,13 +53,18 @@ public final class RunOutcome {
      * ...}
      */
     public static String sentence(RunRecord run) {
+        return sentence(run, true);
+    }
+
+    /** Like the other method; unless it is alone, it leaves losses and a growing backlog to the answer above it. */
+    public static String sentence(RunRecord run, boolean alone) {
         String judged = run.interrupted()
                 ? Interrupted.when(run) + "; so far: " + judged(Variants.begun(run)) + "."
-                : capital(judged(run)) + despite(run) + ".";
+                : capital(judged(run)) + (alone ? despite(run) : "") + ".";
         return Stream.of(
                         Optional.of(judged),
                         EndingWords.sentence(Variants.begun(run)),
-                        overload(run),
+                        overload(run).filter(any -> alone),
                         CloseCall.of(run))
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(" "));

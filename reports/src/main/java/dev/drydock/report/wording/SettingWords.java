@@ -30,6 +30,18 @@ public final class SettingWords {
                         + CountText.grouped(some.size() - 1, "other variant") + ")");
     }
 
+    /** Returns some of the settings of a variant. */
+    public String of(VariantRecord variant, List<String> keys) {
+        SortedMap<String, String> some = new TreeMap<>(variant.settings());
+        some.keySet().retainAll(keys);
+        return settings(some.isEmpty() ? variant.settings() : some);
+    }
+
+    /** Begins a clause with words such as {@code with count = 3, }; nothing for all variants. */
+    public String with(List<VariantRecord> some) {
+        return some.size() == run.variants().size() ? "" : "with " + of(some) + ", ";
+    }
+
     /** Returns words such as {@code latency = 5ms} or {@code policy = a or b}; empty if no few words fit these alone. */
     public Optional<String> exactly(List<VariantRecord> some) {
         SortedMap<String, String> common = new TreeMap<>(some.getFirst().settings());
@@ -86,8 +98,11 @@ public final class SettingWords {
                 run, key, Words.listed(values.stream().map(VariantNames::shown).toList(), "or"));
     }
 
+    /** A named point needs only its name. */
     private String settings(SortedMap<String, String> settings) {
+        List<String> implied = settings.containsKey(VariantNames.POINT) ? VariantNames.impliedByPoint(run) : List.of();
         return settings.entrySet().stream()
+                .filter(setting -> !implied.contains(setting.getKey()))
                 .map(setting -> VariantNames.named(run, setting.getKey(), setting.getValue()))
                 .collect(Collectors.joining(" and "));
     }

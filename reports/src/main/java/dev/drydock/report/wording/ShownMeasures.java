@@ -10,6 +10,7 @@ import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.course.QueueMeasures;
 import dev.drydock.record.workload.WorkloadMeasures;
+import dev.drydock.verdict.Harmless;
 import dev.drydock.verdict.LeftOut;
 import dev.drydock.verdict.Variants;
 import java.util.Comparator;
@@ -160,7 +161,7 @@ public final class ShownMeasures {
      */
     public static List<Measure> answers(RunRecord run) {
         List<Measure> measures = Variants.measures(run);
-        boolean calm = OrdinaryWaits.areAll(run);
+        boolean calm = Harmless.isCalm(run);
         Stream<Measure> usual = ranked(measures, Traits::answerRank)
                 .filter(measure -> isInformative(run, measure))
                 .filter(measure -> !measure.name().equals(WorkloadMeasures.SERVER_MESSAGES)

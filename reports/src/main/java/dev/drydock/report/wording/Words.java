@@ -30,4 +30,16 @@ public final class Words {
     public static String owned(Measure measure, String clause) {
         return measure.owner().isEmpty() ? clause : "in " + measure.owner() + ", " + clause;
     }
+
+    /** Lists the first three items, and counts the others. */
+    public static String few(List<String> items) {
+        return items.size() <= 3
+                ? listed(items, "and")
+                : String.join(", ", items.subList(0, 3)) + " and " + (items.size() - 3) + " more";
+    }
+
+    /** Gives a clause its capital letter and full stop. */
+    public static String sentence(String clause) {
+        return RunOutcome.capital(clause) + ".";
+    }
 }

@@ -19,7 +19,8 @@ import org.HdrHistogram.Histogram;
  * @param part its share of all those causes of the same population in this variant, from 0 to 1
  * @param relief the variant in which it is rarest, if it is clearly rarer there
  */
-public record Blame(VariantRecord variant, CauseSummary cause, double part, Optional<Relief> relief) {
+public record Blame(VariantRecord variant, CauseSummary cause, double part, Optional<Relief> relief)
+        implements Finding.Explanation {
     /** Losses explain an answer from this share on, even if it is about something else: they move a p99. */
     private static final double NOTABLE_LOSS = 0.001;
 
@@ -42,10 +43,18 @@ public record Blame(VariantRecord variant, CauseSummary cause, double part, Opti
 
     /** Returns the largest cause that explains a measure; for {@code lost}, of errors and unanswered requests alike. */
     public static Optional<Blame> of(Measure measure, List<VariantRecord> variants) {
-        List<String> names = measure.plainName().equals(Measures.LOST)
+        return largest(variants, cause -> counted(measure).contains(cause.measure()));
+    }
+
+    @Override
+    public boolean explains(Measure measure) {
+        return counted(measure).contains(cause.measure());
+    }
+
+    private static List<String> counted(Measure measure) {
+        return measure.plainName().equals(Measures.LOST)
                 ? List.of(measure.name(), measure.sibling(Measures.ERRORS), measure.sibling(Measures.UNFINISHED))
                 : List.of(measure.name());
-        return largest(variants, cause -> names.contains(cause.measure()));
     }
 
     /** Returns the largest cause of what clients lost, or else of other losses, if they are notable. */

@@ -7,7 +7,6 @@ import dev.drydock.record.TimeSpent;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.cause.CauseTrait;
-import dev.drydock.record.course.MessageMeasures;
 import dev.drydock.record.course.QueueMeasures;
 import java.util.Comparator;
 import java.util.List;
@@ -16,13 +15,20 @@ import java.util.Optional;
 /**
  * The part of the requests' time that explains a latency, in the variant in which that is highest.
  *
- * @param slowest true if it is about the slowest percent, and false for the requests around the median
+ * @param measure what it explains
  * @param relief a variant with a clearly lower latency, of which this part explains most of the difference
  */
 public record Delay(
-        VariantRecord variant, TimeSpent time, TimeSpent.Part part, boolean slowest, Optional<Relief> relief) {
-    /** A part explains a time, or a difference of two, if it is at least this share of it. */
+        Measure measure, VariantRecord variant, TimeSpent time, TimeSpent.Part part, Optional<Relief> relief)
+        implements Finding.Explanation {
+    /** A part explains a pause, or a difference of two times, if it is at least this share of it. */
     private static final double MOST = 0.4;
+
+    /** From this share of the time on, a wait says more than the work itself, which the user has set. */
+    private static final double LONG_WAIT = 0.25;
+
+    /** Operations that took less than this share of an outage did not wait through it. */
+    private static final double OF_OUTAGE = 0.25;
 
     /** A variant's latency is clearly lower if it is at most this share of the other's. */
     private static final double CLEARLY_LOWER = 0.8;
@@ -41,17 +47,12 @@ public record Delay(
     /** A variant with a lower latency, and what its requests spend on the part. */
     public record Relief(VariantRecord variant, double nanos) {}
 
-    /** Returns what explains a latency, an outage, a backlog or the longest pause; empty for other measures, and if no part stands out. */
+    /** Returns what explains a latency, an outage, a backlog or the longest pause; empty for other measures. */
     public static Optional<Delay> of(Measure measure, List<VariantRecord> variants) {
         return largest(measure, variants)
                 .filter(delay -> !isOwn(delay.part))
                 .filter(delay -> !isPause(measure)
-                        || (delay.part.cause().is(CauseTrait.PAUSE)
-                                && delay.part.nanos(true)
-                                        >= MOST
-                                                * summary(delay.variant, measure)
-                                                        .mean()
-                                                        .value()));
+                        || (delay.part.cause().is(CauseTrait.PAUSE) && delay.nanos() >= MOST * delay.mean()));
     }
 
     /** Returns true if the latencies of a variant include Drydock's own delay, as those of programs in real time do. */
@@ -67,73 +68,88 @@ public record Delay(
         return measure.plainName().equals(QueueMeasures.PAUSE_MAX);
     }
 
+    static boolean isOutage(Measure measure) {
+        return OF_OUTAGES.contains(measure.name());
+    }
+
+    /** Returns the requests that decide the measure. */
+    public TimeSpent.Band band() {
+        return time.band(measure);
+    }
+
+    /** Returns what those requests spent on the part. */
+    public double nanos() {
+        return part.nanos(band());
+    }
+
+    /** Returns the share of their time that this is. */
+    public double share() {
+        return nanos() / time.nanos(band());
+    }
+
+    /** The time of a request is not that of a backlog or of a wait, although it says where those come from. */
+    @Override
+    public boolean explains(Measure other) {
+        return other.equals(measure)
+                && (isOutage(measure)
+                        ? time.nanos(band()) >= OF_OUTAGE * mean()
+                        : measure.is(Traits.Kind.LATENCY)
+                                && band() == TimeSpent.Band.of(measure)
+                                && (measure.name().startsWith(time.measure() + ".")
+                                        || Margin.between(measure, mean(), mean())
+                                                        .size()
+                                                >= Math.abs(mean() - time.nanos(band()))));
+    }
+
+    private double mean() {
+        return summary(variant, measure).mean().value();
+    }
+
     private static Optional<Delay> largest(Measure measure, List<VariantRecord> variants) {
         List<VariantRecord> timed = variants.stream()
-                .filter(variant -> time(measure, variant)
-                        .filter(time -> tells(time, measure, variant))
-                        .isPresent())
-                .filter(variant -> Variants.summary(variant, measure.name()).isPresent())
+                .filter(variant -> time(measure, variant).isPresent()
+                        && Variants.summary(variant, measure.name())
+                                .filter(found -> found.max() > 0 || variants.size() > 1)
+                                .isPresent())
                 .toList();
         if (timed.isEmpty()) {
             return Optional.empty();
         }
+        // A sweep states no latency without a steady state, as long as it has others.
         Comparator<VariantRecord> byLatency = Comparator.comparingDouble(
                 variant -> summary(variant, measure).mean().value());
-        VariantRecord worst = timed.stream().max(byLatency).orElseThrow();
+        boolean severalSteady = timed.stream()
+                        .filter(variant -> !Overload.affects(measure, variant))
+                        .count()
+                > 1;
+        VariantRecord worst = timed.stream()
+                .filter(variant -> !severalSteady || !Overload.affects(measure, variant))
+                .max(byLatency)
+                .orElseThrow();
         TimeSpent time = time(measure, worst).orElseThrow();
-        List<Boolean> bands = bands(measure);
-        if (variants.size() == 1) {
-            return alone(worst, time, bands.getLast());
-        }
-        boolean seemsLower =
-                timed.stream().anyMatch(other -> seemsLower(summary(other, measure), summary(worst, measure)));
+        boolean standsOut = variants.size() == 1
+                || Overload.isAnywhere(worst)
+                || timed.stream().anyMatch(other -> seemsLower(summary(other, measure), summary(worst, measure)));
         return timed.stream()
                 .filter(other -> isClearlyLower(summary(other, measure), summary(worst, measure)))
                 .min(Variants.byCure(worst, time.largest().cause()).thenComparing(byLatency))
-                .flatMap(best -> bands.stream()
-                        .flatMap(slowest ->
-                                against(worst, time, best, time(measure, best).orElseThrow(), slowest).stream())
-                        .findFirst())
-                .or(() -> seemsLower || timed.stream().allMatch(variant -> lacksProcessor(measure, variant))
-                        ? alone(worst, time, bands.getLast())
-                        : alone(worst, time, bands.getLast()).filter(Delay::explainsOverload));
+                .flatMap(best -> against(measure, worst, time, best))
+                // These are worth naming even if the sweep makes no difference to them.
+                .or(() -> alone(measure, worst, time)
+                        .filter(delay -> standsOut
+                                || isOutage(measure)
+                                || delay.part.cause().is(CauseTrait.LACK_OF_CPU)));
     }
 
     /** The load and the capacity alone would make a called service look too small, if it is a fault that holds it up. */
-    private boolean explainsOverload() {
+    boolean explainsOverload() {
         return Overload.isAnywhere(variant) && part.cause().is(CauseTrait.CALLEE_FAULT);
-    }
-
-    /** A limit or a neighbour is worth naming even if the sweep makes no difference to it. */
-    private static boolean lacksProcessor(Measure measure, VariantRecord variant) {
-        return time(measure, variant)
-                .flatMap(time -> alone(variant, time, bands(measure).getLast()))
-                .filter(delay -> delay.part.cause().is(CauseTrait.LACK_OF_CPU))
-                .isPresent();
-    }
-
-    /** Without a steady state, only a queue's time says more than that: it tells too few consumers from idle ones. */
-    private static boolean tells(TimeSpent time, Measure measure, VariantRecord variant) {
-        return !Overload.affects(measure, variant) || time.of().noun().equals(MessageMeasures.NOUN);
-    }
-
-    /** Returns true if only the slowest percent can explain a measure. */
-    public static boolean isOfSlowest(Measure measure) {
-        return !bands(measure).contains(false);
-    }
-
-    /** Returns the requests that show a measure, as values of {@link #slowest}: either may explain a mean. */
-    private static List<Boolean> bands(Measure measure) {
-        if (measure.is(Traits.Kind.LATENCY) && !LateShare.isOfTail(measure)) {
-            return List.of(false, true);
-        }
-        return List.of(!measure.is(Traits.Kind.LATENCY) || measure.traits().quantile() > 0.5);
     }
 
     /** Returns the time of the requests that a measure is about: {@code db.wait.p99} is a part of {@code db.sojourn}. */
     private static Optional<TimeSpent> time(Measure measure, VariantRecord variant) {
         if (!measure.is(Traits.Kind.LATENCY)
-                && !OF_OUTAGES.contains(measure.name())
+                && !isOutage(measure)
                 && !isPause(measure)
                 && !OF_BACKLOGS.contains(measure.plainName())) {
             return Optional.empty();
@@ -158,23 +174,24 @@ public record Delay(
         return seemsLower(lower, higher) && lower.mean().high() < higher.mean().low();
     }
 
-    private static Optional<Delay> alone(VariantRecord variant, TimeSpent time, boolean slowest) {
+    private static Optional<Delay> alone(Measure measure, VariantRecord variant, TimeSpent time) {
         return time.parts().stream()
-                .max(Comparator.comparingDouble(part -> part.nanos(slowest)))
-                .filter(part -> time.parts().size() > 1 && part.nanos(slowest) >= MOST * time.nanos(slowest))
-                .map(part -> new Delay(variant, time, part, slowest, Optional.empty()));
+                .map(part -> new Delay(measure, variant, time, part, Optional.empty()))
+                .filter(delay -> time.parts().size() > 1 && delay.nanos() > 0)
+                .max(Comparator.comparing(
+                                (Delay delay) -> !delay.part.cause().is(CauseTrait.WORK) && delay.share() >= LONG_WAIT)
+                        .thenComparingDouble(Delay::nanos));
     }
 
-    private static Optional<Delay> against(
-            VariantRecord worst, TimeSpent time, VariantRecord best, TimeSpent less, boolean slowest) {
-        double difference = time.nanos(slowest) - less.nanos(slowest);
-        if (less.nanos(slowest) > CLEARLY_LOWER * time.nanos(slowest)) {
-            return Optional.empty();
-        }
+    private static Optional<Delay> against(Measure measure, VariantRecord worst, TimeSpent time, VariantRecord best) {
+        TimeSpent less = time(measure, best).orElseThrow();
+        TimeSpent.Band band = time.band(measure);
+        double difference = time.nanos(band) - less.nanos(band);
         return time.parts().stream()
-                .max(Comparator.comparingDouble(part -> part.nanos(slowest) - less.nanos(part.cause(), slowest)))
-                .filter(part -> part.nanos(slowest) - less.nanos(part.cause(), slowest) >= MOST * difference)
+                .filter(part -> less.nanos(band) <= CLEARLY_LOWER * time.nanos(band))
+                .max(Comparator.comparingDouble(part -> part.nanos(band) - less.nanos(part.cause(), band)))
+                .filter(part -> part.nanos(band) - less.nanos(part.cause(), band) >= MOST * difference)
                 .map(part -> new Delay(
-                        worst, time, part, slowest, Optional.of(new Relief(best, less.nanos(part.cause(), slowest)))));
+                        measure, worst, time, part, Optional.of(new Relief(best, less.nanos(part.cause(), band)))));
     }
 }

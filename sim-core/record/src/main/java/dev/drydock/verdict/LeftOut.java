@@ -55,7 +55,7 @@ public record LeftOut(MeasureSummary summary) {
     }
 
     /** Prefers errors or unanswered requests if that is all that was lost. Records up to version 0.3.0 have only those. */
-    private static Optional<LeftOut> named(String name, Function<String, Optional<MeasureSummary>> summaries) {
+    static Optional<LeftOut> named(String name, Function<String, Optional<MeasureSummary>> summaries) {
         Optional<MeasureSummary> whole = summaries.apply(name);
         Stream<String> parts =
                 name.equals(Measures.LOST) ? Stream.of(Measures.ERRORS, Measures.UNFINISHED) : Stream.empty();

@@ -24,7 +24,7 @@ public record Losses(Measure measure) {
 
     /** Returns the share that a variant loses; empty if it has no requests, or if the measure counts them itself. */
     public Optional<MeasureSummary> of(VariantRecord variant) {
-        if (measure.unit() == Measure.Unit.PER_SECOND && measure.better() == Measure.Better.HIGHER) {
+        if (isRate(measure)) {
             return Optional.empty();
         }
         // Records up to version 0.3.0 have only errors.
@@ -38,6 +38,22 @@ public record Losses(Measure measure) {
         return Stream.concat(ofPlace, names)
                 .flatMap(name -> Variants.summary(variant, name).stream())
                 .findFirst();
+    }
+
+    private static boolean isRate(Measure measure) {
+        return measure.unit() == Measure.Unit.PER_SECOND && measure.better() == Measure.Better.HIGHER;
+    }
+
+    /** Returns true if losses lower a measure, as they do the goodput, so that it cannot hide them. */
+    static boolean lower(Measure measure) {
+        return isRate(measure) || measure.name().equals(Measures.RECOVERED);
+    }
+
+    /** Returns true for a share of all lost or failed requests of a service; the first has no name. */
+    public static boolean areCountedBy(Measure measure, String owner) {
+        return measure.owner().equals(owner)
+                && PlaceMeasures.placeOf(measure.name()).isEmpty()
+                && (measure.is(Traits.Kind.LOSS) || measure.plainName().equals(Measures.ERRORS));
     }
 
     /** Returns the mean share that a variant loses. */

@@ -2,6 +2,7 @@ package dev.drydock.verdict;
 
 import dev.drydock.record.Estimate;
 import dev.drydock.record.Measure;
+import dev.drydock.record.MeasureSummary;
 import dev.drydock.stats.TrialsNeeded;
 
 /**
@@ -22,6 +23,13 @@ public record Margin(double size) {
         double smaller = Math.min(Math.abs(one), Math.abs(other));
         boolean ofRest = measure.unit() == Measure.Unit.SHARE && measure.better() == Measure.Better.HIGHER;
         return new Margin(SHARE * (ofRest ? Math.min(smaller, Math.abs(1 - Math.max(one, other))) : smaller));
+    }
+
+    /** Returns true if two means are more than a tenth of the margin apart. Less is of no use, however significant. */
+    public static boolean isNoticeable(MeasureSummary one, MeasureSummary other) {
+        double ours = one.mean().value();
+        double theirs = other.mean().value();
+        return Math.abs(ours - theirs) > between(one.measure(), ours, theirs).size / 10;
     }
 
     /** Returns true if a difference is shown to be within the margin. A single trial shows that only for identical values. */

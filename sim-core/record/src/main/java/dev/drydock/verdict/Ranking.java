@@ -141,9 +141,10 @@ public final class Ranking {
     private Relation byValue(Pair pair) {
         boolean leftOpen = summary(pair.left()).hasLowerBounds();
         boolean rightOpen = summary(pair.right()).hasLowerBounds();
-        if (pair.finding() == Finding.BETTER) {
+        boolean noticeable = Margin.isNoticeable(summary(pair.left()), summary(pair.right()));
+        if (noticeable && pair.finding() == Finding.BETTER) {
             return leftOpen ? Relation.TOO_SHORT_TRIALS : Relation.BETTER;
-        } else if (pair.finding() == Finding.WORSE) {
+        } else if (noticeable && pair.finding() == Finding.WORSE) {
             return rightOpen ? Relation.TOO_SHORT_TRIALS : Relation.WORSE;
         } else if (leftOpen || rightOpen) {
             return Relation.TOO_SHORT_TRIALS;

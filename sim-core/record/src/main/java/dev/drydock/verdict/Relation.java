@@ -4,7 +4,7 @@ package dev.drydock.verdict;
 public enum Relation {
     BETTER,
     WORSE,
-    /** The values are identical, or their difference is not significant and within the {@link Margin}. */
+    /** The values are identical, or their difference is within the {@link Margin} and not both significant and noticeable. */
     EQUAL,
     /** The trials are too few to show a difference or to rule one out. */
     TOO_FEW_TRIALS,

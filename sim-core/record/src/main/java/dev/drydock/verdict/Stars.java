@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 
 /**
  * Awards the stars in a table of all variants. The same variants can win as in a {@link Ranking}, but a table shows many
- * measures at once, so it asks for more evidence: an interval that is better than every other, even those
+ * measures at once, so it asks for more evidence: a noticeable lead, and an interval that is better than every other, even those
  * of variants with a {@link Drawback}.
  */
 public final class Stars {
@@ -59,6 +59,7 @@ public final class Stars {
         Estimate ours = one.mean();
         Estimate theirs = other.mean();
         return !one.hasLowerBounds()
+                && Margin.isNoticeable(one, other)
                 && switch (one.measure().better()) {
                     case LOWER -> ours.high() < theirs.low();
                     case HIGHER -> ours.low() > theirs.high();

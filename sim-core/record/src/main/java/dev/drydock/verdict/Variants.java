@@ -61,6 +61,19 @@ public final class Variants {
                 .findFirst();
     }
 
+    public static Optional<Verdict> verdict(VariantRecord variant, String check) {
+        return variant.verdicts().stream()
+                .filter(verdict -> verdict.name().equals(check))
+                .findFirst();
+    }
+
+    /** Returns the measure of this name; empty if no variant has it. */
+    public static Optional<Measure> measure(RunRecord run, String name) {
+        return measures(run).stream()
+                .filter(measure -> measure.name().equals(name))
+                .findFirst();
+    }
+
     /** Measures of all variants, in order of first appearance. */
     public static List<Measure> measures(RunRecord run) {
         Map<String, Measure> byName = new LinkedHashMap<>();

@@ -155,7 +155,7 @@ public enum Limit {
             "without `nodes.like`, a node crashes, and an outage or a recovery of the answer lasts until the clients' timeout")
     CRASH_IS_SILENT(
             GROUPS,
-            "A crash is silent here, so clients wait for workload.timeout. A killed process resets their connections, as with nodes.like.",
+            "A crash is silent here. A killed process resets its connections, so real clients move on sooner; nodes.like models that.",
             GroupConditions::crashesSilently),
 
     @ShownIf(

@@ -84,7 +84,7 @@ final class LatencyFigures {
         return figure.equals("mean") ? "Mean " : figure.equals("max") ? "Longest " : percentile(figure);
     }
 
-    private static String phrase(String figure) {
+    static String phrase(String figure) {
         return switch (figure) {
             case "mean" -> "mean ";
             case "max" -> "maximum ";

@@ -42,7 +42,8 @@ public final class MessageMeasures {
 
     private static Measure time(Measure measure) {
         String name = measure.plainName();
-        String beginning = LatencyFigures.beginning(name.substring(name.lastIndexOf('.') + 1));
+        String figure = name.substring(name.lastIndexOf('.') + 1);
+        String beginning = LatencyFigures.beginning(figure);
         if (name.startsWith(Measures.SOJOURN + ".")) {
             return about(
                     measure,
@@ -51,6 +52,7 @@ public final class MessageMeasures {
         }
         return name.startsWith(Measures.WAIT + ".")
                 ? about(measure, beginning + "time from publishing a message until its successful attempt began.")
+                        .phrased(LatencyFigures.phrase(figure) + "waiting time")
                 : measure;
     }
 

@@ -8,22 +8,21 @@ import dev.drydock.record.VariantRecord;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.Bottlenecks;
+import java.util.Optional;
 
 /**
- * States a measure of one variant as a clause. A mean is called a mean, a range says what it is, and the worst trial is
- * named if it is far from the mean.
+ * States a measure of one variant as a clause. A value is the mean over the trials, and a range says what it is.
  */
-final class Findings {
+final class MeasureWords {
     /** The worst trial is named if it differs from the mean by more than this fraction. */
     private static final double FAR = 0.1;
 
-    private Findings() {}
+    private MeasureWords() {}
 
     /**
-     * Returns words such as {@code the longest outage was 2.0 s on average (95 % interval 1.8 to 2.3 s) and 3.9 s in the
-     * worst of 20 trials}.
+     * Returns words such as {@code the longest outage was 2.0 s (95 % interval 1.8 to 2.3 s)}.
      *
-     * @param first false to leave out the interval and the number of trials
+     * @param first false to leave out the interval
      */
     static String clause(VariantRecord variant, MeasureSummary summary, boolean first) {
         Measure measure = summary.measure();
@@ -36,27 +35,25 @@ final class Findings {
             return Words.owned(measure, measure.traits().ifOne()) + " in " + ones + " of "
                     + CountText.grouped(summary.samples().size(), "trial");
         }
+        return mean(variant, summary, first);
+    }
+
+    /** Returns words such as {@code 3.9 s in the worst of 20 trials}; empty if that is near the mean. */
+    static Optional<String> worst(MeasureSummary summary) {
+        Measure measure = summary.measure();
         double worst = measure.better() == Measure.Better.HIGHER ? summary.min() : summary.max();
         boolean far =
                 Math.abs(worst - summary.mean().value()) > FAR * summary.mean().value()
                         && measure.better() != Measure.Better.NEITHER
                         && !measure.is(Traits.Kind.INDICATOR)
                         && !summary.hasLowerBounds();
-        String mean = mean(variant, summary, first, far);
-        return !far
-                ? mean
-                : mean + " and " + Quantities.format(worst, measure.unit())
-                        + (first && everyTrial
-                                ? " in the worst of " + CountText.grouped(variant.trialsDone(), "trial")
-                                : " at worst");
+        return Optional.of(Quantities.format(worst, measure.unit()) + " in the worst of "
+                        + CountText.grouped(summary.samples().size(), "trial"))
+                .filter(any -> far);
     }
 
-    /** States only the mean with its interval. */
-    static String mean(VariantRecord variant, MeasureSummary summary) {
-        return mean(variant, summary, true, summary.min() < summary.max());
-    }
-
-    private static String mean(VariantRecord variant, MeasureSummary summary, boolean interval, boolean average) {
+    /** States the mean as a number, even if it is 0. */
+    static String mean(VariantRecord variant, MeasureSummary summary, boolean interval) {
         Measure measure = summary.measure();
         int values = summary.samples().size();
         if (isUnended(summary)) {
@@ -69,7 +66,6 @@ final class Findings {
                 ? Quantities.value(summary.mean(), measure.unit())
                 : value(summary);
         return stated(measure, value)
-                + (average ? " on average" : "")
                 + (interval ? Words.interval(summary.mean(), measure.unit()) : "")
                 + (values < variant.trialsDone()
                         ? ", in the " + values + " of " + variant.trialsDone() + " trials that had a value"

@@ -1,0 +1,126 @@
+package dev.drydock.report.answer;
+
+import dev.drydock.record.Checks;
+import dev.drydock.record.LiveComparison;
+import dev.drydock.record.Measure;
+import dev.drydock.record.Measures;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.Traits;
+import dev.drydock.record.VariantRecord;
+import dev.drydock.report.live.LiveAnswer;
+import dev.drydock.report.matrix.LivenessAnswer;
+import dev.drydock.report.sweep.SweepMeasures;
+import dev.drydock.report.wording.Failure;
+import dev.drydock.report.wording.SearchWords;
+import dev.drydock.report.wording.ShownMeasures;
+import dev.drydock.verdict.Bound;
+import dev.drydock.verdict.Delay;
+import dev.drydock.verdict.Finding;
+import dev.drydock.verdict.Finding.Kind;
+import dev.drydock.verdict.Question;
+import dev.drydock.verdict.Ranking;
+import dev.drydock.verdict.Variants;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds what a run is to answer: what failed, what its command asks for, what the scenario names in {@code answer} or in
+ * its expectations, or else the most informative measures.
+ */
+final class Questions {
+    /** Measures of an answer about a single variant, unless the scenario names them. */
+    private static final int USUAL_MEASURES = 2;
+
+    private Questions() {}
+
+    static Question of(RunRecord run, Optional<LiveComparison> beside) {
+        if (Variants.trialsDone(run) == 0) {
+            return new Question(run, List.of(), List.of(), false, List.of(), List.of());
+        }
+        List<VariantRecord> all = run.variants();
+        Optional<Failure> failure = Failure.of(run).stream().findFirst();
+        List<Finding> results = new ArrayList<>();
+        failure.ifPresent(
+                first -> results.add(Finding.of(Kind.FAILURE, first.what(), List.of(all.get(first.variant())))));
+        boolean live =
+                beside.flatMap(comparison -> LiveAnswer.of(run, comparison)).isPresent();
+        if (run.search() != null) {
+            results.add(Finding.of(Kind.BOUNDARY, run.search().key(), all));
+            SearchAnswer search = new SearchAnswer(run);
+            return new Question(
+                    run, results, new SearchWords(run).measures(), true, search.lastMet(), search.firstBroken());
+        } else if (run.comparing() != null && !live) {
+            List<VariantRecord> contenders = all.stream()
+                    .filter(variant -> !Ranking.isReference(run.comparing(), variant))
+                    .toList();
+            results.addFirst(Finding.of(Kind.RANKING, run.comparing().measure(), contenders));
+            return new Question(run, results, measures(run), true, contenders, contenders);
+        } else if (failure.isPresent()) {
+            List<VariantRecord> failed = results.getFirst().variants();
+            List<Measure> bounded = Bound.of(failure.get().what(), failed.getFirst()).map(Bound::measure).stream()
+                    .toList();
+            // Losses do not explain a broken rule or a wrong result.
+            boolean unsafe = failure.get().isOfAnswers() || failure.get().isOfInvariant();
+            return new Question(run, results, bounded, true, all, unsafe ? List.of() : failed);
+        } else if (live || LivenessAnswer.of(run).isPresent()) {
+            results.add(Finding.of(live ? Kind.LIVE : Kind.LIVENESS, "", all));
+            return new Question(
+                    run,
+                    results,
+                    live
+                            ? measures(run)
+                            : Variants.measure(run, Measures.OUTAGE).stream().toList(),
+                    false,
+                    all,
+                    all);
+        }
+        List<Measure> measures = measures(run);
+        return new Question(run, values(run, measures), measures, isChosen(run), all, all);
+    }
+
+    private static boolean isChosen(RunRecord run) {
+        return !run.answer().isEmpty() || !ShownMeasures.expected(run).isEmpty();
+    }
+
+    private static List<Finding> values(RunRecord run, List<Measure> measures) {
+        List<String> measured = measures.stream().map(Measure::name).toList();
+        List<String> checks = checks(run);
+        return (run.answer().isEmpty() ? Stream.concat(checks.stream(), measured.stream()) : run.answer().stream())
+                .map(name -> checks.contains(name)
+                        ? Finding.of(Kind.CHECKS, "", run.variants())
+                        : Finding.of(measured.contains(name) ? Kind.VALUE : Kind.NO_VALUE, name, run.variants()))
+                .toList();
+    }
+
+    /** Returns the checks that the answer states. Guests are run for their verdict. */
+    static List<String> checks(RunRecord run) {
+        if (!run.answer().isEmpty()) {
+            return run.answer().stream().filter(Checks.EXPECTABLE::contains).toList();
+        }
+        List<String> keyless = Variants.keylessChecks(run);
+        boolean ofGuests = run.variants().stream()
+                .anyMatch(variant ->
+                        Variants.verdict(variant, Checks.REPEATABLE).isPresent() || Delay.includesOwn(variant));
+        boolean hasHistory = run.variants().stream()
+                .allMatch(variant ->
+                        Variants.verdict(variant, Checks.LINEARIZABLE).isPresent());
+        return keyless.isEmpty() && ofGuests && hasHistory ? List.of(Checks.LINEARIZABLE) : keyless;
+    }
+
+    static List<Measure> measures(RunRecord run) {
+        if (run.comparing() != null) {
+            return Variants.measure(run, run.comparing().measure()).stream().toList();
+        } else if (!run.answer().isEmpty()) {
+            return ShownMeasures.named(run);
+        }
+        List<Measure> expected = ShownMeasures.expected(run);
+        // Such a latency may be mostly Drydock's own delay.
+        boolean ofApparatus = run.variants().stream().anyMatch(Delay::includesOwn);
+        return SweepMeasures.answers(run).stream()
+                .limit(run.variants().size() > 1 || expected.size() == 1 ? 1 : USUAL_MEASURES)
+                .filter(measure -> !ofApparatus || !measure.is(Traits.Kind.LATENCY) || expected.contains(measure))
+                .toList();
+    }
+}

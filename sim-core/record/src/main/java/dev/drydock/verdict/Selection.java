@@ -1,0 +1,95 @@
+package dev.drydock.verdict;
+
+import dev.drydock.record.VariantRecord;
+import dev.drydock.verdict.Finding.Kind;
+import dev.drydock.verdict.Finding.Role;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the findings of an answer, for every kind of run: the result, its main cause, and the gravest caveat.
+ *
+ * @param caveats all that overturn the result; if none does, at most one
+ * @param rest what is true too, and is shown apart from the answer
+ */
+public record Selection(List<Finding> results, Optional<Finding> cause, List<Finding> caveats, List<Finding> rest) {
+    /** Results in an answer; further measures are among the rest. */
+    private static final int MOST_RESULTS = 2;
+
+    /** A share of lost requests stands for another if it is at least this part of it. */
+    private static final double ALIKE = 0.9;
+
+    /** Applies all rules to a question, and chooses among their findings. */
+    public static Selection of(Question question) {
+        return of(Stream.of(question.results().stream(), CauseRules.apply(question), CaveatRules.apply(question))
+                .flatMap(each -> each)
+                .toList());
+    }
+
+    /** Chooses among findings, of which the results and the causes come with the most important first. */
+    static Selection of(List<Finding> findings) {
+        List<Finding> all = merged(findings);
+        List<Finding> results = new ArrayList<>(having(all, Role.RESULT));
+        List<Finding> rest = new ArrayList<>();
+        for (int i = results.size() - 1; i > 0 && results.size() > MOST_RESULTS; i--) {
+            if (results.get(i).kind() == Kind.VALUE) {
+                rest.addFirst(results.remove(i));
+            }
+        }
+        List<Finding> causes = having(all, Role.CAUSE);
+        Optional<Finding> cause = causes.stream().findFirst();
+        List<Finding> others = all.stream()
+                .filter(each -> each.kind().role().compareTo(Role.CAUSE) > 0)
+                .filter(each -> cause.filter(main -> covers(main, each)).isEmpty())
+                .sorted(Comparator.comparing(Finding::kind).thenComparingDouble(each -> -each.weight()))
+                .toList();
+        int kept = Math.max(
+                having(others, Role.OVERTURNS).size(),
+                Math.min(1, having(others, Role.CAVEAT).size()));
+        causes.stream().skip(1).filter(each -> !covers(causes.getFirst(), each)).forEach(rest::add);
+        others.stream()
+                .skip(kept)
+                .filter(each -> causes.stream().filter(rest::contains).noneMatch(told -> covers(told, each)))
+                .forEach(rest::add);
+        return new Selection(results, cause, others.subList(0, kept), rest);
+    }
+
+    private static List<Finding> having(List<Finding> findings, Role role) {
+        return findings.stream().filter(each -> each.kind().role() == role).toList();
+    }
+
+    /** Of findings with the same kind and subject, keeps the heaviest, with all variants in which it is that heavy. */
+    private static List<Finding> merged(List<Finding> findings) {
+        Map<List<Object>, Finding> bySubject = new LinkedHashMap<>();
+        findings.forEach(each -> bySubject.merge(List.of(each.kind(), each.subject()), each, Selection::merged));
+        return List.copyOf(bySubject.values());
+    }
+
+    private static Finding merged(Finding one, Finding other) {
+        if (one.kind() == Kind.CAUSE || one.weight() > other.weight()) {
+            return one;
+        } else if (one.weight() < other.weight()) {
+            return other;
+        }
+        List<VariantRecord> both = new ArrayList<>(one.variants());
+        other.variants().stream().filter(each -> !both.contains(each)).forEach(both::add);
+        return new Finding(one.kind(), one.subject(), one.key(), both, one.weight(), one.explanation());
+    }
+
+    /** Returns true if a cause makes another finding needless: it names the same key, or states the same losses. */
+    private static boolean covers(Finding cause, Finding other) {
+        if (other.kind() != Kind.LEFT_OUT && other.kind() != Kind.OTHER_LOSSES) {
+            return !cause.key().isEmpty() && cause.key().equals(other.key());
+        }
+        return cause.explanation().orElse(null) instanceof Blame blame
+                && blame.losses()
+                        .filter(lost -> lost.summary().measure().name().equals(other.subject())
+                                && lost.share() >= ALIKE * other.weight())
+                        .isPresent();
+    }
+}
