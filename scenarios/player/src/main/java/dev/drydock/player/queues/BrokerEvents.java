@@ -1,18 +1,15 @@
 package dev.drydock.player.queues;
 
+import dev.drydock.engine.balance.QueueWitness.Notice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The landmarks of one queue: its outages, rebalances and closed channels, and the faults of its servers. */
 final class BrokerEvents {
     /** Most events that are kept; later ones are only counted. */
     static final int MOST = 5_000;
-
-    private static final Pattern SERVER = Pattern.compile(" s([0-9]+)");
 
     private final List<Event> events = new ArrayList<>();
     private final Map<Integer, Event> faults = new TreeMap<>();
@@ -29,17 +26,17 @@ final class BrokerEvents {
         final int server;
 
         final String text;
-        /** Whether the broker or a consumer reported it, so that its text is a clause. */
-        final boolean isRemark;
+        /** What the broker or a consumer reported; null for the faults of a server, whose text is no clause. */
+        final Notice notice;
         /** {@link Long#MAX_VALUE} if it lasts until the end. */
         long until;
 
-        Event(long from, String what, int server, String text, boolean isRemark) {
+        Event(long from, String what, int server, String text, Notice notice) {
             this.from = from;
             this.what = what;
             this.server = server;
             this.text = text;
-            this.isRemark = isRemark;
+            this.notice = notice;
             this.until = from;
         }
     }
@@ -52,39 +49,36 @@ final class BrokerEvents {
         }
         end(faults.remove(server), now);
         if (!text.isEmpty()) {
-            Event fault = add(new Event(now, "fault", server, text, false));
+            Event fault = add(new Event(now, "fault", server, text, null));
             fault.until = Long.MAX_VALUE;
             faults.put(server, fault);
         }
     }
 
-    /** Notes a remark of the broker or of a consumer, whose kind follows from its first words. */
-    void remark(long now, String text) {
-        if (text.equals("the broker is down")) {
-            outage = add(new Event(now, "outage", -1, text, true));
-            outage.until = Long.MAX_VALUE;
-        } else if (text.startsWith("a rebalance begins")) {
+    /** Notes a remark of the broker or of a consumer, in these words. */
+    void remark(long now, Notice notice, String text) {
+        Event event = add(
+                switch (notice.kind()) {
+                    case BROKER_DOWN -> new Event(now, "outage", -1, text, notice);
+                    case REBALANCE_BEGINS -> new Event(now, "rebalance", -1, text, notice);
+                    case CHANNEL_CLOSED -> new Event(now, "channel", notice.server(), text, notice);
+                    case POISON_CRASH -> new Event(now, "fault", notice.server(), text, notice);
+                    case BROKER_BACK, REBALANCE_ENDS, OTHER -> new Event(now, "other", -1, text, notice);
+                });
+        switch (notice.kind()) {
+            case BROKER_DOWN -> {
+                outage = event;
+                outage.until = Long.MAX_VALUE;
+            }
+            case BROKER_BACK -> end(outage, now);
             // Only a rebalance of the classic protocol has an end.
-            rebalance = add(new Event(now, "rebalance", -1, text, true));
-        } else if (text.startsWith("the broker closes the channel")) {
-            add(new Event(now, "channel", server(text), text, true));
-        } else if (text.startsWith("a poison message crashes")) {
-            add(new Event(now, "fault", server(text), text, true));
-        } else {
-            add(new Event(now, "other", -1, text, true));
-            if (text.equals("the broker is back")) {
-                end(outage, now);
-            } else if (text.startsWith("the rebalance ends") || text.startsWith("the group is empty")) {
+            case REBALANCE_BEGINS -> rebalance = event;
+            case REBALANCE_ENDS -> {
                 end(rebalance, now);
                 rebalance = null;
             }
+            case CHANNEL_CLOSED, POISON_CRASH, OTHER -> {}
         }
-    }
-
-    /** Returns the first server that a remark names; -1 if it names none. */
-    static int server(String text) {
-        Matcher name = SERVER.matcher(text);
-        return name.find() ? Integer.parseInt(name.group(1)) - 1 : -1;
     }
 
     private static void end(Event event, long now) {

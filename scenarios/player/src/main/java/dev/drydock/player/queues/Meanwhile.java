@@ -1,5 +1,6 @@
 package dev.drydock.player.queues;
 
+import dev.drydock.engine.balance.QueueWitness.Notice;
 import dev.drydock.protocol.text.CountText;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -55,8 +56,8 @@ final class Meanwhile {
         for (int place = 0; place < all.size(); place++) {
             BrokerEvents.Event event = all.get(place);
             // A crash by poison is listed with the other crashes.
-            if (event.isRemark
-                    && !event.what.equals("fault")
+            if (event.notice != null
+                    && event.notice.kind() != Notice.Kind.POISON_CRASH
                     && isDuring(event.from)
                     && (event.server < 0 || servers.contains(event.server))) {
                 places.add(place);
@@ -66,7 +67,7 @@ final class Meanwhile {
             BrokerEvents.Event event = all.get(places.get(at));
             String text = "Meanwhile, " + event.text + "."
                     + more(at == MOST_EVENTS - 1 ? places.size() - MOST_EVENTS : 0, "");
-            servers.add(BrokerEvents.server(event.text));
+            servers.add(event.notice.server());
             found.add(new Placed(2 * places.get(at) + 1, new Line(event.from, "meanwhile", text)));
         }
     }

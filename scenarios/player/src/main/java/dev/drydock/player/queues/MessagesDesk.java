@@ -64,7 +64,7 @@ public final class MessagesDesk {
                         "until", Math.min(event.until, end),
                         "server", event.server,
                         "text", event.text,
-                        "remark", event.isRemark)));
+                        "remark", event.notice != null)));
         return JsonMap.of(
                 "name", queue.described.name(),
                 "broker", queue.described.broker(),

@@ -209,9 +209,6 @@ final class QueueTape implements QueueWitness {
             servers.get(server).change(now, 0, step == Step.STARTED ? 1 : -1);
         }
         long serial = facts.serial(message);
-        if (step == Step.FAILED && why.equals("it is poison") && servers.get(server).poison == 0) {
-            servers.get(server).poison = serial;
-        }
         if (serial > MessageName.MOST) {
             return;
         }
@@ -261,14 +258,19 @@ final class QueueTape implements QueueWitness {
     }
 
     @Override
-    public void remark(long now, String text) {
-        String clause = described.withoutName(text);
-        int server = BrokerEvents.server(clause);
-        if (clause.startsWith("a poison message crashes")) {
-            servers.get(server).poisonedAt = now;
+    public void poisons(int message, int server) {
+        if (servers.get(server).poison == 0) {
+            servers.get(server).poison = facts.serial(message);
         }
-        boolean earlier = clause.contains("the session of ") && servers.get(server).last == Turn.RESTARTS;
-        events.remark(now, earlier ? clause + " (that of its previous process)" : clause);
+    }
+
+    @Override
+    public void remark(long now, Notice notice) {
+        if (notice.kind() == Notice.Kind.POISON_CRASH) {
+            servers.get(notice.server()).poisonedAt = now;
+        }
+        boolean earlier = notice.ofExpiry() && servers.get(notice.server()).last == Turn.RESTARTS;
+        events.remark(now, notice, notice.text() + (earlier ? " (that of its previous process)" : ""));
     }
 
     /** Returns true if the queue has partitions, from which consumers poll. */

@@ -21,11 +21,6 @@ public interface QueueWitness {
         public String partition(int number) {
             return "partition " + number % partitions + (topics == 1 ? "" : " of topic " + (number / partitions + 1));
         }
-
-        /** Returns a {@linkplain QueueWitness#remark remark} without the name of the queue in front. */
-        public String withoutName(String remark) {
-            return remark.startsWith(name + ": ") ? remark.substring(name.length() + 2) : remark;
-        }
     }
 
     /** What the queue knows of the message in a step, so that a witness need not remember millions of them. */
@@ -152,6 +147,29 @@ public interface QueueWitness {
      */
     void step(long now, int message, Step step, int server, String why);
 
+    /** The handler of a server fails next because its message is poison. */
+    default void poisons(int message, int server) {}
+
+    /**
+     * An event of the broker or of a consumer.
+     *
+     * @param server of the consumer that it names; -1 if it names none
+     * @param ofExpiry whether it happens because the session of that consumer has expired
+     * @param text a clause
+     */
+    record Notice(Kind kind, int server, boolean ofExpiry, String text) {
+        /** What happens. A rebalance also ends when the group is empty. */
+        public enum Kind {
+            BROKER_DOWN,
+            BROKER_BACK,
+            REBALANCE_BEGINS,
+            REBALANCE_ENDS,
+            CHANNEL_CLOSED,
+            POISON_CRASH,
+            OTHER
+        }
+    }
+
     /** Something has happened to the broker or to a consumer, such as a rebalance. */
-    void remark(long now, String text);
+    void remark(long now, Notice notice);
 }

@@ -192,7 +192,7 @@ public final class ModelBroker implements QueueWitness {
     }
 
     @Override
-    public void remark(long now, String text) {
-        remarks.add(new Remark(now, text));
+    public void remark(long now, Notice notice) {
+        remarks.add(new Remark(now, notice.text()));
     }
 }

@@ -60,8 +60,14 @@ record BothWitnesses(QueueWitness first, QueueWitness second) implements QueueWi
     }
 
     @Override
-    public void remark(long now, String text) {
-        first.remark(now, text);
-        second.remark(now, text);
+    public void remark(long now, Notice notice) {
+        first.remark(now, notice);
+        second.remark(now, notice);
+    }
+
+    @Override
+    public void poisons(int message, int server) {
+        first.poisons(message, server);
+        second.poisons(message, server);
     }
 }

@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.queue;
 
+import dev.drydock.engine.balance.QueueWitness.Notice;
 import dev.drydock.sim.service.queue.cause.MessageCauses;
 import dev.drydock.sim.service.queue.cause.QueueWords;
 import dev.drydock.sim.service.queue.cause.Reason;
@@ -72,10 +73,10 @@ public abstract class Broker implements RequestTarget {
         outages += begins ? 1 : -1;
         parts.ledger().causes().outage(isDown());
         if (begins && outages == 1) {
-            parts.remark("the broker is down");
+            parts.remark(Notice.Kind.BROKER_DOWN, -1, "the broker is down");
             goesDown();
         } else if (outages == 0) {
-            parts.remark("the broker is back");
+            parts.remark(Notice.Kind.BROKER_BACK, -1, "the broker is back");
             comesUp();
         }
     }

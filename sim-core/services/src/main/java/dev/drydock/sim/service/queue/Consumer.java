@@ -245,6 +245,9 @@ public abstract class Consumer implements JobSender {
                 causes.failedCalls().failed(ledger.messages().deliveries(row) > 1);
             }
             blame(why);
+            if (how == Ended.OK) {
+                ledger.poisons(row, server.number());
+            }
             fails(Outcome.FAILED, Step.FAILED, how == Ended.OK ? "it is poison" : "its handler or a call failed");
         }
     }

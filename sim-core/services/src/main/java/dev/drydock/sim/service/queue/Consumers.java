@@ -1,6 +1,7 @@
 package dev.drydock.sim.service.queue;
 
 import dev.drydock.engine.Timer;
+import dev.drydock.engine.balance.QueueWitness.Notice;
 import dev.drydock.engine.balance.QueueWitness.Turn;
 import dev.drydock.engine.server.Condition;
 import dev.drydock.protocol.balance.Ended;
@@ -67,7 +68,7 @@ public final class Consumers implements ServerObserver {
         }
 
         private void crash(long nanos) {
-            parts.remark("a poison message crashes " + name());
+            parts.remark(Notice.Kind.POISON_CRASH, server.number(), "a poison message crashes " + name());
             end = Reason.POISON_CRASH;
             if (containerCrash != null) {
                 containerCrash.accept(server.number());

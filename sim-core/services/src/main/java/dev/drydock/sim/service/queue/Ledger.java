@@ -1,6 +1,7 @@
 package dev.drydock.sim.service.queue;
 
 import dev.drydock.engine.balance.QueueWitness;
+import dev.drydock.engine.balance.QueueWitness.Notice;
 import dev.drydock.engine.balance.QueueWitness.Step;
 import dev.drydock.engine.balance.QueueWitness.Turn;
 import dev.drydock.protocol.balance.Ended;
@@ -407,13 +408,20 @@ public final class Ledger {
         }
     }
 
+    void poisons(int row, int server) {
+        if (witness != null) {
+            witness.poisons(row, server);
+        }
+    }
+
     /** Notes an event of the broker or of a consumer for the timeline. */
-    public void remark(String text) {
+    void remark(String queue, Notice notice) {
         if (timeline.size() < MOST_REMARKS) {
-            timeline.add(new TimelineEvent(simulation.now(), TimelineEvent.Kind.REMARK, "-", 0, text));
+            timeline.add(new TimelineEvent(
+                    simulation.now(), TimelineEvent.Kind.REMARK, "-", 0, queue + ": " + notice.text()));
         }
         if (witness != null) {
-            witness.remark(simulation.now(), text);
+            witness.remark(simulation.now(), notice);
         }
     }
 

@@ -115,7 +115,7 @@ public final class MessageTrace implements QueueWitness {
     }
 
     @Override
-    public void remark(long now, String text) {
-        tracing.tell(What.REMARK, queue.name(), NONE, queue.withoutName(text));
+    public void remark(long now, Notice notice) {
+        tracing.tell(What.REMARK, queue.name(), NONE, notice.text());
     }
 }

@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.queue;
 
+import dev.drydock.engine.balance.QueueWitness.Notice;
 import dev.drydock.record.course.ServiceStats;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
@@ -46,7 +47,12 @@ public record QueueParts(
     }
 
     /** Notes an event for the timeline, under the name of the queue. */
-    public void remark(String text) {
-        ledger.remark(spec.name() + ": " + text);
+    public void remark(Notice notice) {
+        ledger.remark(spec.name(), notice);
+    }
+
+    /** Notes an event that names a consumer of this server, or none if that is -1. */
+    public void remark(Notice.Kind kind, int server, String text) {
+        remark(new Notice(kind, server, false, text));
     }
 }

@@ -1,6 +1,7 @@
 package dev.drydock.sim.service.queue.kafka;
 
 import dev.drydock.engine.Timer;
+import dev.drydock.engine.balance.QueueWitness.Notice;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.sim.service.queue.cause.Reason;
 import dev.drydock.sim.service.queue.kafka.Member.Stage;
@@ -77,7 +78,7 @@ final class ClassicGroup extends Group {
         member.moves(Stage.JOINED);
         member.told = false;
         joined++;
-        begin(why);
+        begin(member, why);
     }
 
     @Override
@@ -85,22 +86,22 @@ final class ClassicGroup extends Group {
         joined -= member.stage() == Stage.JOINED ? 1 : 0;
         leader = member.equals(leader) ? null : leader;
         if (members.isEmpty()) {
-            kafka.parts.remark("the group is empty, because " + why);
+            remark(Notice.Kind.REBALANCE_ENDS, member, "the group is empty, because " + why);
             rebalancing = false;
             expiries.stopsWaiting();
             List.of(initialDelay, sync, timeout).forEach(Timer::cancel);
         } else {
             if (rebalancing) {
-                kafka.parts.remark(why);
+                remark(Notice.Kind.OTHER, member, why);
             }
-            begin(why);
+            begin(member, why);
         }
     }
 
-    private void begin(String why) {
+    private void begin(Member member, String why) {
         if (!rebalancing) {
             rebalancing = true;
-            rebalances(why);
+            rebalances(member, why);
             timeout.arm(kafka.spec.maxPollIntervalNanos());
             late().forEach(Member::awaitHeartbeat);
             answerSyncing(Stage.PREPARED);
@@ -177,7 +178,10 @@ final class ClassicGroup extends Group {
             member.moves(Stage.PREPARED);
         } else if (member.equals(leader)) {
             if (simulation.now() > 0) {
-                kafka.parts.remark("the rebalance ends with " + CountText.grouped(members.size(), "member"));
+                kafka.parts.remark(
+                        Notice.Kind.REBALANCE_ENDS,
+                        -1,
+                        "the rebalance ends with " + CountText.grouped(members.size(), "member"));
             }
             member.moves(Stage.GRANTED);
             answerSyncing(Stage.GRANTED);

@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.queue.kafka;
 
+import dev.drydock.engine.balance.QueueWitness.Notice;
 import dev.drydock.record.course.QueueStats;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.service.queue.cause.Reason;
@@ -130,7 +131,10 @@ abstract class Group {
         boolean returns = before != null && before.active;
         if (returns && !mayReplace(before)) {
             if (!consumer.equals(before.successor)) {
-                kafka.parts.remark(consumer.name() + " cannot join until the session under its name has expired");
+                kafka.parts.remark(
+                        Notice.Kind.OTHER,
+                        consumer.server().number(),
+                        consumer.name() + " cannot join until the session under its name has expired");
             }
             before.successor = consumer;
             return null;
@@ -145,7 +149,8 @@ abstract class Group {
             before.consumer.fenced = true;
         }
         if (returns) {
-            kafka.parts.remark(consumer.name() + " is back as a static member");
+            kafka.parts.remark(
+                    Notice.Kind.OTHER, consumer.server().number(), consumer.name() + " is back as a static member");
             members.set(members.indexOf(before), member);
             Reason trouble = before.trouble();
             replaces(member, before);
@@ -187,6 +192,7 @@ abstract class Group {
                             .anyMatch(other -> !other.equals(member)
                                     && other.consumer.identity().equals(name)));
         }
+        member.hasExpired = true;
         remove(member, member.trouble(), "the session of " + member.consumer.name() + " expired");
     }
 
@@ -216,12 +222,17 @@ abstract class Group {
         all.forEach(KafkaConsumer::wake);
     }
 
+    /** Notes an event that a member has caused. */
+    final void remark(Notice.Kind kind, Member member, String text) {
+        kafka.parts.remark(new Notice(kind, member.consumer.server().number(), member.hasExpired, text));
+    }
+
     /** Counts a rebalance, unless it only sets up the steady state in which a trial starts. */
-    final void rebalances(String why) {
+    final void rebalances(Member member, String why) {
         if (simulation.now() > 0) {
             kafka.parts.ledger().stats().count(QueueStats.Event.REBALANCE, simulation.now());
             kafka.parts.ledger().causes().rebalances(reason);
-            kafka.parts.remark("a rebalance begins, because " + why);
+            remark(Notice.Kind.REBALANCE_BEGINS, member, "a rebalance begins, because " + why);
         }
     }
 

@@ -46,7 +46,7 @@ final class IncrementalGroup extends Group {
     void left(Member member, String why) {
         long now = simulation.now();
         if (!change.isArmed() || now > changed) {
-            rebalances(why);
+            rebalances(member, why);
         }
         changed = now;
         if (!change.isArmed()) {

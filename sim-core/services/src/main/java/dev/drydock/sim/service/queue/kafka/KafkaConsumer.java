@@ -1,6 +1,7 @@
 package dev.drydock.sim.service.queue.kafka;
 
 import dev.drydock.engine.Timer;
+import dev.drydock.engine.balance.QueueWitness.Notice;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Outcome;
 import dev.drydock.sim.Simulation;
@@ -330,7 +331,7 @@ final class KafkaConsumer extends Consumer {
             Reason why = froze ? Reason.FROZEN : lateness(member);
             String event = name() + " did not poll within maxPollInterval";
             if (spec.groupInstanceId()) {
-                parts.remark(event + ", and stops its heartbeats");
+                parts.remark(Notice.Kind.OTHER, server().number(), event + ", and stops its heartbeats");
                 member.lapse(why);
             } else {
                 kafka.group.remove(member, why, event);

@@ -31,6 +31,9 @@ final class Member {
     boolean away;
     /** A consumer of the same name that has to wait for its end; null for none. */
     KafkaConsumer successor;
+
+    /** Whether it is removed because its session has expired. */
+    boolean hasExpired;
     /** False once the coordinator has removed it. */
     boolean active = true;
     /** Whether it has learned of a change by a heartbeat, on which it acts in its next poll. */

@@ -1,6 +1,7 @@
 package dev.drydock.sim.service.queue.rabbitmq;
 
 import dev.drydock.engine.Timer;
+import dev.drydock.engine.balance.QueueWitness.Notice;
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.service.queue.BrokerLatency;
@@ -311,7 +312,8 @@ final class Channel extends Entity {
         if (consumer != null) {
             endsFor(trouble() == null ? Reason.ACK_TIMEOUT : trouble());
         }
-        broker.parts.remark("the broker closes the channel of " + name + ": " + why);
+        broker.parts.remark(
+                Notice.Kind.CHANNEL_CLOSED, server.number(), "the broker closes the channel of " + name + ": " + why);
         close("the broker closed its consumer's channel: " + why);
     }
 
@@ -403,7 +405,10 @@ final class Channel extends Entity {
         int row = oldest();
         for (; row >= 0 && broker.deliveries.deadline(row) <= simulation.now(); row = oldest()) {
             if (subscribed) {
-                broker.parts.remark("the broker cancels " + name + ": no acknowledgement within consumer_timeout");
+                broker.parts.remark(
+                        Notice.Kind.OTHER,
+                        server.number(),
+                        "the broker cancels " + name + ": no acknowledgement within consumer_timeout");
                 cancel();
             }
             if (forgotten.isEmpty()) {
