@@ -57,31 +57,21 @@ record FailureText(Subject<?, ?, ?> subject, Failure failure, int steps) {
     /** @param completeSearch the command of the search that fits a random story */
     ExploreJson.Violation json(Optional<String> completeSearch) {
         return new ExploreJson.Violation(
-                failure.law(),
-                failure.violation().substring(failure.law().length() + 1).strip(),
-                steps,
-                subject.script(failure),
-                stuck(),
-                seenByClients(),
-                completeSearch);
+                failure.law(), failure.how(), steps, subject.script(failure), stuck(), seenByClients(), completeSearch);
     }
 
     private Optional<String> stuck() {
-        if (failure.violation().contains(FairEnding.NO_ANSWER)) {
-            return Optional.of("retries");
-        }
-        if (failure.violation().endsWith(FairEnding.NO_READ)) {
-            return Optional.of("reads");
-        }
-        return Optional.of("writes").filter(any -> failure.violation().endsWith(FairEnding.NO_PROGRESS));
+        return failure.stuck() == Failure.Stuck.NONE
+                ? Optional.empty()
+                : Optional.of(Transcript.word(failure.stuck().name()));
     }
 
     private String stuckNodes() {
         Group<?, ?> group = withoutLaws(subject.spec());
-        if (failure.violation().contains(FairEnding.NO_ANSWER)) {
+        if (failure.stuck() == Failure.Stuck.RETRIES) {
             FairEnding.waitingClient(group);
         } else {
-            FairEnding.obstacle(group, failure.violation().contains(FairEnding.NO_READ));
+            FairEnding.obstacle(group, failure.stuck() == Failure.Stuck.READS);
         }
         return IntStream.rangeClosed(1, group.size())
                 .mapToObj(number -> describe(group.node(number)))

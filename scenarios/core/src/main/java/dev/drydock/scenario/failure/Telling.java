@@ -2,14 +2,19 @@ package dev.drydock.scenario.failure;
 
 import dev.drydock.check.schedule.Action;
 import dev.drydock.check.schedule.Channels;
+import dev.drydock.check.schedule.Deed;
 import dev.drydock.check.schedule.Event;
 import dev.drydock.check.schedule.Failure;
 import dev.drydock.check.schedule.Group;
+import dev.drydock.check.schedule.Transcript;
 import dev.drydock.check.schedule.Word;
+import dev.drydock.check.schedule.guided.DueTimeout;
 import dev.drydock.protocol.Administration;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.CommandText;
 import dev.drydock.protocol.Message;
+import dev.drydock.protocol.Note;
+import dev.drydock.protocol.Role;
 import dev.drydock.record.ShortStory;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.wording.Quantities;
@@ -18,25 +23,19 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.BiConsumer;
 
 /** Says in plain words what each event of a failure does. */
 public final class Telling<M extends Message> {
     private static final int LONGEST_MESSAGE = 70;
     private static final String INDENT = "    ";
     private static final int COLUMNS = 76;
-    private static final Pattern NODE_DOES = Pattern.compile("  (n\\d+) (.*)", Pattern.DOTALL);
-    private static final Pattern ANSWERS =
-            Pattern.compile("answers (?:read|write) (\\d+)\\.\\d+: (.*)", Pattern.DOTALL);
 
     private final Group<?, M> group;
     private final List<ClientRequest> requests = new ArrayList<>();
-    private final List<String> transcript = new ArrayList<>();
 
     private Telling(Group<?, M> group) {
         this.group = group;
-        group.transcribe(transcript::add);
     }
 
     /**
@@ -71,29 +70,28 @@ public final class Telling<M extends Message> {
 
     private String perform(Event event, String command) {
         StringBuilder text = new StringBuilder(cause(event, command)).append('.');
-        transcript.clear();
+        List<String> effects = new ArrayList<>();
+        BiConsumer<String, String> tell = event instanceof Action.StartAll
+                ? (who, effect) -> text.append(" " + who + " " + effect + ".")
+                : (who, effect) -> effects.add(effect);
+        group.onDeed((node, deed) -> {
+            if (matters(deed, event instanceof Action.StartAll || event instanceof Action.Start)) {
+                tell.accept(node.toString(), effect(deed));
+            }
+        });
         try {
             event.perform(group);
         } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
-            transcript.add("  n0 throws an exception");
-        }
-        List<String> effects = new ArrayList<>();
-        boolean starts = event instanceof Action.StartAll || event instanceof Action.Start;
-        for (String line : transcript) {
-            Matcher does = NODE_DOES.matcher(line);
-            if (does.matches() && matters(does.group(2), starts)) {
-                String effect = effect(does.group(2));
-                if (event instanceof Action.StartAll) {
-                    text.append(' ').append(does.group(1).replace("n0", "One") + " " + effect + ".");
-                } else {
-                    effects.add(effect);
-                }
-            }
+            tell.accept("One", "throws an exception");
         }
         if (!effects.isEmpty()) {
-            String subject = event instanceof Action.Ask ask
-                    ? "n" + ask.node()
-                    : command.startsWith("timeout ") || command.startsWith("sync ") ? command.split(" ", -1)[1] : "It";
+            String subject = switch (event) {
+                case Action.Ask it -> "n" + it.node();
+                case Action.Timeout it -> "n" + it.node();
+                case DueTimeout it -> "n" + it.node();
+                case Action.Sync it -> "n" + it.node();
+                default -> "It";
+            };
             String last = effects.removeLast();
             text.append(' ')
                     .append(subject + " " + String.join(", ", effects) + (effects.isEmpty() ? "" : " and ") + last
@@ -102,18 +100,26 @@ public final class Telling<M extends Message> {
         return text.toString();
     }
 
-    private static boolean matters(String effect, boolean starts) {
-        return !effect.matches("(?s)(persists|replaces its journal|follows) .*")
-                && !(starts && effect.matches("(is follower|knows the members) .*"));
+    private static boolean matters(Deed deed, boolean starts) {
+        if (!(deed instanceof Deed.Notes(Note note))) {
+            return !(deed instanceof Deed.Persists);
+        }
+        return switch (note) {
+            case Note.LeaderKnown it -> false;
+            case Note.RoleChanged it -> !starts || it.role() != Role.FOLLOWER;
+            case Note.MembersChanged it -> !starts;
+            case Note.Remark it -> true;
+        };
     }
 
-    private static String effect(String line) {
-        Matcher answers = ANSWERS.matcher(line);
-        if (answers.matches()) {
-            return "answers client " + answers.group(1) + " \"" + answers.group(2) + "\"";
-        }
-        return line.replaceFirst("^applies (\\d+) (?:.*:)?\\?$", "applies a read as entry $1")
-                .replaceFirst("^applies (\\d+) (.*)", "applies $2 as entry $1");
+    private static String effect(Deed deed) {
+        return switch (deed) {
+            case Deed.Answers it -> "answers client " + it.request().session() + " \"" + it.answer() + "\"";
+            case Deed.Applies it ->
+                "applies " + (it.command().readOnly() ? "a read" : Transcript.of(it.command())) + " as entry "
+                        + it.index();
+            default -> deed.text();
+        };
     }
 
     private String cause(Event event, String command) {
@@ -140,7 +146,9 @@ public final class Telling<M extends Message> {
             case Event.Cut it -> "The link from n" + it.from() + " to n" + it.to() + " is cut";
             case Event.UseChannels it -> channels(it.channels());
             case Event.DropAll it -> "All messages in flight are lost";
-            default -> command.replaceFirst("^timeout (\\S+) (\\S+)$", "The $2 timer of $1 fires");
+            case Action.Timeout it -> "The " + Transcript.of(it.timer()) + " timer of n" + it.node() + " fires";
+            case DueTimeout it -> cause(new Action.Timeout(it.node(), it.timer()), command);
+            default -> command;
         };
     }
 

@@ -1,5 +1,6 @@
 package dev.drydock.player.own;
 
+import dev.drydock.check.schedule.Breach;
 import dev.drydock.check.schedule.Group;
 import dev.drydock.protocol.InputException;
 import dev.drydock.report.wording.Words;
@@ -136,10 +137,8 @@ final class Conditions {
                         .findFirst()
                         .orElseThrow(() ->
                                 new InputException("there is no law '" + given + "'" + Nearest.hint(given, laws)));
-        Supplier<List<String>> broken = () -> group.violations().stream()
-                .map(violation -> violation.substring(0, violation.indexOf(':')))
-                .distinct()
-                .toList();
+        Supplier<List<String>> broken =
+                () -> group.breaches().stream().map(Breach::law).distinct().toList();
         return new Condition(
                 (law.isEmpty() ? "a law" : law) + " is broken",
                 law.isEmpty() ? "no law is broken" : law + " is not broken",

@@ -1,5 +1,6 @@
 package dev.drydock.player.own;
 
+import dev.drydock.check.schedule.Breach;
 import dev.drydock.check.schedule.FairEnding;
 import dev.drydock.player.own.ClientCalls.Call;
 import dev.drydock.protocol.Command;
@@ -21,7 +22,8 @@ final class Recovery {
         try {
             if (replicated == Replicated.WORDS) {
                 return FairEnding.obstacle(stage.group(), true)
-                        .or(() -> FairEnding.waitingClient(quiet(copies.get()).group()));
+                        .or(() -> FairEnding.waitingClient(quiet(copies.get()).group()))
+                        .map(Breach::how);
             } else if (!acknowledges(stage, replicated)) {
                 return Optional.of(FairEnding.NO_PROGRESS);
             }

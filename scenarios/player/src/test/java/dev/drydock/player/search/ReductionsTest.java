@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.check.explore.Exploration;
 import dev.drydock.check.schedule.Action;
+import dev.drydock.check.schedule.Breach;
 import dev.drydock.check.schedule.Dice;
 import dev.drydock.check.schedule.Event;
 import dev.drydock.check.schedule.Group;
-import dev.drydock.check.schedule.Reducer;
 import dev.drydock.check.schedule.Word;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Message;
@@ -168,7 +168,7 @@ class ReductionsTest {
                         .ifPresent(event -> used.merge(kind, 1, Integer::sum));
             }
         }
-        return group.violations().stream().findFirst().map(Reducer::lawOf);
+        return group.breaches().stream().findFirst().map(Breach::law);
     }
 
     private static void free(Group<?, ?> group, int node, Dice dice) {

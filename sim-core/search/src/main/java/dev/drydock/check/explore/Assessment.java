@@ -86,7 +86,7 @@ final class Assessment {
     private Verdict verdict(String law, Exploration.End end, Findings findings) {
         Exploration.Violation violation = findings.violations.get(law);
         if (violation != null) {
-            return Verdict.broken(law, violation.failure().violation().substring(law.length() + 2));
+            return Verdict.broken(law, violation.failure().how());
         } else if (unsearchable.containsKey(law)) {
             return Verdict.notChecked(law, "it cannot be searched, because " + unsearchable.get(law));
         }

@@ -2,7 +2,6 @@ package dev.drydock.check.explore;
 
 import dev.drydock.check.schedule.ClientLaws;
 import dev.drydock.check.schedule.Group;
-import dev.drydock.check.schedule.Reducer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -47,14 +46,14 @@ interface Observer<S> {
         @Override
         public Instance<S> fresh() {
             List<String> broken = new ArrayList<>();
-            ClientLaws laws = new ClientLaws(broken::add, isLog);
+            ClientLaws laws = new ClientLaws((law, how) -> broken.add(law), isLog);
             return new Instance<>() {
                 @Override
                 public String see(Sight<S> sight) {
                     if (sight instanceof Sight.OfClients<S> ofClients) {
                         ofClients.call().accept(laws);
                     }
-                    return broken.isEmpty() ? null : Reducer.lawOf(broken.getFirst());
+                    return broken.isEmpty() ? null : broken.getFirst();
                 }
 
                 @Override

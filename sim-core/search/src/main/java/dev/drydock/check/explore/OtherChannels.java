@@ -11,7 +11,12 @@ record OtherChannels(Channels searched, Channels assumed) {
 
     Failure stated(Failure failure) {
         return new Failure(
-                failure.law(), failure.violation(), failure.members(), failure.spares(), stated(failure.events()));
+                failure.law(),
+                failure.violation(),
+                failure.members(),
+                failure.spares(),
+                stated(failure.events()),
+                failure.stuck());
     }
 
     /** Returns events that begin by choosing the channels, if those differ. */

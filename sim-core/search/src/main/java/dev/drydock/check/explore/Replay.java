@@ -1,9 +1,11 @@
 package dev.drydock.check.explore;
 
 import dev.drydock.check.schedule.Action;
+import dev.drydock.check.schedule.Breach;
 import dev.drydock.check.schedule.Envelope;
 import dev.drydock.check.schedule.Event;
 import dev.drydock.check.schedule.Failure;
+import dev.drydock.check.schedule.FairEnding;
 import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.PlainGroups;
 import dev.drydock.check.schedule.Reducer;
@@ -72,13 +74,13 @@ final class Replay<S, M extends Message> {
     Exploration.Violation violation(String law, List<Integer> numbers, int renaming) {
         List<Move> way = moves(numbers, renaming);
         List<Event> events = new ArrayList<>();
-        String violation = brokenBy(group -> perform(way, group, events)).stream()
-                .filter(each -> each.startsWith(law + ":"))
+        Breach breach = brokenBy(group -> perform(way, group, events)).stream()
+                .filter(each -> each.law().equals(law))
                 .findFirst()
                 .orElseThrow(() -> new InputException("this protocol cannot be searched: a schedule broke " + law
                         + ", but not when it was repeated; the protocol and its laws must be deterministic, states must"
                         + " be immutable, and a law must keep its memory in fields that are not transient"));
-        return violation(law, violation, way, events);
+        return violation(breach, way, events);
     }
 
     /** Returns the violation by these moves and the moves of their {@link Ending}, reduced in a group of the same size. */
@@ -95,7 +97,7 @@ final class Replay<S, M extends Message> {
                 })
                 .stream()
                 .findFirst()
-                .map(Reducer::lawOf)
+                .map(Breach::law)
                 .orElseThrow(() -> Purity.refusal("it failed while its progress was checked, but not when the schedule"
                         + " was repeated; use no clock, no random numbers and no field of the protocol that changes"));
         Failure reduced = new Reducer((members, spares) -> group(), law)
@@ -106,15 +108,15 @@ final class Replay<S, M extends Message> {
     }
 
     /** Returns the exception that a schedule throws in a new group, and the violations. */
-    private List<String> brokenBy(Consumer<Group<S, M>> schedule) {
+    private List<Breach> brokenBy(Consumer<Group<S, M>> schedule) {
         Group<S, M> group = group();
-        List<String> broken = new ArrayList<>();
+        List<Breach> broken = new ArrayList<>();
         try {
             schedule.accept(group);
         } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
-            broken.add(ThrowSite.describe(thrown));
+            broken.add(Breach.of(thrown));
         }
-        broken.addAll(group.violations());
+        broken.addAll(group.breaches());
         return broken;
     }
 
@@ -122,34 +124,33 @@ final class Replay<S, M extends Message> {
      * Tries an ending with real durations after these moves, and returns a violation if it makes no progress. The group
      * checks no law there, since it is beyond the bounds.
      */
-    Optional<Exploration.Violation> stuck(List<Integer> numbers, Function<Group<?, ?>, Optional<String>> ending) {
+    Optional<Exploration.Violation> stuck(List<Integer> numbers, Function<Group<?, ?>, Optional<Breach>> ending) {
         List<Move> way = moves(numbers, 0);
         List<Event> events = new ArrayList<>();
-        Optional<String> how = whyStuck(way, events, ending);
+        Optional<Breach> how = whyStuck(way, events, ending);
         for (int again = 0; how.isPresent() && again < REPETITIONS; again++) {
             if (!whyStuck(way, new ArrayList<>(), ending).equals(how)) {
                 throw Purity.refusal("it got stuck, but not in the same way when the schedule was repeated; use no"
                         + " clock, no random numbers and no field of the protocol that changes");
             }
         }
-        return how.map(text -> violation(Exploration.PROGRESS, Exploration.PROGRESS + ": " + text, way, events));
+        return how.map(breach -> violation(breach, way, events));
     }
 
-    private Optional<String> whyStuck(
-            List<Move> way, List<Event> events, Function<Group<?, ?>, Optional<String>> ending) {
+    private Optional<Breach> whyStuck(
+            List<Move> way, List<Event> events, Function<Group<?, ?>, Optional<Breach>> ending) {
         Group<S, M> group = group();
         perform(way, group, events);
         perform(new Event.DropAll(), group, events);
         try {
             return ending.apply(group);
         } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
-            return Optional.of("once all nodes run and no message is lost, the group fails with " + thrown
-                    + ThrowSite.suffix(thrown));
+            return Optional.of(FairEnding.failsWith(thrown + ThrowSite.suffix(thrown)));
         }
     }
 
-    private Exploration.Violation violation(String law, String text, List<Move> way, List<Event> events) {
-        Failure failure = new Failure(law, text, task.bounds.get(Bound.MEMBERS), task.bounds.get(Bound.SPARES), events);
+    private Exploration.Violation violation(Breach breach, List<Move> way, List<Event> events) {
+        Failure failure = breach.after(task.bounds.get(Bound.MEMBERS), task.bounds.get(Bound.SPARES), events);
         return new Exploration.Violation(
                 channels.stated(failure), way.size(), way.stream().anyMatch(Move::readsClock), false);
     }

@@ -51,9 +51,9 @@ public final class StoryBounds {
         int corruptions = count(commands, "corrupt");
         // Progress is checked only in a world with writes, and that of reads only in one with reads.
         boolean isStuck = failure.law().equals(FairEnding.LAW);
-        int reads = failure.violation().endsWith(FairEnding.NO_READ) ? 1 : 0;
+        int reads = failure.stuck() == Failure.Stuck.READS ? 1 : 0;
         // So is that of waiting clients only in one with retries.
-        int retries = failure.violation().contains(FairEnding.NO_ANSWER) ? 1 : 0;
+        int retries = failure.stuck() == Failure.Stuck.RETRIES ? 1 : 0;
         int duplicates =
                 own.get(Bound.DUPLICATES) == SearchBounds.ANY ? SearchBounds.ANY : count(commands, "duplicate-one");
         return own.with(Bound.MEMBERS, failure.members())

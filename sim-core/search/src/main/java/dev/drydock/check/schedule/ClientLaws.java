@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /**
  * Judges the replies to clients, in every kind of search and in scripts. Requests, answers, refusals and redirections form
@@ -58,14 +58,14 @@ public final class ClientLaws {
     private final transient Map<RequestId, ClientCall> calls = new TreeMap<>(BY_ID);
     private final transient Map<Long, Client> clients = new TreeMap<>();
     private final transient TreeSet<RequestId> acknowledgedWrites = new TreeSet<>(BY_ID);
-    private final transient Consumer<String> violations;
+    private final transient BiConsumer<String, String> violations;
     private transient long lastReader;
     private transient int answeredReads;
     private transient boolean refusedRead;
     private transient boolean skims;
 
     /** Starts to watch a run, and reports each violation as a law and a sentence. */
-    public ClientLaws(Consumer<String> violations, boolean isLog) {
+    public ClientLaws(BiConsumer<String, String> violations, boolean isLog) {
         this.violations = violations;
         log = isLog ? new LogLaws(violations) : null;
     }
@@ -163,8 +163,7 @@ public final class ClientLaws {
         log.applying(request);
         ClientCall call = calls.get(request.id());
         if (call != null && call.hasFailed() && call.request.equals(request)) {
-            violations.accept(
-                    WRITES + ": " + call.failure() + ", which promises that it has no effect, but it is applied");
+            violations.accept(WRITES, call.failure() + ", which promises that it has no effect, but it is applied");
         }
     }
 
@@ -223,7 +222,7 @@ public final class ClientLaws {
         }
         if (log != null && !unknownPast && log.tookEffect(call.request)) {
             violations.accept(
-                    WRITES + ": " + call.failure() + ", which promises that it has no effect, but it had been applied");
+                    WRITES, call.failure() + ", which promises that it has no effect, but it had been applied");
         } else {
             judge(call);
         }
@@ -253,7 +252,7 @@ public final class ClientLaws {
         endWait(call);
         Optional<String> contradiction = contradiction(call, result);
         if (contradiction.isPresent()) {
-            violations.accept(law(call) + ": " + contradiction.get());
+            violations.accept(law(call), contradiction.get());
             return;
         }
         keys.get(call.request.command().touches()).answered(call, result, checkedByLog);
@@ -291,7 +290,7 @@ public final class ClientLaws {
     private void judge(ClientCall call) {
         KeyCalls history = keys.get(call.request.command().touches());
         if (!skims || !history.looksRight(call)) {
-            history.violation(unknownPast).ifPresent(sentence -> violations.accept(law(call) + ": " + sentence));
+            history.violation(unknownPast).ifPresent(sentence -> violations.accept(law(call), sentence));
         }
     }
 

@@ -47,9 +47,9 @@ public record Counterexample(String law, String violation, List<Action> actions)
             } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
                 return Optional.of(shrink(groups, schedule.actions(), Reducer.lawOf(thrown)));
             }
-            return group.violations().stream()
+            return group.breaches().stream()
                     .findFirst()
-                    .map(violation -> shrink(groups, schedule.actions(), Reducer.lawOf(violation)));
+                    .map(violation -> shrink(groups, schedule.actions(), violation.law()));
         }
     }
 

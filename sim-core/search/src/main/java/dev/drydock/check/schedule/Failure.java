@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
  * @param events all of them are possible, and the last one breaks the law; after the last one, a group that
  *     breaks {@link FairEnding#LAW} is stuck
  */
-public record Failure(String law, String violation, int members, int spares, List<Event> events) {
+public record Failure(String law, String violation, int members, int spares, List<Event> events, Stuck stuck) {
     /** Begins the line that marks a script as a regression test; the name of the law follows. */
     public static final String REGRESSION = "# regression: ";
 
@@ -31,8 +31,27 @@ public record Failure(String law, String violation, int members, int spares, Lis
 
     private static final int COLUMNS = 76;
 
+    /** What a group that makes no progress leaves unanswered. */
+    public enum Stuck {
+        /** It breaks another law, or throws an exception. */
+        NONE,
+        WRITES,
+        READS,
+        RETRIES
+    }
+
     public Failure {
         events = List.copyOf(events);
+    }
+
+    /** Creates a failure in which nothing is known to be stuck. */
+    public Failure(String law, String violation, int members, int spares, List<Event> events) {
+        this(law, violation, members, spares, events, Stuck.NONE);
+    }
+
+    /** Returns how the law was broken: the violation without the law. */
+    public String how() {
+        return violation.substring(law.length() + 1).strip();
     }
 
     /**

@@ -37,9 +37,6 @@ public final class FairEnding {
     /** Describes a violation of {@link #LAW} by a group that does acknowledge writes. */
     public static final String NO_READ = "from here on no new read is answered" + ALTHOUGH;
 
-    /** Is part of the description of a violation of {@link #LAW} by a group that leaves a client waiting. */
-    public static final String NO_ANSWER = "gets no answer while it keeps retrying at every node";
-
     private final Group<?, ?> group;
 
     /** Null if the events are not listed. */
@@ -56,40 +53,40 @@ public final class FairEnding {
      *
      * @param reads false to ask only for the write, as also happens if the protocol serves no reads
      */
-    public static Optional<String> obstacle(Group<?, ?> group, boolean reads) {
+    public static Optional<Breach> obstacle(Group<?, ?> group, boolean reads) {
         return new FairEnding(group, null).obstacle(reads);
     }
 
     /** Like {@link #obstacle(Group, boolean)}, and adds each event to a list just before it happens. */
-    public static Optional<String> obstacle(Group<?, ?> group, boolean reads, List<Event> events) {
+    public static Optional<Breach> obstacle(Group<?, ?> group, boolean reads, List<Event> events) {
         return new FairEnding(group, events).obstacle(reads);
     }
 
-    private Optional<String> obstacle(boolean reads) {
-        Optional<String> usual = obstacle(reads, Word::write, Word.read(), FIRST_CLIENT);
+    private Optional<Breach> obstacle(boolean reads) {
+        Optional<Breach> usual = obstacle(reads, Word::write, Word.read(), FIRST_CLIENT);
         if (usual.isPresent()) {
             return usual;
         }
         long first = FIRST_CLIENT;
         for (String key : group.laws().keys()) {
             first += 2 * MAX_ROUNDS;
-            Optional<String> how = key.equals(Word.read().part())
+            Optional<Breach> how = key.equals(Word.read().part())
                     ? Optional.empty()
                     : obstacle(reads, text -> Word.write(key + ":" + text), Word.read(key), first);
             if (how.isPresent()) {
-                return Optional.of(how.get() + "; this is about the key " + key);
+                return Optional.of(how.get().continued("; this is about the key " + key));
             }
         }
         return Optional.empty();
     }
 
     /** @param first the number of the first new client */
-    private Optional<String> obstacle(boolean reads, Function<String, Command> write, Command read, long first) {
+    private Optional<Breach> obstacle(boolean reads, Function<String, Command> write, Command read, long first) {
         if (!acknowledges(write, MAX_ROUNDS, first)) {
-            return Optional.of(NO_PROGRESS);
+            return Optional.of(new Breach(LAW, NO_PROGRESS, Failure.Stuck.WRITES));
         }
         return reads && group.style().servesReads() && !answers(read, MAX_ROUNDS, first + MAX_ROUNDS)
-                ? Optional.of(NO_READ)
+                ? Optional.of(new Breach(LAW, NO_READ, Failure.Stuck.READS))
                 : Optional.empty();
     }
 
@@ -97,13 +94,19 @@ public final class FairEnding {
      * Returns which client of a group waits for ever if no new request comes; empty if each gets a result or a refusal. A new
      * request could release it, so this needs a group that has had no other ending.
      */
-    public static Optional<String> waitingClient(Group<?, ?> group) {
+    public static Optional<Breach> waitingClient(Group<?, ?> group) {
         FairSteps run = new FairSteps(group);
         run.endFaults();
         return run.retry(group.laws()::waiting).stream()
                 .findFirst()
                 .map(request -> "from here on the client of '" + CommandText.request(RealCommands.of(request.command()))
-                        + "' " + NO_ANSWER + ALTHOUGH);
+                        + "' gets no answer while it keeps retrying at every node" + ALTHOUGH)
+                .map(how -> new Breach(LAW, how, Failure.Stuck.RETRIES));
+    }
+
+    /** Returns the breach by a group that throws this exception in its ending. */
+    public static Breach failsWith(String exception) {
+        return new Breach(LAW, "once all nodes run and no message is lost, the group fails with " + exception);
     }
 
     /** Returns true if a group that replicates {@link Word}s acknowledges a new write. */

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -55,6 +56,7 @@ public final class Group<S, M extends Message> {
     private final FairSteps fair = new FairSteps(this);
     private Optional<Consumer<String>> transcript = Optional.empty();
 
+    private Optional<BiConsumer<NodeId, Deed>> deeds = Optional.empty();
     private long nowNanos;
     private long longestTimerNanos;
 
@@ -125,6 +127,11 @@ public final class Group<S, M extends Message> {
         transcript = Optional.of(lines);
     }
 
+    /** Reports what each node does from now on. */
+    public void onDeed(BiConsumer<NodeId, Deed> observer) {
+        deeds = Optional.of(observer);
+    }
+
     /** Reports all further events to a witness. The time that it sees begins here; each event takes a millisecond. */
     public void watch(Witness witness, long fromNanos) {
         reports().witness(witness, fromNanos);
@@ -186,6 +193,11 @@ public final class Group<S, M extends Message> {
 
     /** The violations so far, each as a law and a sentence; for each event, the protocol's invariants come first. */
     public List<String> violations() {
+        return breaches().stream().map(Breach::text).toList();
+    }
+
+    /** The {@link #violations} as values. */
+    public List<Breach> breaches() {
         return steps.violations().all();
     }
 
@@ -463,7 +475,12 @@ public final class Group<S, M extends Message> {
                 });
     }
 
-    void say(Supplier<String> line) {
+    void did(NodeId node, Supplier<Deed> deed) {
+        deeds.ifPresent(observer -> observer.accept(node, deed.get()));
+        say(() -> "  " + node + " " + deed.get().text());
+    }
+
+    private void say(Supplier<String> line) {
         transcript.ifPresent(lines -> lines.accept(line.get()));
     }
 

@@ -47,7 +47,7 @@ public final class GroupNode<S, M extends Message> {
     private final NodeId id;
     private final boolean spare;
     private final List<ClientRequest> applied = new ArrayList<>();
-    private final List<String> answers = new ArrayList<>();
+    private final List<Deed.Answers> answers = new ArrayList<>();
     private final Deque<Input<M>> persisted = new ArrayDeque<>();
     private final Deque<Supplier<Input<M>>> asked = new ArrayDeque<>();
     private final NodeClock clock = new NodeClock(0, 0);
@@ -71,8 +71,10 @@ public final class GroupNode<S, M extends Message> {
         public void restore(Bytes snapshot) {
             super.restore(snapshot);
             applied.clear();
-            say(() -> "restores a snapshot of "
-                    + parts().values().stream().mapToInt(List::size).sum() + " commands");
+            group.did(
+                    id,
+                    () -> new Deed.Other("restores a snapshot of "
+                            + parts().values().stream().mapToInt(List::size).sum() + " commands"));
             parts().forEach((part, writes) -> group.laws().applied(id, part, writes, 0));
         }
     }
@@ -160,7 +162,15 @@ public final class GroupNode<S, M extends Message> {
 
     /** All answers to clients, such as {@code write 3.1: done}, including those before crashes. */
     public List<String> answers() {
-        return List.copyOf(answers);
+        return answers.stream().map(Deed.Answers::line).toList();
+    }
+
+    /** Returns its first answer to a request, such as {@code done}. */
+    public Optional<String> answerTo(RequestId request) {
+        return answers.stream()
+                .filter(each -> each.request().equals(request))
+                .map(Deed.Answers::answer)
+                .findFirst();
     }
 
     /** The durable records in the node's journal. */
@@ -213,7 +223,7 @@ public final class GroupNode<S, M extends Message> {
     void endStep() {
         halted = Optional.ofNullable(gate.endStep());
         halted.ifPresent(reason -> {
-            say(() -> "halts: " + reason);
+            group.did(id, () -> new Deed.Other("halts: " + reason));
             crash(Kind.HALTED, reason);
         });
     }
@@ -258,28 +268,26 @@ public final class GroupNode<S, M extends Message> {
     }
 
     private void answer(RequestId request, String text) {
-        String line = Transcript.of(request) + ": " + text;
-        answers.add(line);
-        say(() -> "answers " + line);
-    }
-
-    private void say(Supplier<String> what) {
-        group.say(() -> "  " + id + " " + what.get());
+        Deed.Answers deed = new Deed.Answers(request, text);
+        answers.add(deed);
+        group.did(id, () -> deed);
     }
 
     /** Connects the node to its group, and writes its actions to the transcript. */
     private final class World implements NodeWorld<M> {
         @Override
         public long append(JournalRecord record) {
-            say(() -> "persists " + group.words().record(record));
+            group.did(id, () -> new Deed.Persists("persists " + group.words().record(record)));
             journal.append(record, group.origins().next(id.number(), 0));
             return journal.written();
         }
 
         @Override
         public long replace(List<JournalRecord> records) {
-            say(() -> "replaces its journal by "
-                    + records.stream().map(group.words()::record).collect(Collectors.joining("; ", "[", "]")));
+            group.did(
+                    id,
+                    () -> new Deed.Persists("replaces its journal by "
+                            + records.stream().map(group.words()::record).collect(Collectors.joining("; ", "[", "]"))));
             journal.replace(List.copyOf(records), group.origins().next(id.number(), 0));
             return journal.written();
         }
@@ -335,7 +343,7 @@ public final class GroupNode<S, M extends Message> {
             if (input instanceof Input.Persisted<M>) {
                 persisted.add(input);
             } else {
-                say(() -> "takes a snapshot");
+                group.did(id, () -> new Deed.Other("takes a snapshot"));
                 asked.add(() -> input);
             }
         }
@@ -360,7 +368,7 @@ public final class GroupNode<S, M extends Message> {
             applied.add(request);
             group.laws().applying(request);
             group.reports().tell((witness, now) -> witness.applied(now, id, index, request));
-            say(() -> "applies " + index + " " + Transcript.of(request.command()));
+            group.did(id, () -> new Deed.Applies(index, request.command()));
         }
 
         @Override
@@ -369,7 +377,7 @@ public final class GroupNode<S, M extends Message> {
                 role = Optional.of(changed);
             }
             group.reports().tell((witness, now) -> witness.noted(now, id, note));
-            say(() -> Transcript.of(note));
+            group.did(id, () -> new Deed.Notes(note));
         }
     }
 }

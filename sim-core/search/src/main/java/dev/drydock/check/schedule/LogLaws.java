@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /**
  * The laws of a replicated log, each for one part of the state at a time. They know the place of every write, so they find
@@ -39,9 +39,9 @@ final class LogLaws {
     /** By the text of a write, the requests that asked for it. Several clients may write the same. */
     private final Map<String, List<ClientRequest>> writers = new TreeMap<>();
 
-    private final transient Consumer<String> violations;
+    private final transient BiConsumer<String, String> violations;
 
-    LogLaws(Consumer<String> violations) {
+    LogLaws(BiConsumer<String, String> violations) {
         this.violations = violations;
     }
 
@@ -79,9 +79,12 @@ final class LogLaws {
                 common.add(held.get(place));
                 checkOnce(node, held.get(place), common);
             } else if (!common.get(place).equals(held.get(place))) {
-                violations.accept(ONE_ORDER + ": " + node + " applied " + held.get(place) + " as number " + (place + 1)
-                        + (part.equals(Word.read().part()) ? "" : " of " + part) + ", where " + common.get(place)
-                        + " had been applied");
+                violations.accept(
+                        ONE_ORDER,
+                        node + " applied " + held.get(place) + " as number " + (place + 1)
+                                + (part.equals(Word.read().part()) ? "" : " of " + part) + ", where "
+                                + common.get(place)
+                                + " had been applied");
                 return;
             }
         }
@@ -95,8 +98,10 @@ final class LogLaws {
         }
         // The requests behind a prepared snapshot are unknown.
         if (asked > 0 && times > asked) {
-            violations.accept(EXACTLY_ONCE + ": " + node + " applied " + write + " " + times + " times, but only "
-                    + CountText.of(asked, "request") + " asked for it");
+            violations.accept(
+                    EXACTLY_ONCE,
+                    node + " applied " + write + " " + times + " times, but only " + CountText.of(asked, "request")
+                            + " asked for it");
         }
     }
 
@@ -116,8 +121,9 @@ final class LogLaws {
         int before = owed.getOrDefault(request.id(), 0);
         int seen = readBefore.getOrDefault(request.id(), 0);
         if (writes < Math.max(before, seen)) {
-            violations.accept((request.command().readOnly() ? ClientLaws.READS : ClientLaws.WRITES) + ": "
-                    + (request.command() instanceof KeyValueCommand command
+            violations.accept(
+                    (request.command().readOnly() ? ClientLaws.READS : ClientLaws.WRITES),
+                    (request.command() instanceof KeyValueCommand command
                             ? missed(command, client, writes, before, seen)
                             : counted(writes, before, seen)));
         }
@@ -131,7 +137,9 @@ final class LogLaws {
             return counted(writes, before, seen);
         }
         return "client " + client + "'s "
-                + (command.readOnly() ? CommandText.brief(command).replace("read ", "read of ") : "compare-and-set")
+                + (command.readOnly()
+                        ? "read" + (command.key().equals(CommandText.ONLY_KEY) ? "" : " of " + command.key())
+                        : "compare-and-set")
                 + " saw " + (writes == 0 ? "nothing" : CommandText.value(all.get(writes - 1))) + ", but the write of "
                 + CommandText.value(all.get(needed - 1)) + " had been " + (writes < before ? "acknowledged" : "read")
                 + " before it began";
@@ -147,8 +155,10 @@ final class LogLaws {
     void acknowledged(ClientRequest request, int position) {
         int before = owed.getOrDefault(request.id(), 0);
         if (position <= before) {
-            violations.accept(ClientLaws.WRITES + ": " + Transcript.of(request.command()) + " took effect as number "
-                    + position + ", but " + before + " had been acknowledged before");
+            violations.accept(
+                    ClientLaws.WRITES,
+                    Transcript.of(request.command()) + " took effect as number " + position + ", but " + before
+                            + " had been acknowledged before");
         }
         acknowledged.merge(request.command().touches(), position, Math::max);
     }

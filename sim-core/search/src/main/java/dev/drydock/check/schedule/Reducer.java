@@ -52,11 +52,6 @@ public final class Reducer {
         return new Reducer(groups, law, budget, condition);
     }
 
-    /** Returns the name of the law in one of {@link Group#violations}. */
-    public static String lawOf(String violation) {
-        return violation.substring(0, violation.indexOf(':'));
-    }
-
     /** Returns the name that stands for a law if the protocol throws this exception. */
     public static String lawOf(Throwable thrown) {
         return thrown.getClass().getSimpleName();

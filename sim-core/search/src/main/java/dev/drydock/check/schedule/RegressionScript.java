@@ -50,7 +50,7 @@ final class RegressionScript {
             script.group().transcribe(line -> {});
             FairEnding.obstacle(script.group(), true)
                     .or(() -> FairEnding.waitingClient(script.copy(performed)))
-                    .ifPresent(how -> violations.add(FairEnding.LAW + ": " + how));
+                    .ifPresent(breach -> violations.add(breach.text()));
             return;
         }
         try {

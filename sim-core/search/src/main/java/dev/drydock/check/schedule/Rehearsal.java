@@ -67,6 +67,6 @@ public final class Rehearsal {
     }
 
     private static List<String> laws(Replay replay) {
-        return replay.violations().stream().map(Reducer::lawOf).toList();
+        return replay.violations().stream().map(Breach::law).toList();
     }
 }

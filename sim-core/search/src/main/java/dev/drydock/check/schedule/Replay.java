@@ -25,7 +25,7 @@ final class Replay {
     private final List<Step> steps = new ArrayList<>();
     private final List<Step> byPosition = new ArrayList<>();
     private final List<Event> events = new ArrayList<>();
-    private List<String> violations = List.of();
+    private List<Breach> violations = List.of();
     private final Map<Origin, Message> met = new TreeMap<>();
     private final Map<Origin, Message> replaceable;
     private final boolean remembers;
@@ -84,12 +84,12 @@ final class Replay {
         }
         group.origins().begin(Integer.MAX_VALUE);
         try {
-            obstacle = FairEnding.obstacle(group, true).orElse("");
+            violations = FairEnding.obstacle(group, true).stream().toList();
         } catch (RuntimeException | StackOverflowError | AssertionError failure) {
             thrown = Optional.of(failure);
-            obstacle = "once all nodes run and no message is lost, the group fails with " + Reducer.lawOf(failure);
+            violations = List.of(FairEnding.failsWith(Reducer.lawOf(failure)));
         }
-        violations = obstacle.isEmpty() ? violations : List.of(FairEnding.LAW + ": " + obstacle);
+        obstacle = violations.isEmpty() ? "" : violations.getFirst().how();
         tried += ENDING + 2L * group.origins().count();
     }
 
@@ -123,16 +123,14 @@ final class Replay {
         return events;
     }
 
-    /** What the last step broke; empty if no law broke. Of an exception there is only the name, and a colon. */
-    List<String> violations() {
+    /** What the last step broke; empty if no law broke. Of an exception there is only the name. */
+    List<Breach> violations() {
         return violations;
     }
 
     /** Returns how the last step broke a law; empty if it did not. */
-    Optional<String> violationOf(String law) {
-        return violations.stream()
-                .filter(each -> Reducer.lawOf(each).equals(law))
-                .findFirst();
+    Optional<Breach> violationOf(String law) {
+        return violations.stream().filter(each -> each.law().equals(law)).findFirst();
     }
 
     /** Number of steps that were looked at, and the same measure for other work. */
@@ -180,10 +178,10 @@ final class Replay {
             if (!event.perform(group)) {
                 return false;
             }
-            violations = group.isSound() ? violations : group.violations();
+            violations = group.isSound() ? violations : group.breaches();
         } catch (RuntimeException | StackOverflowError | AssertionError failure) {
             thrown = Optional.of(failure);
-            violations = List.of(Reducer.lawOf(failure) + ":");
+            violations = List.of(new Breach(Reducer.lawOf(failure), ""));
         }
         events.add(event);
         byPosition.add(new Step(byPosition.size() + 1, event, Optional.empty(), reading));

@@ -21,7 +21,7 @@ final class Reports {
         void to(Witness witness, long now);
     }
 
-    private final Supplier<List<String>> violations;
+    private final Supplier<List<Breach>> violations;
     private final Set<String> broken = new TreeSet<>();
     private Witness witness;
     private Report event;
@@ -29,7 +29,7 @@ final class Reports {
     private int seen;
 
     /** Reports new violations after the event that caused them. */
-    Reports(Supplier<List<String>> violations) {
+    Reports(Supplier<List<Breach>> violations) {
         this.violations = violations;
     }
 
@@ -75,13 +75,11 @@ final class Reports {
         if (ended != null) {
             tell(ended);
         }
-        List<String> all = witness == null ? List.of() : violations.get();
+        List<Breach> all = witness == null ? List.of() : violations.get();
         for (; seen < all.size(); seen++) {
-            String violation = all.get(seen);
-            String law = Reducer.lawOf(violation);
-            if (broken.add(law)) {
-                tell((who, now) -> who.broken(
-                        now, law, violation.substring(law.length() + 1).strip()));
+            Breach breach = all.get(seen);
+            if (broken.add(breach.law())) {
+                tell((who, now) -> who.broken(now, breach.law(), breach.how().strip()));
             }
         }
     }

@@ -199,13 +199,14 @@ final class Shortest {
 
     Reduction reduction() {
         Replay last = whole();
-        String violation = last.violationOf(law).orElseThrow()
-                + last.thrown()
-                        .map(thrown -> (isOfProgress() ? ": " : " ") + ThrowSite.message(located.orElse(thrown)))
-                        .orElse("");
+        Breach breach = last.violationOf(law)
+                .orElseThrow()
+                .continued(last.thrown()
+                        .map(thrown -> (isOfProgress() ? ": " : "") + ThrowSite.message(located.orElse(thrown)))
+                        .orElse(""));
         // A fair ending starts the nodes itself, but a story needs a step.
         List<Event> events = last.events().isEmpty() ? List.of(new Action.StartAll()) : last.events();
-        Failure failure = new Failure(law, violation, members, spares, events);
+        Failure failure = breach.after(members, spares, events);
         return new Reduction(
                 failure,
                 !refused,

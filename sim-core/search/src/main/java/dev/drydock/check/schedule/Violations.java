@@ -14,20 +14,20 @@ import java.util.function.Supplier;
 /** Checks the laws of a protocol and those of clients, and collects the violations. */
 final class Violations<S> {
     private final Watchers<S> watchers;
-    private final List<String> all = new ArrayList<>();
-    private final List<String> ofClients = new ArrayList<>();
+    private final List<Breach> all = new ArrayList<>();
+    private final List<Breach> ofClients = new ArrayList<>();
     private final ClientLaws clientLaws;
 
     /** Those over all nodes that have not been broken. */
     private final List<Invariant<S>> ofGroup;
 
     Violations(List<Invariant<S>> invariants, boolean isLog) {
-        clientLaws = new ClientLaws(ofClients::add, isLog);
+        clientLaws = new ClientLaws((law, how) -> ofClients.add(new Breach(law, how)), isLog);
         List<Invariant<S>> laws = List.copyOf(invariants);
         ofGroup = new ArrayList<>(laws);
         ofGroup.removeIf(law -> !(law instanceof GroupInvariant));
         this.watchers = new Watchers<>(laws, (place, node, sentence) -> {
-            all.add(laws.get(place).name() + ": " + sentence);
+            all.add(new Breach(laws.get(place).name(), sentence));
             return true;
         });
     }
@@ -36,7 +36,7 @@ final class Violations<S> {
         return clientLaws;
     }
 
-    List<String> all() {
+    List<Breach> all() {
         return List.copyOf(all);
     }
 
@@ -59,7 +59,7 @@ final class Violations<S> {
             whole.get()
                     .ifPresent(group -> ofGroup.removeIf(law -> ((GroupInvariant<S, M>) law)
                             .check(group)
-                            .map(sentence -> all.add(law.name() + ": " + sentence))
+                            .map(sentence -> all.add(new Breach(law.name(), sentence)))
                             .isPresent()));
         }
     }

@@ -6,11 +6,14 @@ import dev.drydock.check.explore.LeaderPaxos.Flaw;
 import dev.drydock.check.schedule.ClientLaws;
 import dev.drydock.check.schedule.Failure;
 import dev.drydock.check.schedule.guided.Fault;
+import dev.drydock.check.schedule.guided.GuidedSearch;
 import dev.drydock.check.schedule.guided.Limits;
+import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.SearchBounds;
 import dev.drydock.protocol.SearchBounds.Bound;
 import dev.drydock.protocol.SearchBounds.Switch;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -72,5 +75,22 @@ class StressTest {
 
         assertThat(result.failedSchedules().orElseThrow().isStress()).isTrue();
         assertThat(result.failure()).isPresent();
+    }
+
+    @Test
+    void aLawMayHaveAColonInItsName() {
+        var provider = Counters.with(() -> List.of(new Counters.Law("P2: Small") {
+            @Override
+            boolean breaks(NodeId node, int value) {
+                return value > 1;
+            }
+        }));
+
+        Failure found = new GuidedSearch<>(provider, provider.defaults(), Limits.of(3), 1)
+                .run(100)
+                .orElseThrow();
+
+        assertThat(found.law()).isEqualTo("P2: Small");
+        assertThat(found.how()).doesNotContain("Small");
     }
 }

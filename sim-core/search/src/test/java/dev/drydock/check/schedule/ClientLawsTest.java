@@ -16,7 +16,7 @@ class ClientLawsTest {
     private static final NodeId N2 = new NodeId(2);
 
     private final List<String> violations = new ArrayList<>();
-    private final ClientLaws laws = new ClientLaws(violations::add, true);
+    private final ClientLaws laws = new ClientLaws(this::broken, true);
 
     @Test
     void aWriteThatTakesEffectBeforeOneThatWasAcknowledgedEarlierIsWrong() {
@@ -98,5 +98,9 @@ class ClientLawsTest {
 
     private static ClientRequest read(long session) {
         return new ClientRequest(new RequestId(session, -1), Word.read());
+    }
+
+    private void broken(String law, String how) {
+        violations.add(law + ": " + how);
     }
 }

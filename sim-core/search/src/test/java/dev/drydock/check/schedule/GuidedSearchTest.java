@@ -130,6 +130,7 @@ class GuidedSearchTest {
                 request.command().readOnly() && state.log().size() > 1;
         Failure failure = reduced(copies(THREE.withProgress(true), hangs), 64);
         assertThat(failure.violation()).isEqualTo(FairEnding.LAW + ": " + FairEnding.NO_READ);
+        assertThat(failure.stuck()).isEqualTo(Failure.Stuck.READS);
         assertThat(failure.steps()).isLessThanOrEqualTo(1);
         assertThat(copies(THREE, hangs).run(64)).isEmpty();
     }

@@ -50,7 +50,7 @@ class ReducerTest {
             List<String> fewer = new ArrayList<>(script);
             fewer.remove(place);
             assertThat(firstViolation(fewer)
-                            .map(Reducer::lawOf)
+                            .map(text -> text.substring(0, text.indexOf(':')))
                             .filter(law -> law.equals(found.law()) || !reduction.nearOtherLaws()))
                     .as("without line %d of %s", place + 1, script)
                     .isEmpty();
@@ -234,7 +234,7 @@ class ReducerTest {
             Optional<String> law;
             try {
                 schedule.run(1_000);
-                law = group.violations().stream().findFirst().map(Reducer::lawOf);
+                law = group.breaches().stream().findFirst().map(Breach::law);
             } catch (RuntimeException thrown) {
                 law = Optional.of(Reducer.lawOf(thrown));
             }

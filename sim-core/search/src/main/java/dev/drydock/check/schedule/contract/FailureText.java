@@ -21,7 +21,7 @@ record FailureText(Subject<?, ?, ?> subject, int size) {
         Failure failure = reduction.failure();
         boolean isRule = failure.law().equals(BrokenPromise.class.getSimpleName());
         boolean isAdded = subject.addedLaws().contains(failure.law());
-        String sentence = isRule ? failure.violation().substring(failure.law().length() + 2) : failure.violation();
+        String sentence = isRule ? failure.how() : failure.violation();
         List<String> options = options(isAdded);
         List<String> script = new ArrayList<>();
         if (isRule) {

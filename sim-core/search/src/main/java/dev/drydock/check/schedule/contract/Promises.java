@@ -14,6 +14,7 @@ import dev.drydock.protocol.Command;
 import dev.drydock.protocol.CommandText;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.RequestId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -214,17 +215,17 @@ final class Promises<S, M extends Message, O extends Record> {
     /** @param served counts the requests of this kind that got a result */
     private void requireAnswer(Play<S, M> play, int node, Command command, IntSupplier served) {
         int before = served.getAsInt();
-        String prefix = Transcript.of(play.ask(node, command).id()) + ": ";
+        RequestId id = play.ask(node, command).id();
         play.settle();
         // Some protocols wait a little before they send.
-        for (int timers = 0; timers < Calm.ROUNDS && answer(play, prefix).isEmpty(); timers++) {
+        for (int timers = 0; timers < Calm.ROUNDS && answer(play, id).isEmpty(); timers++) {
             play.fireNext();
             play.settle();
         }
         boolean isOperators = command instanceof Administration;
         String request =
                 (isOperators ? "an operator's request to " : "a client's request to ") + CommandText.request(command);
-        Optional<String> answer = answer(play, prefix);
+        Optional<String> answer = answer(play, id);
         if (answer.isEmpty()) {
             throw new Unmet("n" + node + " gave no answer to " + request + ".\n"
                     + (isOperators
@@ -236,12 +237,14 @@ final class Promises<S, M extends Message, O extends Record> {
                 && (!command.readOnly() || subject.style().servesReads());
         if (mustServe && served.getAsInt() == before) {
             throw new Unmet("servesAnywhere() says that every node serves requests, but n" + node + " answered "
-                    + request + " with '" + answer.get().substring(prefix.length()) + "'");
+                    + request + " with '" + answer.get() + "'");
         }
     }
 
-    private static Optional<String> answer(Play<?, ?> play, String prefix) {
-        return answers(play).stream().filter(line -> line.startsWith(prefix)).findFirst();
+    private static Optional<String> answer(Play<?, ?> play, RequestId id) {
+        return play.nodes().stream()
+                .flatMap(node -> play.group.node(node).answerTo(id).stream())
+                .findFirst();
     }
 
     private static List<String> answers(Play<?, ?> play) {

@@ -1,5 +1,6 @@
 package dev.drydock.check.schedule.contract;
 
+import dev.drydock.check.schedule.Breach;
 import dev.drydock.check.schedule.Event;
 import dev.drydock.check.schedule.Odds;
 import dev.drydock.check.schedule.Reducer;
@@ -133,8 +134,8 @@ final class Schedules<S, M extends Message, O extends Record> {
             story.accept(play);
             return Optional.of(play);
         } catch (Play.LawBroken broken) {
-            String violation = play.group.violations().getFirst();
-            broke(size, spares, Reducer.lawOf(violation), violation, play.events());
+            Breach first = play.group.breaches().getFirst();
+            broke(size, spares, first.law(), first.text(), play.events());
         } catch (Play.Unmet unmet) {
             flaws.put(
                     size,

@@ -1,14 +1,13 @@
 package dev.drydock.check.schedule.guided;
 
 import dev.drydock.check.schedule.Action;
+import dev.drydock.check.schedule.Breach;
 import dev.drydock.check.schedule.ClientStyle;
 import dev.drydock.check.schedule.Dice;
 import dev.drydock.check.schedule.Event;
 import dev.drydock.check.schedule.Failure;
-import dev.drydock.check.schedule.FairEnding;
 import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.PlainGroups;
-import dev.drydock.check.schedule.Reducer;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
@@ -188,9 +187,9 @@ public final class GuidedSearch<S, M extends Message, O extends Record> {
                 if (broken.isPresent()) {
                     return broken;
                 }
-                Optional<String> obstacle = walk.ending.flatMap(Healing.Outcome::obstacle);
+                Optional<Breach> obstacle = walk.ending.flatMap(Healing.Outcome::obstacle);
                 if (stuck.isEmpty() && obstacle.isPresent()) {
-                    stuck = Optional.of(failure(FairEnding.LAW + ": " + obstacle.get(), walk.events));
+                    stuck = Optional.of(failure(obstacle.get(), walk.events));
                     left = Math.min(left, AFTER_STUCK);
                 }
                 if (!stresses) {
@@ -234,8 +233,8 @@ public final class GuidedSearch<S, M extends Message, O extends Record> {
         return broken(again);
     }
 
-    private Failure failure(String violation, List<Event> schedule) {
-        return new Failure(Reducer.lawOf(violation), violation, limits.members(), limits.spares(), schedule);
+    private Failure failure(Breach breach, List<Event> schedule) {
+        return breach.after(limits.members(), limits.spares(), schedule);
     }
 
     private int size() {

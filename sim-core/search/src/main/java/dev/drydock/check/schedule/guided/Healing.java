@@ -1,6 +1,7 @@
 package dev.drydock.check.schedule.guided;
 
 import dev.drydock.check.schedule.Action;
+import dev.drydock.check.schedule.Breach;
 import dev.drydock.check.schedule.Dice;
 import dev.drydock.check.schedule.Event;
 import dev.drydock.check.schedule.FairEnding;
@@ -19,7 +20,7 @@ final class Healing {
      * @param harm its events, if a law broke in it or an exception was thrown; otherwise none
      * @param obstacle why it made no progress; empty if it did
      */
-    record Outcome(List<Event> harm, Optional<String> obstacle) {}
+    record Outcome(List<Event> harm, Optional<Breach> obstacle) {}
 
     private Healing() {}
 
@@ -51,7 +52,7 @@ final class Healing {
     /** Uses up a group in a fair ending, after which one client sends several requests. */
     static Outcome endFairly(Group<?, ?> group, boolean timeMatters) {
         List<Event> events = new ArrayList<>();
-        Optional<String> obstacle;
+        Optional<Breach> obstacle;
         boolean harmed;
         try {
             obstacle = FairEnding.obstacle(group, true, events);
@@ -60,8 +61,7 @@ final class Healing {
             }
             harmed = !group.isSound();
         } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
-            obstacle = Optional.of(
-                    "once all nodes run and no message is lost, the group fails with " + ThrowSite.describe(thrown));
+            obstacle = Optional.of(FairEnding.failsWith(ThrowSite.describe(thrown)));
             harmed = true;
         }
         List<Event> harm = new ArrayList<>();

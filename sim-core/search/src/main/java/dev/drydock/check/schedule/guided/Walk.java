@@ -1,13 +1,13 @@
 package dev.drydock.check.schedule.guided;
 
 import dev.drydock.check.schedule.Action;
+import dev.drydock.check.schedule.Breach;
 import dev.drydock.check.schedule.Event;
 import dev.drydock.check.schedule.Group;
 import dev.drydock.protocol.Administration;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Display;
 import dev.drydock.protocol.Message;
-import dev.drydock.protocol.text.ThrowSite;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -160,8 +160,8 @@ final class Walk<S, M extends Message> {
     }
 
     /** The first law that was broken and how, or the exception that the protocol threw. */
-    Optional<String> violation() {
-        return thrown == null ? group.violations().stream().findFirst() : Optional.of(ThrowSite.describe(thrown));
+    Optional<Breach> violation() {
+        return thrown == null ? group.breaches().stream().findFirst() : Optional.of(Breach.of(thrown));
     }
 
     int newEvents() {
