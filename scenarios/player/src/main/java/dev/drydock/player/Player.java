@@ -10,7 +10,6 @@ import dev.drydock.player.story.Chapter;
 import dev.drydock.player.story.Lesson;
 import dev.drydock.player.tape.Messages;
 import dev.drydock.protocol.InputException;
-import dev.drydock.report.wording.FaultEvents;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.program.SecondName;
 import dev.drydock.scenario.text.ScenarioText;
@@ -161,7 +160,7 @@ public final class Player {
     }
 
     /** Returns the faults and losses between a position and the next step; none in a play by hand. */
-    public List<FaultEvents.Event> aftermath(int position) {
+    public List<Aftermath.Event> aftermath(int position) {
         return play() instanceof TrialPlay trial ? trial.aftermath(position) : List.of();
     }
 

@@ -305,7 +305,7 @@ final class TrialPlay implements Play {
         return outcome == null ? List.of() : outcome.record().faults();
     }
 
-    List<FaultEvents.Event> aftermath(int position) {
+    List<Aftermath.Event> aftermath(int position) {
         // Where only a part is recorded, the steps before the first and after the last are unknown.
         boolean isEdge = position == 0 || (position == course.tape().count() && stretch.fullAt() >= 0);
         return isEdge ? List.of() : Aftermath.of(course, position, faults(), end());

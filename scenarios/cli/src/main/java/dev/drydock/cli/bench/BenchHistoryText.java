@@ -108,12 +108,13 @@ record BenchHistoryText(BenchHistoryCurves history, TextStyle style, boolean wra
     }
 
     private String sentence(Curve curve, Step step) {
-        String words = BenchHistoryWords.of(curve, step);
-        String lines = wraps ? TextStyle.wrap(words, style.width() - INDENT.length(), INDENT) : words;
-        int end = lines.indexOf(" since ");
-        return end < 0
-                ? lines
-                : style.of(step.after() > step.before() ? Status.BROKEN : Status.HELD, lines.substring(0, end))
-                        + lines.substring(end);
+        String lines = wrapped(BenchHistoryWords.of(curve, step));
+        int end = wrapped(BenchHistoryWords.change(curve, step)).length();
+        return style.of(step.after() > step.before() ? Status.BROKEN : Status.HELD, lines.substring(0, end))
+                + lines.substring(end);
+    }
+
+    private String wrapped(String words) {
+        return wraps ? TextStyle.wrap(words, style.width() - INDENT.length(), INDENT) : words;
     }
 }

@@ -24,7 +24,8 @@ final class BenchHistoryWords {
                 + "after " + Visible.of(curve.before(step).build()) + ")";
     }
 
-    private static String change(Curve curve, Step step) {
+    /** Returns the words with which the description of a step begins. */
+    static String change(Curve curve, Step step) {
         if (curve.isTime() && BenchWords.isManyTimes(step.change())) {
             return part(curve) + BenchWords.byFactor(step.change() > 0 ? "slower" : "faster", step.change());
         }

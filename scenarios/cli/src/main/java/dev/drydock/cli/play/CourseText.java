@@ -3,7 +3,7 @@ package dev.drydock.cli.play;
 import dev.drydock.player.Player;
 import dev.drydock.player.own.Outlook;
 import dev.drydock.player.own.OwnPlay;
-import dev.drydock.report.wording.FaultEvents;
+import dev.drydock.player.scene.Aftermath;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -84,10 +84,10 @@ final class CourseText {
      * @param whole true for all of them, and false for the first few
      */
     String aftermath(int position, boolean whole) {
-        List<FaultEvents.Event> events = player.aftermath(position);
+        List<Aftermath.Event> events = player.aftermath(position);
         int shown = whole || events.size() <= MOST_EVENTS + 1 ? events.size() : MOST_EVENTS;
         StringBuilder lines = new StringBuilder();
-        for (FaultEvents.Event event : events.subList(0, shown)) {
+        for (Aftermath.Event event : events.subList(0, shown)) {
             lines.append(screen.wrapped(
                     "  ! ",
                     SceneText.seconds(event.nanos()) + ": "
@@ -99,8 +99,7 @@ final class CourseText {
 
     /** Returns true if the {@link #aftermath} of a position has a lost message. */
     boolean tellsLoss(int position) {
-        return player.aftermath(position).stream()
-                .anyMatch(event -> event.text().contains(" is lost"));
+        return player.aftermath(position).stream().anyMatch(Aftermath.Event::isLoss);
     }
 
     /** Returns a line with the faults of a simulated trial that are in effect at a position; empty if there are none. */

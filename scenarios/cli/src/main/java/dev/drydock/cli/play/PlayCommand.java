@@ -254,7 +254,7 @@ public final class PlayCommand implements Callable<Integer> {
                         .chapter();
         grades.stream().filter(grade -> grade.chapter() == first).forEach(grade -> {
             screen.out().println(screen.wrapped(answer + ": " + grade.sentence()));
-            grade.remarks().forEach(remark -> screen.out().println(screen.wrapped("remark: " + remark)));
+            grade.remarks().forEach(remark -> screen.out().println(screen.wrapped("remark: " + remark.text())));
         });
         GivenLesson answered = new GivenLesson(
                 "", Lesson.read(replayed.script()), given.protocols(), given.scenarios(), given.plugins());

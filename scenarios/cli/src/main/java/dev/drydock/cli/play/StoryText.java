@@ -11,8 +11,6 @@ import dev.drydock.protocol.text.CountText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Shows a story page by page, and asks its questions. */
 final class StoryText {
@@ -43,15 +41,15 @@ final class StoryText {
 
     /** If one of the last steps shows the failure of a regression script, keeps the last page from saying it twice more. */
     void leaveFailureTo(int lastStep, Regression verdict) {
-        Matcher place = Pattern.compile(" at step (\\d{1,9}): ").matcher(verdict.text());
-        if (!place.find() || lastStep - Integer.parseInt(place.group(1)) >= CourseText.MOST_STEPS) {
+        Optional<Regression.Broken> broken = verdict.broken();
+        if (broken.isEmpty() || lastStep - broken.get().step() >= CourseText.MOST_STEPS) {
             return;
         }
         String skipped = verdict.skips().isEmpty()
                 ? ""
                 : " Skipped as no longer possible: "
                         + CountText.of(verdict.skips().size(), "command") + ".";
-        String brief = verdict.text().substring(0, place.end(1)) + "." + skipped;
+        String brief = verdict.outcome().sentence() + " " + broken.get().brief() + "." + skipped;
         Part last = pages.removeLast();
         List<String> say = last.say().stream()
                 .filter(paragraph -> !paragraph.startsWith(verdict.law() + ": "))

@@ -107,19 +107,19 @@ public record ChoiceForm<T>(String what, String example, List<Alternative<? exte
                     GivenValue.of(value.entries().get(name)),
                     GivenValue.of(value).parts());
             if (borrowed.isPresent() && !known.contains(name)) {
-                value.mistakeAtKey(name, borrowed.get());
+                value.unknownKey(name, borrowed.get());
                 return Optional.empty();
             }
             Optional<String> near = known.contains(name) ? Optional.empty() : Nearest.to(name, keys());
             if (near.isPresent()) {
-                value.mistakeAtKey(name, "unknown key; did you mean '" + near.get() + "'?");
+                value.unknownKey(name, "unknown key; did you mean '" + near.get() + "'?");
                 return Optional.empty();
             }
         }
         Optional<String> unknown =
                 names.stream().filter(name -> !known.contains(name)).findFirst();
         if (unknown.isPresent()) {
-            value.mistakeAtKey(
+            value.unknownKey(
                     unknown.get(), "unknown key; " + what + " must have one of the keys " + Nearest.oneOf(keys()));
             return Optional.empty();
         }

@@ -127,7 +127,7 @@ public record RecordForm<R>(
             if (!names().contains(name)) {
                 wrong = true;
                 GivenValue given = GivenValue.of(entries.get(name));
-                value.mistakeAtKey(
+                value.unknownKey(
                         name,
                         misnomers
                                 .apply(name, given)

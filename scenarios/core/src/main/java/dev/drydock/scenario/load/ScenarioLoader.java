@@ -202,12 +202,13 @@ public final class ScenarioLoader {
         return settings.stream()
                 .flatMap(setting -> Stream.concat(swept.stream(), together.stream())
                         .filter(key -> SweptValue.isAtOrBelow(setting.path(), key))
-                        .map(key -> Remark.withoutEffect(
+                        .map(key -> new Remark(
                                 setting.path(),
-                                "the sweep replaces the value that was set",
+                                "has no effect: the sweep replaces the value that was set",
                                 together.contains(key)
                                         ? "set sweep.points to other points instead"
-                                        : "set sweep." + key + " to a list instead")))
+                                        : "set sweep." + key + " to a list instead",
+                                Remark.Kind.OVERRULED)))
                 .toList();
     }
 

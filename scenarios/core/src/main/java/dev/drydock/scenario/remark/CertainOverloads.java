@@ -50,7 +50,7 @@ final class CertainOverloads {
                                 (differs ? "is overloaded in every variant: at best, " : "is overloaded: ")
                                         + excess.arithmetic(),
                                 "lower the load or add capacity",
-                                true))
+                                Remark.Kind.FORECAST))
                         .toList();
     }
 

@@ -50,7 +50,8 @@ final class ConnectionNeeds implements RemarkRule {
                     service -> service.servers().containers().isPresent()
                             || !service.servers().faults().isEmpty(),
                     "has no effect in the simulation: no server ever falls silent, and, unlike real ones, none limits pings",
-                    "add a fault such as a silent crash"),
+                    "add a fault such as a silent crash",
+                    Remark.Kind.NO_EFFECT),
             Need.of(
                     "balancer.connections.maxBackoff balancer.connections.keepalive.permitWithoutStream",
                     service -> has(service, ConnectionSpec::ofGrpcClient),

@@ -107,8 +107,7 @@ final class CpuSettings {
                     what + ", which is simulated as a quota of 1 ms"
                             + (kubernetes ? ", as in Kubernetes" : ": Docker refuses less"),
                     "write at least 0.01",
-                    false,
-                    !kubernetes));
+                    kubernetes ? Remark.Kind.PLAIN : Remark.Kind.REFUSED));
         } else if (kubernetes && request > limit) {
             remarks.add(Remark.ofRefused(
                     key,

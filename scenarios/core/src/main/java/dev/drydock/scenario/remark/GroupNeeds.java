@@ -124,7 +124,8 @@ final class GroupNeeds implements RemarkRule {
                                         : protocol.hostsGuests()
                                                 ? "the election timers of a library or a program cannot be shortened"
                                                 : "its nodes report no role when they start"),
-                        idle.size() == placed.size() ? "remove the key" : "only the other variants use the key"))
+                        idle.size() == placed.size() ? "remove the key" : "only the other variants use the key",
+                        Remark.Kind.NO_EFFECT))
                 .toList();
     }
 

@@ -157,14 +157,16 @@ final class IdleFaults implements RemarkRule {
         return new Remark(
                 key,
                 "has no effect in a simulation: processors take no time, however much they are slowed",
-                "set nodes.cpu.perMessage, such as 5us");
+                "set nodes.cpu.perMessage, such as 5us",
+                Remark.Kind.NO_EFFECT);
     }
 
     private static Remark instantDisk(String key) {
         return new Remark(
                 key,
                 "has no effect in a simulation: disks take no time, however much they are slowed",
-                "set nodes.disk.sync, such as 1ms");
+                "set nodes.disk.sync, such as 1ms",
+                Remark.Kind.NO_EFFECT);
     }
 
     static boolean diskTakesTime(DiskSpec disk) {

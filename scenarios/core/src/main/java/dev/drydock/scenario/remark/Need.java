@@ -12,11 +12,14 @@ import java.util.stream.Stream;
  * @param what as in {@link Remark}
  * @param remedy the advice besides removing the key
  */
-record Need<T>(String keys, Predicate<T> met, String what, String remedy) {
+record Need<T>(String keys, Predicate<T> met, String what, String remedy, Remark.Kind kind) {
+    Need(String keys, Predicate<T> met, String what, String remedy) {
+        this(keys, met, what, remedy, Remark.Kind.PLAIN);
+    }
 
     /** Creates a row for keys that have no effect at all unless the condition is met. */
     static <T> Need<T> of(String keys, Predicate<T> met, String why, String remedy) {
-        return new Need<>(keys, met, "has no effect: " + why, remedy);
+        return new Need<>(keys, met, "has no effect: " + why, remedy, Remark.Kind.NO_EFFECT);
     }
 
     /**
@@ -29,7 +32,7 @@ record Need<T>(String keys, Predicate<T> met, String what, String remedy) {
                 .flatMap(key -> view.matching(prefix + key).stream())
                 .toList();
         if (!set.isEmpty() && !met.test(part)) {
-            set.forEach(key -> view.remark(new Remark(key, what, remedy + ", or remove the key")));
+            set.forEach(key -> view.remark(new Remark(key, what, remedy + ", or remove the key", kind)));
         }
     }
 }

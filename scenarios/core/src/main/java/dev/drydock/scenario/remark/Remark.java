@@ -7,18 +7,24 @@ package dev.drydock.scenario.remark;
  * @param key its path
  * @param what continues the key to a sentence, without a full stop
  * @param change advice, without a capital and a full stop
- * @param forecast true if it predicts a result, so that it is of no use once there is one
- * @param refused true if the real system would not accept the setting, so that a variant with it cannot be the best
  */
-public record Remark(String key, String what, String change, boolean forecast, boolean refused) {
-    /** Creates a remark about a setting that the real system accepts. */
-    public Remark(String key, String what, String change, boolean forecast) {
-        this(key, what, change, forecast, false);
+public record Remark(String key, String what, String change, Kind kind) {
+    /** What follows from a remark. */
+    public enum Kind {
+        PLAIN,
+        /** No value of the key changes a result. */
+        NO_EFFECT,
+        /** The key may matter, but a sweep replaces the value that was set. */
+        OVERRULED,
+        /** It predicts a result, so it is of no use once there is one. */
+        FORECAST,
+        /** The real system would not accept the setting, so a variant with it cannot be the best. */
+        REFUSED
     }
 
     /** Creates a remark about what the scenario says. */
     public Remark(String key, String what, String change) {
-        this(key, what, change, false);
+        this(key, what, change, Kind.PLAIN);
     }
 
     /**
@@ -27,12 +33,20 @@ public record Remark(String key, String what, String change, boolean forecast, b
      * @param why without a capital and a full stop
      */
     public static Remark withoutEffect(String key, String why, String change) {
-        return new Remark(key, "has no effect: " + why, change);
+        return new Remark(key, "has no effect: " + why, change, Kind.NO_EFFECT);
     }
 
     /** A setting that the real system would not accept. */
     static Remark ofRefused(String key, String what, String change) {
-        return new Remark(key, what, change, false, true);
+        return new Remark(key, what, change, Kind.REFUSED);
+    }
+
+    public boolean forecast() {
+        return kind == Kind.FORECAST;
+    }
+
+    public boolean refused() {
+        return kind == Kind.REFUSED;
     }
 
     @Override

@@ -50,12 +50,7 @@ final class SomeVariants {
     }
 
     private static Remark limited(Remark remark, String names) {
-        return new Remark(
-                remark.key(),
-                remark.what() + " (with " + names + ")",
-                remark.change(),
-                remark.forecast(),
-                remark.refused());
+        return new Remark(remark.key(), remark.what() + " (with " + names + ")", remark.change(), remark.kind());
     }
 
     /** Names variants by the values of one swept key if that tells them from the others, and otherwise one by one. */

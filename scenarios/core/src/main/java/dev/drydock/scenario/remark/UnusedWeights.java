@@ -49,7 +49,8 @@ final class UnusedWeights implements RemarkRule {
                 view.remark(new Remark(
                         key + option,
                         "has no effect while the servers in use have different weights, as in Envoy",
-                        "use activeRequestBias, or make the weights equal"));
+                        "use activeRequestBias, or make the weights equal",
+                        Remark.Kind.NO_EFFECT));
             }
         } else if (!hasSlowStart(service)) {
             view.remark(

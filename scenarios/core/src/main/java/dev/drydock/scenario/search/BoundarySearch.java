@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -218,10 +219,11 @@ public final class BoundarySearch {
             return conditions.judge(records.getLast(), bound -> PointRuns.rulings(run, bound));
         });
         VariantRecord last = records.getLast();
-        host.tried(new Variant(labels(line, value), line.variant().scenario())
-                        .label()
-                        .replace(": ", " = ") + ": " + SearchWords.word(look.side()) + " after "
-                + CountText.grouped(last.trialsDone(), "trial"));
+        host.tried(labels(line, value).entrySet().stream()
+                        .map(each ->
+                                each.getKey().substring(each.getKey().lastIndexOf('.') + 1) + " = " + each.getValue())
+                        .collect(Collectors.joining(", "))
+                + ": " + SearchWords.word(look.side()) + " after " + CountText.grouped(last.trialsDone(), "trial"));
         return new Tried(
                 line,
                 value,

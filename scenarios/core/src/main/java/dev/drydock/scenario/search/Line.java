@@ -5,6 +5,7 @@ import dev.drydock.record.Amount;
 import dev.drydock.record.SearchRecord;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
+import dev.drydock.scenario.remark.Remark;
 import dev.drydock.scenario.run.PointRuns;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.Setting;
@@ -95,7 +96,7 @@ final class Line {
             ScalarKeys.hint(goal.key(), runs.printed(variant.scenario())).ifPresent(hint -> {
                 throw new InputException("--over must be a key with a number, not '" + goal.key() + "'" + hint, wrong);
             });
-            if (wrong.all().stream().anyMatch(each -> each.message().matches("(?s)(unknown key|there is no ).*"))) {
+            if (wrong.hasUnknownKey()) {
                 throw wrong;
             }
         }
@@ -163,8 +164,7 @@ final class Line {
                     List<String> both = SearchRecord.settings(changes(), key, scale.text(first));
                     both.add("sweep." + key + "=[" + scale.text(first) + ", " + scale.text(other) + "]");
                     return runs.load(settings(both)).remarks().stream()
-                            .filter(remark -> remark.what().startsWith("has no effect")
-                                    && !remark.change().startsWith("set sweep."))
+                            .filter(remark -> remark.kind() == Remark.Kind.NO_EFFECT)
                             .filter(remark ->
                                     remark.key().equals("sweep." + key) || (key + ".").startsWith(remark.key() + "."))
                             .findFirst();

@@ -31,6 +31,7 @@ public final class Document {
     private final List<Reference> references = new ArrayList<>();
     private final Map<String, Set<Unclear>> unclear = new TreeMap<>();
     private final List<Mistake> mistakes = new ArrayList<>();
+    boolean hasUnknownKey;
     private final Map<String, Node> places = new HashMap<>();
 
     /**
@@ -206,7 +207,7 @@ public final class Document {
     /** Throws the errors found, if any. */
     public void complain() throws Mistakes {
         if (isWrong()) {
-            throw new Mistakes(name, mistakes);
+            throw new Mistakes(name, mistakes, hasUnknownKey);
         }
     }
 

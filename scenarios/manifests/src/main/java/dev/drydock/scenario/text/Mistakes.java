@@ -14,12 +14,18 @@ public final class Mistakes extends InputException {
 
     private final transient List<Mistake> all;
     private final String name;
+    private final boolean hasUnknownKey;
 
     /**
      * @param name the file as the user named it
      */
     public Mistakes(String name, List<Mistake> mistakes) {
+        this(name, mistakes, false);
+    }
+
+    Mistakes(String name, List<Mistake> mistakes, boolean hasUnknownKey) {
         super(mistakes.get(0).headline());
+        this.hasUnknownKey = hasUnknownKey;
         this.name = name;
         List<Mistake> sorted = new ArrayList<>(mistakes);
         sorted.sort(Mistake.BY_PLACE);
@@ -39,6 +45,11 @@ public final class Mistakes extends InputException {
     /** Every error, in the order of the file. */
     public List<Mistake> all() {
         return all;
+    }
+
+    /** Whether a key does not exist, so that no other value would help. */
+    public boolean hasUnknownKey() {
+        return hasUnknownKey;
     }
 
     /** Every error with its line, followed by their number. */

@@ -108,7 +108,7 @@ public record ScenarioText(String name, String text, ScenarioFiles files) {
             }
         }
         if (!mistakes.isEmpty()) {
-            throw new Mistakes(name, mistakes);
+            throw new Mistakes(name, mistakes, true);
         }
         return new Document(name, lines, root, model, files);
     }

@@ -152,6 +152,12 @@ public final class YamlValue {
         document.mistake(node, join(path, key), message);
     }
 
+    /** Reports a key that this map cannot have. */
+    public void unknownKey(String key, String message) {
+        document.hasUnknownKey = true;
+        mistakeAtKey(key, message);
+    }
+
     /** Describes this value for messages: {@code a list}, {@code '150'}. */
     public String described() {
         if (isNothing()) {

@@ -1,5 +1,6 @@
 package dev.drydock.player.homework;
 
+import dev.drydock.player.homework.Grade.Remark;
 import dev.drydock.player.story.Chapter;
 import dev.drydock.player.story.Goal;
 import dev.drydock.player.story.Passage;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  * @param remarks on what was not read as it was written
  * @param isGuess true if the commands may be meant for another goal
  */
-record Answer(List<Passage> commands, List<String> differences, List<String> remarks, boolean isGuess) {
+record Answer(List<Passage> commands, List<String> differences, List<Remark> remarks, boolean isGuess) {
 
     private Answer(List<Passage> commands, List<String> differences) {
         this(single(commands), differences, List.of(), false);
@@ -43,7 +44,7 @@ record Answer(List<Passage> commands, List<String> differences, List<String> rem
         return isGuess == other.isGuess && commands.equals(other.commands);
     }
 
-    Answer with(List<String> more) {
+    Answer with(List<Remark> more) {
         return new Answer(
                 commands,
                 differences,
@@ -56,7 +57,7 @@ record Answer(List<Passage> commands, List<String> differences, List<String> rem
         return new Answer(
                 commands.stream().map(each -> command(line, each.command())).toList(),
                 differences,
-                List.of("read from the link in line " + line),
+                List.of(new Remark("read from the link in line " + line)),
                 isGuess);
     }
 
@@ -71,7 +72,7 @@ record Answer(List<Passage> commands, List<String> differences, List<String> rem
         }
         if (copy.goal().isPresent() && copy.answer().isEmpty() && same == wanted.size() && same < given.size()) {
             return new Answer(given.subList(same, given.size()), differences)
-                    .with(List.of("the commands stand before the goal instead of after it"));
+                    .with(List.of(new Remark("the commands stand before the goal instead of after it")));
         }
         if (same < wanted.size() || (same < given.size() && copy.goal().isPresent())) {
             differences.add(setUpDifference(wanted, given, same));

@@ -3,6 +3,7 @@ package dev.drydock.player.homework;
 import dev.drydock.protocol.text.CountText;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * What one script achieves for one goal.
@@ -21,7 +22,17 @@ public record Grade(
         int line,
         String reason,
         List<String> differences,
-        List<String> remarks) {
+        List<Remark> remarks) {
+    /** A remark, with its kind if it concerns only the form of the file. */
+    public record Remark(String text, Optional<Routine> routine) {
+        Remark(String text) {
+            this(text, Optional.empty());
+        }
+
+        public boolean is(Routine kind) {
+            return routine.equals(Optional.of(kind));
+        }
+    }
 
     /** How an answer ends. */
     public enum Outcome {

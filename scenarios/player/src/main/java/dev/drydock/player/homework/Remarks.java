@@ -1,5 +1,6 @@
 package dev.drydock.player.homework;
 
+import dev.drydock.player.homework.Grade.Remark;
 import dev.drydock.player.story.Passage;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.report.wording.Words;
@@ -60,7 +61,7 @@ final class Remarks {
     }
 
     /** Returns those about the commands of one answer, and those about the whole file. */
-    List<String> about(List<Passage> commands) {
+    List<Remark> about(List<Passage> commands) {
         List<Integer> lines = commands.stream().map(Passage::line).distinct().toList();
         List<Note> quoted = quotable.stream()
                 .filter(note -> note.isAmong(lines))
@@ -69,41 +70,44 @@ final class Remarks {
                 .toList();
         List<Integer> others = new ArrayList<>(notes);
         others.removeAll(quoted.stream().map(Note::line).toList());
-        List<String> remarks = new ArrayList<>(quoted.stream().map(Note::remark).toList());
+        List<Remark> remarks = new ArrayList<>(
+                quoted.stream().map(note -> new Remark(note.remark())).toList());
         remarks.addAll(few(
                 lines.stream()
                         .filter(respelled::containsKey)
                         .map(line -> "line " + line + " was read as '" + Homework.brief(respelled.get(line)) + "'")
                         .toList(),
                 "respelled"));
-        add(remarks, lines.stream().filter(unmarked::contains).toList(), "lacks the $", "lack the $");
-        add(remarks, others, "was taken for a note", "were taken for notes");
-        add(remarks, wrapped, "was wrapped", "were wrapped");
+        add(
+                remarks,
+                Routine.NO_DOLLAR,
+                lines.stream().filter(unmarked::contains).toList(),
+                "lacks the $",
+                "lack the $");
+        add(remarks, Routine.NOTES, others, "was taken for a note", "were taken for notes");
+        add(remarks, Routine.WRAPPED, wrapped, "was wrapped", "were wrapped");
         return remarks;
     }
 
     /** Returns the first remarks of one kind, and counts the others. */
-    static List<String> few(List<String> remarks, String done) {
+    static List<Remark> few(List<String> remarks, String done) {
         if (remarks.size() <= MOST_NAMED) {
-            return remarks;
+            return remarks.stream().map(Remark::new).toList();
         }
         List<String> first = new ArrayList<>(remarks.subList(0, MOST_NAMED - 1));
         first.add(CountText.of(remarks.size() - first.size(), "more line") + " were " + done);
-        return first;
+        return first.stream().map(Remark::new).toList();
     }
 
-    private static void add(List<String> remarks, List<Integer> lines, String one, String many) {
+    private static void add(List<Remark> remarks, Routine kind, List<Integer> lines, String one, String many) {
         if (lines.isEmpty()) {
             return;
         }
         List<String> names = lines.stream().sorted().map(String::valueOf).toList();
-        if (names.size() > MOST_NAMED) {
-            remarks.add(names.size() + " lines " + many + " (the first is line " + names.getFirst() + ")");
-            return;
-        }
-        remarks.add(
-                lines.size() == 1
-                        ? "line " + names.getFirst() + " " + one
-                        : "lines " + Words.listed(names, "and") + " " + many);
+        String text = names.size() > MOST_NAMED
+                ? names.size() + " lines " + many + " (the first is line " + names.getFirst() + ")"
+                : CountText.form(names.size(), "line ", "lines ") + Words.listed(names, "and") + " "
+                        + CountText.form(names.size(), one, many);
+        remarks.add(new Remark(text, Optional.of(kind)));
     }
 }

@@ -1,5 +1,6 @@
 package dev.drydock.player.homework;
 
+import dev.drydock.player.homework.Grade.Remark;
 import dev.drydock.player.story.Chapter;
 import dev.drydock.player.story.Lesson;
 import dev.drydock.player.story.Passage;
@@ -13,7 +14,8 @@ import java.util.TreeMap;
 
 /** Finds the answers in a student's file: in its chapters, in commands that stand alone, and in links of the lab page. */
 final class Submission {
-    static final String NO_SET_UP = "the commands came without the set-up";
+    private static final Remark NO_SET_UP =
+            new Remark("the commands came without the set-up", Optional.of(Routine.NO_SET_UP));
 
     private static final int MOST_LINES = 10_000;
 

@@ -37,6 +37,7 @@ final class RegressionRun {
     private String failure = "";
 
     private int failedLine;
+    private Optional<Regression.Broken> broken = Optional.empty();
 
     RegressionRun(String law, Stage stage) {
         this.law = law;
@@ -69,9 +70,11 @@ final class RegressionRun {
             // A request to a node that is down is lost, but later clients keep their numbers.
             lines = stage.perform(passage.command());
         }
-        if (!stage.tape().violations().isEmpty()) {
+        if (failedLine == 0 && !stage.tape().violations().isEmpty()) {
             Tape.Violation first = stage.tape().violations().getFirst();
-            fail(passage, first.heading() + " at step " + (first.step() + 1) + ": " + first.how());
+            String where = first.heading() + " at step " + (first.step() + 1);
+            fail(passage, where + ": " + first.how());
+            broken = Optional.of(new Regression.Broken(first.step() + 1, "Line " + failedLine + ": " + where));
         }
         return lines;
     }
@@ -166,6 +169,6 @@ final class RegressionRun {
     }
 
     private Regression verdict(Outcome outcome, String reason) {
-        return new Regression(law, outcome, reason, failedLine, commands, List.copyOf(skips), isEndSkipped());
+        return new Regression(law, outcome, reason, failedLine, commands, List.copyOf(skips), isEndSkipped(), broken);
     }
 }

@@ -4,13 +4,15 @@ import dev.drydock.player.tape.Messages;
 import dev.drydock.player.tape.Tape;
 import dev.drydock.record.FaultBand;
 import dev.drydock.report.wording.FaultEvents;
-import dev.drydock.report.wording.FaultEvents.Event;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
 /** Describes what happens between the steps of a simulated trial: faults begin and end, and messages are lost. */
 public final class Aftermath {
+    /** The loss of a message, or else the beginning or end of a fault. */
+    public record Event(long nanos, String text, boolean isLoss) {}
+
     private Aftermath() {}
 
     /**
@@ -27,12 +29,12 @@ public final class Aftermath {
                 .filter(band -> !band.disruption().stopsNodes())
                 .flatMap(band -> FaultEvents.of(band, end).stream())
                 .filter(event -> event.nanos() >= from && event.nanos() < until)
-                .forEach(events::add);
+                .forEach(event -> events.add(new Event(event.nanos(), event.text(), false)));
         Messages messages = tape.messages();
         for (Messages.Loss loss : messages.losses(from, until)) {
             int row = loss.row();
             String text = loss.why().sentence(course.message(row), name(messages.from(row)), name(messages.to(row)));
-            events.add(new Event(messages.endedAt(row), text + "."));
+            events.add(new Event(messages.endedAt(row), text + ".", true));
         }
         events.sort(Comparator.comparingLong(Event::nanos));
         return events;

@@ -14,7 +14,16 @@ import java.util.Optional;
  * @param endSkipped true if the last of them, which once broke the law, is one of those
  */
 public record Regression(
-        String law, Outcome outcome, String reason, int line, int commands, List<Skip> skips, boolean endSkipped) {
+        String law,
+        Outcome outcome,
+        String reason,
+        int line,
+        int commands,
+        List<Skip> skips,
+        boolean endSkipped,
+        Optional<Broken> broken) {
+    /** The step, from 1, at which a law fails the script, and the beginning of the reason, which says only that. */
+    public record Broken(int step, String brief) {}
 
     /** A command that was not possible, with its line and the reason. */
     public record Skip(int line, String command, String reason) {
@@ -49,7 +58,7 @@ public record Regression(
 
     /** Returns the verdict of a script that could not be played at all. */
     public static Regression notChecked(String law, String reason) {
-        return new Regression(law, Outcome.NOT_CHECKED, reason, 0, 0, List.of(), false);
+        return new Regression(law, Outcome.NOT_CHECKED, reason, 0, 0, List.of(), false, Optional.empty());
     }
 
     /** Number of the commands that were not possible. */

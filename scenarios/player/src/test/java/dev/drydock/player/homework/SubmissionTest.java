@@ -146,7 +146,10 @@ class SubmissionTest {
                     Grade grade = grade(right);
                     assertThat(grade.sentence()).as(right).isEqualTo("reached with 6 commands");
                     assertThat(grade.differences()).as(right).isEmpty();
-                    assertThat(grade.remarks()).as(right).anyMatch(remark -> remark.contains(form.remark()));
+                    assertThat(grade.remarks())
+                            .extracting(Grade.Remark::text)
+                            .as(right)
+                            .anyMatch(remark -> remark.contains(form.remark()));
                     assertThat(HOMEWORK.replayed(right)).isEqualTo(STORY + RIGHT);
 
                     assertThat(grade(form.of().apply(RIGHT.replace("x=2", "x=3")))
@@ -178,6 +181,7 @@ class SubmissionTest {
                 Ben
                 """;
         assertThat(grade(mail).remarks())
+                .extracting(Grade.Remark::text)
                 .contains(
                         "line 7 was taken for a note: '2. heal'; did you mean 'mend'?",
                         "line 8 was taken for a note: '3. wibble it'",

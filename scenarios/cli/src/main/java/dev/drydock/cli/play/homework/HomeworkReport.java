@@ -111,7 +111,7 @@ record HomeworkReport(GivenLesson given, List<Integer> goals, List<Graded> scrip
         return scripts.stream()
                 .filter(each -> each.grades().stream()
                         .flatMap(grade -> grade.remarks().stream())
-                        .anyMatch(routine::covers))
+                        .anyMatch(remark -> remark.is(routine)))
                 .count();
     }
 
@@ -166,12 +166,16 @@ record HomeworkReport(GivenLesson given, List<Integer> goals, List<Graded> scrip
         return text.toString();
     }
 
+    private static List<String> remarks(Grade grade) {
+        return grade.remarks().stream().map(Grade.Remark::text).toList();
+    }
+
     private static List<String> details(Grade grade, List<Routine> omitted) {
         return Stream.concat(
                         grade.differences().stream().map(difference -> "edit ignored: " + difference),
                         grade.remarks().stream()
-                                .filter(remark -> omitted.stream().noneMatch(routine -> routine.covers(remark)))
-                                .map(remark -> "remark: " + remark))
+                                .filter(remark -> omitted.stream().noneMatch(remark::is))
+                                .map(remark -> "remark: " + remark.text()))
                 .toList();
     }
 
@@ -199,7 +203,7 @@ record HomeworkReport(GivenLesson given, List<Integer> goals, List<Graded> scrip
                         Optional.of(grade.reason()).filter(reason -> !reason.isEmpty()),
                         grade.differences(),
                         open(each.script(), grade),
-                        grade.remarks()))
+                        remarks(grade)))
                 .toList();
         return new HomeworkJson.Script(
                 each.script().name(), each.script().file().toString(), each.reached(), results);
@@ -253,7 +257,7 @@ record HomeworkReport(GivenLesson given, List<Integer> goals, List<Graded> scrip
                         grade.reason(),
                         String.join("; ", grade.differences()),
                         open(each.script(), grade).orElse(""),
-                        String.join("; ", grade.remarks())));
+                        String.join("; ", remarks(grade))));
             }
         }
         leftOut.forEach(each -> rows.add(List.of(each.name(), "", "left out", "0", "", "", each.reason(), "", "", "")));

@@ -26,4 +26,20 @@ public final class THexFormat {
         }
         return bytes;
     }
+
+    public String toHexDigits(long value) {
+        StringBuilder text = new StringBuilder();
+        for (int shift = Long.SIZE - 4; shift >= 0; shift -= 4) {
+            text.append(Character.forDigit((int) (value >> shift) & 15, 16));
+        }
+        return text.toString();
+    }
+
+    public static long fromHexDigitsToLong(CharSequence text) {
+        long value = 0;
+        for (int i = 0; i < text.length(); i++) {
+            value = value << 4 | Character.digit(text.charAt(i), 16);
+        }
+        return value;
+    }
 }
