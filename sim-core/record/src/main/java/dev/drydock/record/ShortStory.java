@@ -1,5 +1,6 @@
 package dev.drydock.record;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,9 +12,16 @@ import java.util.Optional;
  * @param minimal true if no step can be left out
  * @param claim says that in a sentence
  * @param script the text of a file that {@code drydock play} opens: commands, or a scenario
+ * @param askedNode the node that gave the wrong answer in the failed trial, which a history does not show; empty if unknown
  */
 public record ShortStory(
-        String summary, List<Step> steps, String violation, boolean minimal, String claim, String script) {
+        String summary,
+        List<Step> steps,
+        String violation,
+        boolean minimal,
+        String claim,
+        String script,
+        String askedNode) {
     /** The name of its section. */
     public static final String SECTION = "short-story";
 
@@ -29,6 +37,11 @@ public record ShortStory(
 
     public ShortStory {
         steps = List.copyOf(steps);
+    }
+
+    public ShortStory(
+            String summary, List<Step> steps, String violation, boolean minimal, String claim, String script) {
+        this(summary, steps, violation, minimal, claim, script, "");
     }
 
     /** Returns the reason why a failure has no story. */
@@ -47,7 +60,7 @@ public record ShortStory(
         if (!section.name().equals(SECTION) || blocks.isEmpty() || !(blocks.get(0) instanceof Block.Sentence first)) {
             return Optional.empty();
         }
-        if (blocks.size() == BLOCKS
+        if (blocks.size() >= BLOCKS
                 && blocks.get(1) instanceof Block.Table table
                 && blocks.get(2) instanceof Block.Sentence violation
                 && blocks.get(3) instanceof Block.Note claim
@@ -61,7 +74,8 @@ public record ShortStory(
                     violation.text(),
                     section.title().equals(MINIMAL),
                     claim.text(),
-                    script.text()));
+                    script.text(),
+                    blocks.getLast() instanceof Block.Note node ? node.text() : ""));
         }
         return Optional.of(new ShortStory(first.text(), List.of(), "", false, "", ""));
     }
@@ -87,7 +101,7 @@ public record ShortStory(
 
     /** Returns it with a further sentence in its summary. */
     public ShortStory withRemark(String sentence) {
-        return new ShortStory(summary + " " + sentence, steps, violation, minimal, claim, script);
+        return new ShortStory(summary + " " + sentence, steps, violation, minimal, claim, script, askedNode);
     }
 
     /** Returns the form in which a run stores it. */
@@ -98,9 +112,18 @@ public record ShortStory(
                         .map(step -> List.of(Cell.of(step.command()), Cell.of(step.text())))
                         .toList());
         Block first = new Block.Sentence(summary);
-        List<Block> blocks = isTold()
-                ? List.of(first, table, new Block.Sentence(violation), new Block.Note(claim), new Block.Code(script))
-                : List.of(first);
+        List<Block> blocks = new ArrayList<>(
+                isTold()
+                        ? List.of(
+                                first,
+                                table,
+                                new Block.Sentence(violation),
+                                new Block.Note(claim),
+                                new Block.Code(script))
+                        : List.of(first));
+        if (!askedNode.isEmpty()) {
+            blocks.add(new Block.Note(askedNode));
+        }
         return new Section(SECTION, minimal ? MINIMAL : SHORTENED, 0, blocks);
     }
 }

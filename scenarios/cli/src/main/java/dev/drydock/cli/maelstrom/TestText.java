@@ -25,7 +25,6 @@ import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.LimitNotes;
 import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.report.wording.Words;
-import dev.drydock.scenario.failure.GuestStory;
 import dev.drydock.scenario.program.SecondName;
 import dev.drydock.verdict.Blame;
 import dev.drydock.verdict.LeftOut;
@@ -222,7 +221,8 @@ record TestText(TestOptions test, RunRecord run, TextStyle style) {
                 + failure.causeSentence()
                 + ShortStory.of(run)
                         .filter(any -> failure.isOfHistory())
-                        .flatMap(GuestStory::askedNode)
+                        .map(ShortStory::askedNode)
+                        .filter(node -> !node.isEmpty())
                         .map(node -> " The wrong answer came from " + node + ".")
                         .orElse("");
     }

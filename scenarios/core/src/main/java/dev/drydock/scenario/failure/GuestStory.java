@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Pattern;
 
 /**
  * The search for the short story of a trial of guests. Their steps are slow and their states cannot be copied, so the scenario
@@ -35,8 +34,6 @@ import java.util.regex.Pattern;
  */
 public record GuestStory(Scenario scenario, Protocols protocols, TrialRecord trial, String check, String name)
         implements ShortStories.Search {
-    private static final String ASKED = ", the client with the wrong answer had asked ";
-    private static final Pattern ASKED_NODE = Pattern.compile(ASKED + "(n\\d+)");
     private static final int RUNS_OF_PROGRAMS = 40;
     private static final int RUNS_OF_LIBRARIES = 1_000;
 
@@ -111,16 +108,7 @@ public record GuestStory(Scenario scenario, Protocols protocols, TrialRecord tri
                 .isPresent();
     }
 
-    /** Returns the node that a story names as asked in the failed trial. A history has only the clients. */
-    public static Optional<String> askedNode(ShortStory story) {
-        return ASKED_NODE
-                .matcher(story.summary())
-                .results()
-                .map(found -> found.group(1))
-                .findFirst();
-    }
-
-    /** Returns a further sentence that names the node, if the wrong operation is known. */
+    /** Returns the node that got the wrong operation; empty if that is not known. */
     private String askedNode(WatchedTrial again) {
         if (trial.conflict() == null || !check.equals(Checks.LINEARIZABLE)) {
             return "";
@@ -132,9 +120,14 @@ public record GuestStory(Scenario scenario, Protocols protocols, TrialRecord tri
                 .map(request -> request.to().toString())
                 .distinct()
                 .toList();
-        return nodes.size() == 1
-                ? " In " + name + ASKED + RunPrograms.secondName(scenario).in(nodes.getFirst()) + "."
-                : "";
+        return nodes.size() == 1 ? nodes.getFirst() : "";
+    }
+
+    private String naming(String asked) {
+        return asked.isEmpty()
+                ? ""
+                : " In " + name + ", the client with the wrong answer had asked "
+                        + RunPrograms.secondName(scenario).in(asked) + ".";
     }
 
     private Suspects suspects(WatchedTrial again) {
@@ -152,12 +145,13 @@ public record GuestStory(Scenario scenario, Protocols protocols, TrialRecord tri
                         .mapToObj(wrong -> new ShortStory(
                                 "This story is " + name
                                         + " as it was recorded, with only its faults and what the check points to."
-                                        + asked,
+                                        + naming(asked),
                                 StoryWords.steps(trial, wrong, names),
                                 names.in(violation(verdict)),
                                 false,
                                 "It is not reduced: its file runs the whole trial, and the failure may need other requests too.",
-                                script(trial.number(), wrong, file.unchanged(trial.number())))))
+                                script(trial.number(), wrong, file.unchanged(trial.number())),
+                                asked)))
                 .findFirst();
     }
 
@@ -218,7 +212,7 @@ public record GuestStory(Scenario scenario, Protocols protocols, TrialRecord tri
                         + (StoryWords.isAbridged(best)
                                 ? " Only the requests that the check points to are shown; the story's file has all."
                                 : "")
-                        + otherSymptom(best.verdict()) + asked;
+                        + otherSymptom(best.verdict()) + naming(asked);
         boolean minimal = shortening.isMinimal();
         return new ShortStory(
                 summary,
@@ -230,6 +224,7 @@ public record GuestStory(Scenario scenario, Protocols protocols, TrialRecord tri
                                         + (shortening.hasSmallerFailure() ? " in this way." : ".")
                                 : "It is shortened, but not every request and fault was shown to be needed.")
                         + " The trial may have had other causes too, so repeat it after a repair.",
-                script(plot.trial(), StoryWords.moment(best), best.text()));
+                script(plot.trial(), StoryWords.moment(best), best.text()),
+                asked);
     }
 }
