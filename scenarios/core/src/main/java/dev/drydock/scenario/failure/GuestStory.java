@@ -7,6 +7,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShortStory;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.Violation;
 import dev.drydock.report.player.PlayerCommand;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.Words;
@@ -89,8 +90,7 @@ public record GuestStory(Scenario scenario, Protocols protocols, TrialRecord tri
                 .until(Math.min(scenario.durationNanos() - 1, suspects.settled()));
 
         // One wrong read of a register has several names, depending on the writes around it.
-        Optional<String> wanted =
-                ofTrial().filter(any -> !check.equals(Checks.LINEARIZABLE)).flatMap(Symptom::of);
+        String wanted = check.equals(Checks.LINEARIZABLE) ? "" : symptom();
         Shortening shortening =
                 new Shortening(file, check, wanted, program.isPresent() ? RUNS_OF_PROGRAMS : RUNS_OF_LIBRARIES, stop);
         return shortening
@@ -163,13 +163,15 @@ public record GuestStory(Scenario scenario, Protocols protocols, TrialRecord tri
 
     /** Returns a further sentence if the story's history is wrong in another way than the trial's. */
     private String otherSymptom(Verdict ofStory) {
-        Optional<String> now = Symptom.of(ofStory);
-        return ofTrial()
-                .flatMap(Symptom::of)
-                .filter(before -> now.isPresent() && !before.equals(now.get()))
-                .map(before -> " It fails the same check with another symptom: \"" + now.get() + "\" in place of \""
-                        + before + "\".")
-                .orElse("");
+        String before = symptom();
+        String now = ofStory.violation().symptom();
+        return before.isEmpty() || now.isEmpty() || before.equals(now)
+                ? ""
+                : " It fails the same check with another symptom: \"" + now + "\" in place of \"" + before + "\".";
+    }
+
+    private String symptom() {
+        return ofTrial().map(Verdict::violation).map(Violation::symptom).orElse("");
     }
 
     private String violation(Verdict broken) {

@@ -45,7 +45,7 @@ final class Shortening {
     private final Set<String> inVain = new HashSet<>();
 
     /** The symptom to keep, once a plot has shown it; empty if any will do. */
-    private final Optional<String> wanted;
+    private final String wanted;
 
     /** The texts of the plots that were passed over, because they fail the check with another symptom. */
     private final Set<String> otherwise = new HashSet<>();
@@ -53,7 +53,7 @@ final class Shortening {
     private Failing best;
     private int runs;
 
-    Shortening(StoryFile file, String check, Optional<String> wanted, int mostRuns, BooleanSupplier stop) {
+    Shortening(StoryFile file, String check, String wanted, int mostRuns, BooleanSupplier stop) {
         this.wanted = wanted;
         this.file = file;
         this.check = check;
@@ -105,7 +105,7 @@ final class Shortening {
     }
 
     private boolean isWanted(Failing failing) {
-        return wanted.isEmpty() || wanted.equals(Symptom.of(failing.verdict()));
+        return wanted.isEmpty() || wanted.equals(failing.verdict().violation().symptom());
     }
 
     private List<Plot> guesses(Plot whole, Suspects suspects) {
@@ -121,7 +121,7 @@ final class Shortening {
                     .collect(Collectors.toSet());
             Plot onKeys = whole.onlyRequests(request -> request.keys().stream().anyMatch(keys::contains));
             // A check of logs or transactions may not point to the writes that its requests have read.
-            if (wanted.isPresent()) {
+            if (!wanted.isEmpty()) {
                 guesses.add(onKeys);
             }
             // What was left out may only have decided which nodes lead. Other names or seeds can make up for that.

@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs one check of the contract of protocols. */
@@ -62,10 +61,7 @@ final class Contracts {
 
     /** The verdict of a broken promise says how, then quotes its script and says where it is, for each size of group. */
     private static Outcome outcome(Verdict verdict, Bench bench, Path scripts) throws IOException {
-        String how = Scripts.sentence(RunOutcome.capital(verdict.detail()
-                .lines()
-                .takeWhile(line -> !line.startsWith("# title: ") && !line.startsWith("To see it happen"))
-                .collect(Collectors.joining("\n"))));
+        String how = Scripts.sentence(RunOutcome.capital(verdict.gist()));
         if (verdict.status() == Verdict.Status.BROKEN) {
             try (Stream<Path> files = Files.list(scripts)) {
                 List<Path> inOrder = files.sorted(

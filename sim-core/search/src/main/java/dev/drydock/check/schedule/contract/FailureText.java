@@ -16,8 +16,11 @@ import java.util.Locale;
 record FailureText(Subject<?, ?, ?> subject, int size) {
     private static final int MAX_OPTIONS_IN_NAME = 60;
 
+    /** What went wrong, and then how to see it. */
+    record Told(String gist, String rest) {}
+
     /** Tells of a broken law, an exception, or a step that breaks a rule of the contract. */
-    String of(Reduction reduction) {
+    Told of(Reduction reduction) {
         Failure failure = reduction.failure();
         boolean isRule = failure.law().equals(BrokenPromise.class.getSimpleName());
         boolean isAdded = subject.addedLaws().contains(failure.law());
@@ -37,16 +40,14 @@ record FailureText(Subject<?, ?, ?> subject, int size) {
         if (isAdded) {
             lines.add("This is one of Raft's laws. If the protocol is no Raft, call withoutRaftLaws().");
         }
-        lines.addAll(script);
-        lines.add(save(script));
-        return String.join("\n", lines);
+        return new Told(String.join("\n", lines), String.join("\n", script) + "\n" + save(script));
     }
 
     /** Tells of a promise that a story has found unmet, after these events. */
-    String of(Play.Unmet unmet, List<Event> events) {
+    Told of(Play.Unmet unmet, List<Event> events) {
         List<String> script =
                 Failure.script(title(), name(), options(false), size, 0, unmet.shown.isEmpty() ? events : unmet.shown);
-        return "in a group of " + size + ": " + unmet.getMessage() + "\n" + save(script);
+        return new Told("in a group of " + size + ": " + unmet.getMessage(), save(script));
     }
 
     private String name() {

@@ -2,14 +2,21 @@ package dev.drydock.check.schedule.contract;
 
 import dev.drydock.record.Verdict;
 import dev.drydock.record.Verdict.Status;
+import dev.drydock.record.Violation;
 import java.util.Optional;
 
 /** The outcome of a {@link ContractCheck}. That a promise is kept can only be said together with what was tried. */
 public final class Finding {
     private final Status status;
     private final String detail;
+    private final String gist;
 
     private Finding(Status status, String detail) {
+        this(status, detail, "");
+    }
+
+    private Finding(Status status, String detail, String gist) {
+        this.gist = gist;
         this.status = status;
         this.detail = detail;
     }
@@ -26,6 +33,11 @@ public final class Finding {
     /** Returns that the promise is broken in this way. */
     public static Finding broken(String how) {
         return new Finding(Status.BROKEN, how);
+    }
+
+    /** @param gist the first failure, without its script */
+    static Finding broken(String how, String gist) {
+        return new Finding(Status.BROKEN, how, gist);
     }
 
     /** Returns that nothing happened that could have broken the promise, for this reason. */
@@ -48,6 +60,8 @@ public final class Finding {
     }
 
     Verdict verdict(String name) {
-        return new Verdict(name, status, detail);
+        return status == Status.BROKEN
+                ? Verdict.broken(name, detail, Violation.PLAIN.withGist(gist))
+                : new Verdict(name, status, detail);
     }
 }

@@ -5,6 +5,7 @@ import dev.drydock.check.schedule.Event;
 import dev.drydock.check.schedule.Odds;
 import dev.drydock.check.schedule.Reducer;
 import dev.drydock.check.schedule.Reduction;
+import dev.drydock.check.schedule.contract.FailureText.Told;
 import dev.drydock.check.schedule.contract.FirstFailures.Way;
 import dev.drydock.check.schedule.guided.Fault;
 import dev.drydock.check.schedule.guided.GuidedSearch;
@@ -39,7 +40,7 @@ final class Schedules<S, M extends Message, O extends Record> {
     private record Flaw(Object kind, Supplier<Story> story) {}
 
     /** @param text saves the script, too */
-    private record Story(Way way, Supplier<String> text) {}
+    private record Story(Way way, Supplier<Told> text) {}
 
     private final Subject<S, M, O> subject;
     private final Supplier<Protocol<S, M>> protocols;
@@ -145,7 +146,7 @@ final class Schedules<S, M extends Message, O extends Record> {
                                     Way.of(unmet), () -> new FailureText(subject, size).of(unmet, play.events()))));
         } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
             String law = Reducer.lawOf(thrown);
-            Supplier<String> text = () -> reduced(size, spares, law, ThrowSite.describe(thrown), play.events())
+            Supplier<Told> text = () -> reduced(size, spares, law, ThrowSite.describe(thrown), play.events())
                     .text()
                     .get();
             flaws.put(size, new Flaw(law, () -> new Story(Way.of(thrown), text)));
@@ -174,8 +175,10 @@ final class Schedules<S, M extends Message, O extends Record> {
         } catch (IllegalArgumentException notRepeated) {
             return new Story(
                     new Way("it fails only at times,", subject.check()),
-                    () -> "in a group of " + size + ": " + violation
-                            + "\nThe same events did not fail a second time; start with the check Deterministic.");
+                    () -> new Told(
+                            "in a group of " + size + ": " + violation
+                                    + "\nThe same events did not fail a second time; start with the check Deterministic.",
+                            ""));
         }
     }
 
@@ -189,7 +192,7 @@ final class Schedules<S, M extends Message, O extends Record> {
             Finding finding = tried.finding(each);
             return finding.isKept() && !more.isEmpty() ? finding.and(String.join(", ", more)) : finding;
         }
-        List<String> parts = new ArrayList<>();
+        List<Told> stories = new ArrayList<>();
         List<String> pointers = new ArrayList<>();
         List<Object> told = new ArrayList<>();
         List<Integer> alike = new ArrayList<>();
@@ -203,19 +206,23 @@ final class Schedules<S, M extends Message, O extends Record> {
                 subject.failures()
                         .pointer(subject.check(), story.way())
                         .ifPresentOrElse(
-                                pointers::add,
-                                () -> parts.add((parts.isEmpty() ? "" : "It also fails ")
-                                        + story.text().get()));
+                                pointers::add, () -> stories.add(story.text().get()));
             }
         }
-        if (parts.isEmpty()) {
+        if (stories.isEmpty()) {
             return Finding.broken(pointers.getFirst());
         }
+        List<String> parts = new ArrayList<>();
+        stories.forEach(story -> parts.add((parts.isEmpty() ? "" : "It also fails ")
+                + story.gist()
+                + (story.rest().isEmpty() ? "" : "\n" + story.rest())));
         pointers.stream().findFirst().ifPresent(first -> parts.add("In a group of another size, " + first + "."));
         List<Integer> passed = sizes.stream().filter(this::isOpen).toList();
         String summary = (alike.isEmpty() ? "" : "It fails too in " + groups(alike) + ". ")
                 + (passed.isEmpty() ? "" : "Nothing was found in " + groups(passed) + ".");
-        return Finding.broken((String.join("\n\n", parts) + "\n\n" + summary).strip());
+        return Finding.broken(
+                (String.join("\n\n", parts) + "\n\n" + summary).strip(),
+                stories.getFirst().gist());
     }
 
     /** Returns the finding, unless it is kept although no read was answered by a protocol that serves them. */
