@@ -23,7 +23,7 @@ public final class RunSetups {
             for (ServiceSpec service : variant.services()) {
                 String choice = service.broker()
                         .map(broker -> broker.system())
-                        .orElse(service.balancer().policy().provider().name());
+                        .orElseGet(() -> service.balancer().policy().provider().name());
                 List<String> known = (service.broker().isPresent() ? queues : services)
                         .computeIfAbsent(service.name(), name -> new ArrayList<>());
                 if (!known.contains(choice)) {
