@@ -10,6 +10,7 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.RunRecordBuilder;
 import dev.drydock.record.RunSetup;
+import dev.drydock.record.StatedBound;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.Traits;
 import dev.drydock.record.TrialRecord;
@@ -235,17 +236,23 @@ public final class SampleRuns {
         return ofRaft(run);
     }
 
-    /** Returns a run as one of five Raft nodes in these places. */
+    /** Returns a run as one of a group, which is named as Raft if it has places. */
     static RunRecord ofRaft(RunRecord run, String... places) {
         RunSetup.Group group = new RunSetup.Group(
-                List.of("raft"), List.of(5), List.of(), List.of(places), List.of(), List.of(), List.of());
+                places.length == 0 ? List.of() : List.of("raft"),
+                List.of(),
+                List.of(),
+                List.of(places),
+                List.of(),
+                List.of(),
+                List.of());
         return RunRecordBuilder.builder(run)
                 .setup(new RunSetup(group, Map.of(), Map.of(), run.setup().numbers(), Map.of()))
                 .build();
     }
 
     static Grounds bound(String measure, String sign, double limit) {
-        return new Grounds(measure, Grounds.Cause.VALUE, null, 0, measure, sign, limit);
+        return new Grounds(measure, Grounds.Cause.VALUE, null, 0, new StatedBound(measure, sign, limit));
     }
 
     private static SortedMap<String, String> settings(String heartbeat, String preVote) {

@@ -11,6 +11,7 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.RunRecordBuilder;
 import dev.drydock.record.SearchRecord;
+import dev.drydock.record.StatedBound;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.figure.Line;
@@ -205,12 +206,18 @@ class SweepFiguresTest {
                 points.get(1).value(), points.get(2).value(), points.get(3).value());
         SearchRecord.Series series = new SearchRecord.Series(
                 new TreeMap<>(), List.of(), SearchRecord.Result.BOUNDARY, List.of(boundary), points);
-        SortedMap<String, String> files =
-                files(RunRecordBuilder.builder(sweep.expecting(P99 + " < 51ms", SampleRuns.bound(P99, "<", 51e6))
-                                .run())
-                        .search(new SearchRecord(
-                                List.of(P99 + " < 51ms"), List.of(P99), LOAD, "", 0.95, 5, "", List.of(series)))
-                        .build());
+        SortedMap<String, String> files = files(RunRecordBuilder.builder(sweep.run())
+                .search(new SearchRecord(
+                        List.of(P99 + " < 51ms"),
+                        List.of(new StatedBound(P99, "<", 51e6)),
+                        List.of(P99),
+                        LOAD,
+                        "",
+                        0.95,
+                        5,
+                        "",
+                        List.of(series)))
+                .build());
         String svg = files.get(OVER_LOAD);
         List<String> markers = found("M([\\d.]+ [\\d.]+)m-4 0c", svg);
         String[] crossing = markers.get(2).split(" ", -1);

@@ -32,7 +32,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** The figures of a sweep over numbers: curves over a key, heat maps over two, and latency over throughput. */
 public final class SweepFigures {
@@ -221,13 +220,9 @@ public final class SweepFigures {
 
     /** Returns the bounds that a search puts on a measure. */
     private List<LineChart.Level> bounds(Measure measure) {
-        return Stream.ofNullable(run.search())
-                .flatMap(search -> search.conditions().stream())
-                .flatMap(condition -> run.variants().stream()
-                        .flatMap(variant -> Bound.of(condition, variant).stream())
-                        .limit(1)
-                        .filter(bound -> bound.measure().name().equals(measure.name()))
-                        .map(bound -> new LineChart.Level("bound: " + WrittenBound.words(bound), bound.value())))
+        return Bound.ofSearch(run).stream()
+                .filter(bound -> bound.measure().name().equals(measure.name()))
+                .map(bound -> new LineChart.Level("bound: " + WrittenBound.words(bound), bound.value()))
                 .toList();
     }
 

@@ -45,10 +45,8 @@ public record SearchWords(RunRecord run) {
 
     /** Returns true if a condition is a check or an equality, which a single trial can break. */
     public boolean needsAllTrials() {
-        return run.search().conditions().stream()
-                .anyMatch(text -> run.variants().stream()
-                        .flatMap(variant -> Bound.of(text, variant).stream())
-                        .allMatch(Bound::isOfEquality));
+        return run.search().bounds().size() < run.search().conditions().size()
+                || Bound.ofSearch(run).stream().anyMatch(Bound::isOfEquality);
     }
 
     /** Returns true if the ends of a boundary are whole numbers with none between them. */

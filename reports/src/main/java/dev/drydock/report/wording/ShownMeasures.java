@@ -1,7 +1,6 @@
 package dev.drydock.report.wording;
 
 import dev.drydock.record.Checks;
-import dev.drydock.record.Grounds;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
@@ -227,7 +226,9 @@ public final class ShownMeasures {
         return run.variants().stream()
                 .flatMap(variant -> variant.expectations().stream())
                 .flatMap(expectation -> Stream.ofNullable(expectation.grounds()))
-                .map(Grounds::asked)
+                .map(grounds -> grounds.bound() == null
+                        ? grounds.measure()
+                        : grounds.bound().measure())
                 .distinct()
                 .flatMap(name ->
                         measures.stream().filter(measure -> measure.name().equals(name)));

@@ -7,12 +7,9 @@ package dev.drydock.record;
  * @param mean over the trials, of what the cause compares with a limit; null if no trial has a value, and in
  *     records of versions up to 0.3.0
  * @param trialsToDecide 0 if more trials are unlikely to change the result; otherwise about how many would settle it
- * @param asked name of the measure as the bound has it
- * @param sign of the bound: one of {@code < <= > >= = !=}
- * @param limit the value of the bound, in the unit of the measure
+ * @param bound null if an earlier version stored it in a spelling that cannot be read
  */
-public record Grounds(
-        String measure, Cause cause, Estimate mean, int trialsToDecide, String asked, String sign, double limit) {
+public record Grounds(String measure, Cause cause, Estimate mean, int trialsToDecide, StatedBound bound) {
     /** The largest {@link #trialsToDecide}; even that many may not be enough. */
     public static final int MAX_TRIALS = 10_000;
 

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
  * A search for the value of a key at which conditions stop holding. The variants of the run are the points that it tried.
  *
  * @param conditions as written, such as {@code p99(write) < 100ms}; all must hold
+ * @param bounds those conditions that are no checks
  * @param measures names of the measures that they bound, one for each condition that is not a check
  * @param range as given, such as {@code 10%..90%}; empty if it came from the scenario
  * @param confidence with which the interval of a boundary contains it
@@ -18,6 +19,7 @@ import java.util.stream.Collectors;
  */
 public record SearchRecord(
         List<String> conditions,
+        List<StatedBound> bounds,
         List<String> measures,
         String key,
         String range,
@@ -27,6 +29,7 @@ public record SearchRecord(
         List<Series> series) {
     public SearchRecord {
         conditions = List.copyOf(conditions);
+        bounds = List.copyOf(bounds);
         measures = List.copyOf(measures);
         series = List.copyOf(series);
     }

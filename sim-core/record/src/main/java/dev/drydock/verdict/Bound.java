@@ -5,6 +5,8 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureCatalogue;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.StatedBound;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.course.QueueMeasures;
 import java.util.Arrays;
@@ -64,10 +66,8 @@ public record Bound(Measure measure, Comparison comparison, double value, boolea
     /** Returns the bound of an expectation, on the service that decided it; empty for a check. */
     public static Optional<Bound> of(Expectation expectation, VariantRecord variant) {
         return Optional.ofNullable(expectation.grounds())
-                .flatMap(grounds -> Variants.summary(variant, grounds.measure())
-                        .map(MeasureSummary::measure)
-                        .or(() -> Measures.named(grounds.measure()))
-                        .map(measure -> new Bound(measure, Comparison.of(grounds.sign()), grounds.limit(), false)));
+                .filter(grounds -> grounds.bound() != null)
+                .flatMap(grounds -> on(grounds.measure(), grounds.bound(), variant));
     }
 
     /** Returns the bound of the variant's expectation with this text; empty if it has none, or that is a check. */
@@ -76,6 +76,28 @@ public record Bound(Measure measure, Comparison comparison, double value, boolea
                 .filter(each -> each.text().equals(condition))
                 .findFirst()
                 .flatMap(each -> of(each, variant));
+    }
+
+    /** Returns the bounds among the conditions of a search; none for another run. */
+    public static List<Bound> ofSearch(RunRecord run) {
+        return Stream.ofNullable(run.search())
+                .flatMap(search -> search.bounds().stream())
+                .flatMap(stated -> run.variants().stream()
+                        .flatMap(variant -> on(stated.measure(), stated, variant).stream())
+                        .limit(1))
+                .toList();
+    }
+
+    private static Optional<Bound> on(String name, StatedBound stated, VariantRecord variant) {
+        return Variants.summary(variant, name)
+                .map(MeasureSummary::measure)
+                .or(() -> Measures.named(name))
+                .map(measure -> new Bound(measure, Comparison.of(stated.sign()), stated.limit(), false));
+    }
+
+    /** Returns what the record keeps of it. */
+    public StatedBound stated() {
+        return new StatedBound(unnamed ? measure.plainName() : measure.name(), comparison.sign(), value);
     }
 
     /** Returns true if a value satisfies it. */

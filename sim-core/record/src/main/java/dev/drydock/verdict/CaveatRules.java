@@ -133,14 +133,12 @@ record CaveatRules(Question question, VariantRecord variant) {
     /** Finds expectations that were neither met nor broken, and the duration that would decide them. */
     private Stream<Finding> undecided() {
         SearchRecord search = question.run().search();
-        List<String> open = search != null
-                ? search.conditions()
-                : variant.expectations().stream()
-                        .filter(each -> each.status() == Verdict.Status.UNDECIDED)
-                        .map(Expectation::text)
-                        .toList();
-        Stream<Finding> longer = open.stream()
-                .flatMap(condition -> Bound.of(condition, variant).stream())
+        List<Expectation> open = variant.expectations().stream()
+                .filter(each -> search == null && each.status() == Verdict.Status.UNDECIDED)
+                .toList();
+        Stream<Finding> longer = Stream.concat(
+                        Bound.ofSearch(question.run()).stream(),
+                        open.stream().flatMap(each -> Bound.of(each, variant).stream()))
                 .flatMap(bound -> Variants.summary(variant, bound.measure().name())
                         .filter(summary -> summary.hasLowerBounds()
                                 && summary.mean().value() <= bound.value()
@@ -149,9 +147,7 @@ record CaveatRules(Question question, VariantRecord variant) {
                                 DURATION_MARGIN * (question.run().durationOf(variant) + bound.value() - summary.min()))
                         .stream())
                 .map(nanos -> Finding.of(Kind.SHORT_TRIALS, "", variant, Math.ceil(nanos / 1e10) * 1e10));
-        return open.isEmpty() || search != null
-                ? longer
-                : Stream.concat(Stream.of(found(Kind.NOT_CHECKED, "")), longer);
+        return open.isEmpty() ? longer : Stream.concat(Stream.of(found(Kind.NOT_CHECKED, "")), longer);
     }
 
     private Stream<Finding> warmup() {

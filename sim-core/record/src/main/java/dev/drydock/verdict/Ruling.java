@@ -96,11 +96,7 @@ public record Ruling(Bound bound, Cause cause, Status status, Optional<MeasureSu
                 cause,
                 samples.map(MeasureSummary::mean).orElse(null),
                 isClose() ? trialsToDecide() : 0,
-                bound.coversAll()
-                        ? bound.measure().plainName()
-                        : bound.measure().name(),
-                bound.comparison().sign(),
-                bound.value());
+                bound.stated());
     }
 
     /** Rounds up to 10, 20, 50, 100 and so on, because the spread of a few trials is only roughly known. */

@@ -21,14 +21,16 @@ public final class RunSetups {
         Map<String, List<String>> queues = new LinkedHashMap<>();
         for (Scenario variant : variants) {
             for (ServiceSpec service : variant.services()) {
-                String choice = service.broker()
-                        .map(broker -> broker.system())
-                        .orElseGet(() -> service.balancer().policy().provider().name());
+
                 List<String> known = (service.broker().isPresent() ? queues : services)
                         .computeIfAbsent(service.name(), name -> new ArrayList<>());
-                if (!known.contains(choice)) {
-                    known.add(choice);
-                }
+                service.broker()
+                        .map(broker -> broker.system())
+                        .or(() -> service.balancer().policies().stream()
+                                .findFirst()
+                                .map(policy -> policy.provider().name()))
+                        .filter(choice -> !known.contains(choice))
+                        .ifPresent(known::add);
             }
         }
         return new RunSetup(group(variants), services, queues, List.of(), Map.of());

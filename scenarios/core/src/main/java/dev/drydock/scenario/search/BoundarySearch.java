@@ -190,6 +190,10 @@ public final class BoundarySearch {
         Runner run = host.run(all);
         SearchRecord search = new SearchRecord(
                 goal.conditions(),
+                expects.stream()
+                        .filter(Expect.Bound.class::isInstance)
+                        .map(expect -> ((Expect.Bound) expect).rule().stated())
+                        .toList(),
                 measures(points),
                 goal.key(),
                 goal.range(),

@@ -93,7 +93,7 @@ class LogsAndTransactionsTest {
                 .contains("Only 1 send overlapped", "raise the rate");
         assertThat(verdict(trial(two.formatted("1001ms", "b"), "none")).detail())
                 .contains("No send overlapped");
-        assertThat(verdict(trial(two.formatted("1500ms", "a"), "none")).detail())
+        assertThat(verdict(trial(two.formatted("1500ms", "a"), "none")).caveat().orElseThrow())
                 .contains("No send overlapped");
     }
 

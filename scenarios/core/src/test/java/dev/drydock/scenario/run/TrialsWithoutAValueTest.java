@@ -6,6 +6,7 @@ import dev.drydock.record.Expectation;
 import dev.drydock.record.Grounds;
 import dev.drydock.record.History;
 import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.StatedBound;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
@@ -107,7 +108,7 @@ class TrialsWithoutAValueTest {
                         "p99(cas) < 1s",
                         Status.UNDECIDED,
                         "none of 10 trials had a value",
-                        new Grounds("cas.p99", Grounds.Cause.NO_VALUE, null, 0, "cas.p99", "<", 1e9)));
+                        new Grounds("cas.p99", Grounds.Cause.NO_VALUE, null, 0, new StatedBound("cas.p99", "<", 1e9))));
     }
 
     @Test

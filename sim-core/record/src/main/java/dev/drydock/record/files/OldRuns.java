@@ -3,6 +3,7 @@ package dev.drydock.record.files;
 import dev.drydock.record.Amount;
 import dev.drydock.record.Checks;
 import dev.drydock.record.Grounds;
+import dev.drydock.record.StatedBound;
 import dev.drydock.record.TimelineEvent.Mark;
 import dev.drydock.record.Violation;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class OldRuns {
     private static final Pattern BOUND =
-            Pattern.compile("(?:(\\w+)\\(([^()]+)\\)|([^\\s<>=!]+))\\s*(<=|>=|!=|==?|<|>)\\s*(.+)");
+            Pattern.compile("(?:(\\w+)\\s*\\(([^()]+)\\)|([^\\s<>=!]+))\\s*(<=|>=|!=|==?|<|>)\\s*(.+)");
     private static final Pattern COUNT = Pattern.compile("^(?:failed, as expected: )?(\\d{1,9}) of \\d+ trials?\\b");
     private static final Pattern LAW = Pattern.compile("(?s)at (\\d+\\.\\d+) s, (n\\d+): (.*)");
     private static final Pattern SYMPTOM = Pattern.compile("^(?!key )([a-z -]+?)(?: on key |: )");
@@ -35,6 +36,13 @@ final class OldRuns {
             return;
         }
         set(run, "setup", new OldSetup(run).read(live));
+        if (run.hasNonNull("search")) {
+            List<StatedBound> bounds = new ArrayList<>();
+            run.path("search")
+                    .path("conditions")
+                    .forEach(each -> bound(each.asString()).ifPresent(bounds::add));
+            set(run.path("search"), "bounds", bounds);
+        }
         for (JsonNode variant : run.path("variants")) {
             variant.path("verdicts").forEach(OldRuns::verdict);
             variant.path("expectations").forEach(OldRuns::expectation);
@@ -59,34 +67,24 @@ final class OldRuns {
 
     private static void expectation(JsonNode expectation) {
         sayFailed(expectation);
-        Matcher bound = BOUND.matcher(text(expectation, "text"));
-        Optional<Amount> limit = bound.matches()
-                ? Amount.parse(bound.group(5))
-                        .or(() -> Amount.parse(bound.group(5).replace("min", "m")))
-                : Optional.empty();
-        if (limit.isEmpty()) {
-            ((ObjectNode) expectation).remove("grounds");
-            return;
+        StatedBound bound = bound(text(expectation, "text")).orElse(null);
+        if (expectation.hasNonNull("grounds")) {
+            set(expectation.path("grounds"), "bound", bound);
+        } else if (bound != null) {
+            set(expectation, "grounds", new Grounds(bound.measure(), Grounds.Cause.VALUE, null, 0, bound));
         }
-        String asked = bound.group(1) == null ? bound.group(3) : bound.group(2) + "." + bound.group(1);
-        String sign = bound.group(4).replace("==", "=");
-        if (expectation.path("grounds") instanceof ObjectNode grounds) {
-            grounds.put("asked", asked)
-                    .put("sign", sign)
-                    .put("limit", limit.get().value());
-        } else {
-            set(
-                    expectation,
-                    "grounds",
-                    new Grounds(
-                            asked,
-                            Grounds.Cause.VALUE,
-                            null,
-                            0,
-                            asked,
-                            sign,
-                            limit.get().value()));
+    }
+
+    private static Optional<StatedBound> bound(String condition) {
+        Matcher parts = BOUND.matcher(condition);
+        if (!parts.matches()) {
+            return Optional.empty();
         }
+        String measure =
+                parts.group(1) == null ? parts.group(3) : parts.group(2).strip() + "." + parts.group(1);
+        return Amount.parse(parts.group(5))
+                .or(() -> Amount.parse(parts.group(5).replace("min", "m")))
+                .map(limit -> new StatedBound(measure, parts.group(4).replace("==", "="), limit.value()));
     }
 
     private static void verdict(JsonNode verdict) {
