@@ -1,7 +1,8 @@
 package dev.drydock.live.outcome;
 
+import dev.drydock.record.cause.GroupKind;
+import dev.drydock.record.cause.Term;
 import dev.drydock.record.course.GroupCondition;
-import dev.drydock.record.course.OperationWords.Detail;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -54,8 +55,8 @@ final class LiveLayout implements GroupCondition.Layout {
     }
 
     @Override
-    public Detail obstacle(int leader) {
-        return fault().map(text -> new Detail("the fault '" + text + "' was in effect (faults)", "faults"))
-                .orElse(new Detail("", ""));
+    public Term obstacle(int leader) {
+        return fault().map(text -> GroupKind.UNDER_FAULT.of(Term.quote(text)).keyed("faults"))
+                .orElse(Term.NOTHING);
     }
 }

@@ -7,7 +7,6 @@ import dev.drydock.record.Outcome;
 import dev.drydock.record.course.GroupCondition;
 import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.OperationCauses;
-import dev.drydock.record.course.OperationWords.Detail;
 import dev.drydock.record.course.Setbacks;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -77,7 +76,7 @@ final class OperationReplay {
             return OperationCause.NO_CONNECTION;
         }
         Optional<String> active = fault.get();
-        active.ifPresent(text -> condition.words().detail(OperationCause.FAULT, new Detail(text, "faults")));
+        active.ifPresent(text -> condition.rules().quote(OperationCause.FAULT, text));
         return active.isPresent() ? OperationCause.FAULT : OperationCause.ANSWER;
     }
 

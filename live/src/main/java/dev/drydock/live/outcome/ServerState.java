@@ -1,23 +1,24 @@
 package dev.drydock.live.outcome;
 
 import dev.drydock.engine.server.Condition;
+import dev.drydock.record.cause.RequestKind;
 
 /** What faults do to a server, from the worst. */
 public enum ServerState {
-    CRASHED("had crashed"),
-    FROZEN("was frozen"),
-    SILENT("never answered"),
-    FAILING("failed every request at once"),
-    LEAKING("lost answers"),
-    ERRING("failed some requests"),
-    SLOWED("was slowed"),
-    WELL("had no fault");
+    CRASHED(RequestKind.CRASHED),
+    FROZEN(RequestKind.FROZEN),
+    SILENT(RequestKind.BLACK_HOLE),
+    FAILING(RequestKind.SINKHOLE),
+    LEAKING(RequestKind.LEAK),
+    ERRING(RequestKind.ERRORS),
+    SLOWED(RequestKind.SLOWED),
+    WELL(null);
 
-    /** Can follow the word "which". */
-    final String clause;
+    /** The cause of what such a server does to requests. */
+    final RequestKind kind;
 
-    ServerState(String clause) {
-        this.clause = clause;
+    ServerState(RequestKind kind) {
+        this.kind = kind;
     }
 
     /** Returns the worst part of a condition. */

@@ -31,8 +31,7 @@ public final class WhyJson {
             @Json(NAME) String name,
             String title,
 
-            @Json("In the words of the first trial that had it.")
-            String reason,
+            @Json("Merged over the trials that had it.") String reason,
 
             @Json(KEY) String key,
             @Json("The mean count.") double perTrial,

@@ -117,8 +117,7 @@ class CpuCausesTest {
                 .singleElement()
                 .satisfies(part -> {
                     assertThat(part.cause().name() + " " + part.cause().key()).isEqualTo("throttled cpuLimit");
-                    assertThat(part.cause().reason())
-                            .contains("web used up its cpuLimit of 0.8 (80 ms in each 100 ms)");
+                    assertThat(part.cause().reason()).contains("80 ms in each 100 ms (cpuLimit: 0.8)");
                 });
     }
 }

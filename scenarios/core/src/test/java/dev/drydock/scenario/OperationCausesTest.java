@@ -399,8 +399,8 @@ class OperationCausesTest {
         assertThat(median(manyKeys, "replication")).isCloseTo(100e6, within(1.0));
         assertThat(median(oneKey, "replication")).isGreaterThan(199e6);
         assertThat(oneKey.times().getFirst().largest().cause().reason())
-                .isEqualTo("waiting for messages between the nodes (network.latency), with further rounds where"
-                        + " commands conflict (workload.keys)");
+                .isEqualTo(
+                        "waiting for messages between the nodes, with further rounds where commands conflict (network.latency)");
         assertThat(raft.times().getFirst().parts())
                 .extracting(part -> part.cause().reason())
                 .contains("waiting for messages between the nodes (network.latency)");

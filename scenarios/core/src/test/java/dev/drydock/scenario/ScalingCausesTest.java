@@ -61,8 +61,8 @@ class ScalingCausesTest {
                 .extracting(count -> count.count() + " " + count.measure() + ": "
                         + count.cause().reason())
                 .containsExactly(
-                        "3 web.replicas: CPU use was above its target (autoscale.cpu is 50 %)",
-                        "3 : CPU use was below its target (autoscale.cpu is 50 %)");
+                        "3 web.replicas: CPU use was above its target (autoscale.cpu: 50%)",
+                        "3 : CPU use was below its target (autoscale.cpu: 50%)");
     }
 
     @ParameterizedTest

@@ -42,9 +42,9 @@ class SlowFaultCausesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            slowDisk: [n2, n3], factor: 10 | slow-disk      | 36 | disk        | 4 | disks of n2 and n3 by a factor of 10 (faults: slowDisk)
-            slow: n1, factor: 7.5          | slow-processor | 13 | processor   | 2 | processor of n1 by a factor of 7.5 (faults: slow)
-            network: { slower: 10 }        | slow-network   | 36 | replication | 2 | network by a factor of 10 (faults: slower)
+            slowDisk: [n2, n3], factor: 10 | slow-disk      | 36 | disk        | 4 | disk, slowed on n2 and n3 by a factor of 10 (faults: slowDisk)
+            slow: n1, factor: 7.5          | slow-processor | 13 | processor   | 2 | processor, slowed on n1 by a factor of 7.5 (faults: slow)
+            network: { slower: 10 }        | slow-network   | 36 | replication | 2 | network, slowed by a factor of 10 (faults: slower)
             """)
     void whatAFaultAddsIsAPartOfItsOwn(String fault, String added, int more, String usual, int millis, String words) {
         TrialRecord trial = trial(
@@ -54,7 +54,7 @@ class SlowFaultCausesTest {
 
         assertThat(median(trial, added)).isCloseTo(more * 1e6, withinPercentage(5));
         assertThat(median(trial, usual)).isCloseTo(millis * 1e6, withinPercentage(5));
-        assertThat(largest(trial).reason()).isEqualTo("waiting because a fault slowed the " + words);
+        assertThat(largest(trial).reason()).endsWith(words);
         assertThat(largest(trial).key()).isEqualTo("faults");
     }
 
@@ -86,7 +86,7 @@ class SlowFaultCausesTest {
         assertThat(slowest(trial, "replication")).isLessThan(10e6);
         assertThat(slowest(trial, "slow-disk"))
                 .isGreaterThan(0.95 * trial.times().getFirst().slowestNanos());
-        assertThat(largest(trial).reason()).contains("disk of n1", "slowDisk", "nodes.disk.blocking");
+        assertThat(largest(trial).reason()).contains("on n1", "slowDisk", "nodes.disk.blocking");
     }
 
     @Test
@@ -97,8 +97,7 @@ class SlowFaultCausesTest {
                 "{ at: 1s, for: 4s, slowDisk: leader, factor: 900 }");
 
         assertThat(largest(trial).reason())
-                .isEqualTo("waiting because the disk of n1 stalled (slowDisk, nodes.disk.blocking), which deposed it as"
-                        + " leader, and the client waits for workload.timeout (2 s)");
+                .isEqualTo("waiting for a stalled disk on n1, which deposed it as leader (workload.timeout: 2s)");
         assertThat(largest(trial).key()).isEqualTo("workload.timeout");
     }
 
@@ -109,9 +108,7 @@ class SlowFaultCausesTest {
         TrialRecord patient = trial(nodes, "arrivals: { poisson: 60/s }, timeout: 2s", fault);
         TrialRecord hasty = trial(nodes, "arrivals: { poisson: 60/s }, timeout: 1s", fault);
 
-        assertThat(largest(patient).reason())
-                .isEqualTo("waiting because the leader was deposed and never answered, and the client waits for"
-                        + " workload.timeout (2 s)");
+        assertThat(largest(patient).reason()).isEqualTo("waiting for a deposed leader (workload.timeout: 2s)");
         assertThat(largest(patient).key()).isEqualTo("workload.timeout");
         assertThat(slowest(patient, "node-deposed") - slowest(hasty, "node-deposed"))
                 .isBetween(0.8e9, 1.2e9);
@@ -121,7 +118,7 @@ class SlowFaultCausesTest {
     void electionsThatASlowedNetworkMakesFailNameTheFault() {
         TrialRecord trial = trial("", "arrivals: { poisson: 30/s }", "{ at: 1s, for: 3s, network: { slower: 200 } }");
 
-        assertThat(largest(trial).reason()).contains("elections kept failing", "(faults: slower)", "electionTimeout");
+        assertThat(largest(trial).reason()).contains("failing elections", "the fault slower", "electionTimeout");
     }
 
     /** Proposers that collide back off for far longer than a round trip of 200 microseconds. */

@@ -1,6 +1,8 @@
 package dev.drydock.record;
 
 import dev.drydock.record.cause.CauseTrait;
+import dev.drydock.record.cause.Term;
+import dev.drydock.record.cause.TermText;
 import java.util.List;
 import java.util.Objects;
 
@@ -10,12 +12,13 @@ import java.util.Objects;
  * @param name identifies the cause across trials and variants, in JSON and in CSV, such as {@code not-listening}
  * @param title a noun phrase of up to about 40 characters that is the same in all variants, such as {@code requests to
  *     stopped pods} or {@code the queue of db}. It labels rows and bars
- * @param reason a clause that can follow a colon, with the values of this variant and the key to change, such as {@code
- *     a poll takes 400 s, and maxPollInterval is 300 s}
+ * @param reason a clause that can follow "because", or for a part of the time "spent", and that ends with the key to
+ *     change, such as {@code waiting for a frozen node (workload.timeout: 2s)}
  * @param key the key of the scenario file that changes it, such as {@code maxPollInterval}; empty if there is none
  * @param shortage true if it keeps an autoscaler from adding replicas that are needed
  * @param keyOwner the called service that has the key, if the cause is a wait for it at another one; otherwise empty
  * @param traits what rules need to know about it
+ * @param term the kind and the arguments from which the other components are made; null if it has only words
  */
 public record Cause(
         String name,
@@ -24,7 +27,8 @@ public record Cause(
         String key,
         boolean shortage,
         String keyOwner,
-        List<CauseTrait> traits) {
+        List<CauseTrait> traits,
+        Term term) {
     /** @throws IllegalArgumentException if the name, the title or the reason is blank */
     public Cause {
         traits = List.copyOf(traits);
@@ -38,7 +42,7 @@ public record Cause(
 
     /** Creates a cause that is a kind of its own, without arguments. */
     public Cause(String name, String title, String reason, String key, boolean shortage, String keyOwner) {
-        this(name, title, reason, key, shortage, keyOwner, shortage ? List.of(CauseTrait.SHORTAGE) : List.of());
+        this(name, title, reason, key, shortage, keyOwner, shortage ? List.of(CauseTrait.SHORTAGE) : List.of(), null);
     }
 
     /** Creates a cause whose key needs no owner. */
@@ -51,9 +55,24 @@ public record Cause(
         this(name, title, reason, key, false);
     }
 
-    /** Returns this cause with a key that belongs to a called service. */
+    /** Puts one of Drydock's own causes into words. */
+    public static Cause of(Term term) {
+        TermText.Setting setting = TermText.setting(term);
+        List<CauseTrait> traits = term.traits();
+        return new Cause(
+                TermText.name(term),
+                TermText.title(term),
+                TermText.reason(term),
+                setting.key(),
+                traits.contains(CauseTrait.SHORTAGE),
+                setting.owner(),
+                traits,
+                term);
+    }
+
+    /** Returns these words with a key that belongs to a called service. */
     public Cause withKeyOwner(String service) {
-        return new Cause(name, title, reason, key, shortage, service, traits);
+        return new Cause(name, title, reason, key, shortage, service, traits, null);
     }
 
     /** Returns true if it has this trait. */

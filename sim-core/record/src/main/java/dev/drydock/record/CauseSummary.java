@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * One {@link CauseCount} over all trials of a variant. A trial in which it did not happen counts as 0.
  *
- * @param cause in the words of the first trial in which it happened
+ * @param cause merged over the trials in which it happened
  * @param perTrial the mean count
  * @param share the mean share of the population; 0 for repetitions, and where else a share makes no sense
  * @param standardError of the share, or of the count if there is no share; 0 with one trial

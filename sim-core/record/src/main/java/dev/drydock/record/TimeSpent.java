@@ -75,6 +75,12 @@ public record TimeSpent(Population of, String measure, List<Part> parts, Example
                     Band.OTHERS.stream().map(nanos::applyAsDouble).toList());
         }
 
+        /** Returns a part with other means, in the bands that this one has. */
+        public Part with(Cause other, ToDoubleFunction<Band> nanos) {
+            Part all = of(other, nanos);
+            return otherNanos.isEmpty() ? new Part(other, all.medianNanos, all.slowestNanos) : all;
+        }
+
         /** Returns the mean in a band, or in {@linkplain TimeSpent#band the one that replaces it}. */
         public double nanos(Band band) {
             int other = otherNanos.isEmpty() ? -1 : Band.OTHERS.indexOf(band);

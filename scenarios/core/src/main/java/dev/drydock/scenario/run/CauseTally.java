@@ -6,6 +6,7 @@ import dev.drydock.record.CauseSummary;
 import dev.drydock.record.Fate;
 import dev.drydock.record.TimeSpent;
 import dev.drydock.record.TrialRecord;
+import dev.drydock.record.course.CauseMerger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -45,6 +46,7 @@ final class CauseTally {
     private static final class Counts {
         private final CauseCount first;
         private final int firstTrial;
+        private final CauseMerger cause = new CauseMerger();
         private int trials;
         private double count;
         private double value;
@@ -58,6 +60,7 @@ final class CauseTally {
         void add(CauseCount more) {
             double each = (double) more.count() / (hasShare() ? Math.max(1, more.among()) : 1);
             trials++;
+            cause.add(more.cause(), (double) more.count());
             count += (double) more.count();
             value += each;
             squares += each * each;
@@ -74,7 +77,7 @@ final class CauseTally {
                     first.of(),
                     first.fate(),
                     first.measure(),
-                    first.cause(),
+                    cause.merged(),
                     count / all,
                     hasShare() ? value / all : 0,
                     Math.sqrt(variance / all),
@@ -87,6 +90,7 @@ final class CauseTally {
     /** The times of one population. As in its latencies, a trial without a successful request does not count. */
     private static final class Times {
         private final Map<String, TimeSpent.Part> sums = new LinkedHashMap<>();
+        private final Map<String, CauseMerger> causes = new LinkedHashMap<>();
 
         /** The first example for each part that was the largest of its trial, by the name of the part. */
         private final Map<String, TimeSpent.Example> examples = new LinkedHashMap<>();
@@ -99,6 +103,8 @@ final class CauseTally {
             trials++;
             for (TimeSpent.Part part : spent.parts()) {
                 sums.merge(part.cause().name(), part, Times::sum);
+                causes.computeIfAbsent(part.cause().name(), any -> new CauseMerger())
+                        .add(part.cause(), part.nanos(TimeSpent.Band.ALL));
             }
             TimeSpent.Example example = spent.example();
             examples.putIfAbsent(
@@ -107,14 +113,14 @@ final class CauseTally {
         }
 
         private static TimeSpent.Part sum(TimeSpent.Part sum, TimeSpent.Part more) {
-            Cause cause = sum.slowestNanos() > 0 ? sum.cause() : more.cause();
-            return TimeSpent.Part.of(cause, band -> sum.nanos(band) + more.nanos(band));
+            return sum.with(sum.cause(), band -> sum.nanos(band) + more.nanos(band));
         }
 
         TimeSpent mean() {
             List<TimeSpent.Part> parts = new ArrayList<>();
             for (TimeSpent.Part sum : sums.values()) {
-                parts.add(TimeSpent.Part.of(sum.cause(), band -> sum.nanos(band) / trials));
+                Cause merged = causes.get(sum.cause().name()).merged();
+                parts.add(sum.with(merged, band -> sum.nanos(band) / trials));
             }
             String largest = examples.keySet().stream()
                     .max(Comparator.comparingDouble(name -> sums.get(name).slowestNanos()))

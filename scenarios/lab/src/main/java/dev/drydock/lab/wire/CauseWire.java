@@ -5,6 +5,8 @@ import dev.drydock.record.CauseCount;
 import dev.drydock.record.Fate;
 import dev.drydock.record.Population;
 import dev.drydock.record.TimeSpent;
+import dev.drydock.record.cause.CauseTrait;
+import dev.drydock.record.cause.Term;
 
 /** The causes of a trial and where its time went, as parts of a {@link TrialWire}. */
 final class CauseWire {
@@ -22,7 +24,7 @@ final class CauseWire {
         out.text(time.measure());
         out.list(time.parts(), part -> {
             write(out, part.cause());
-            out.real(part.medianNanos()).real(part.slowestNanos());
+            out.real(part.medianNanos()).real(part.slowestNanos()).list(part.otherNanos(), out::real);
         });
         TimeSpent.Example example = time.example();
         out.number(example.trial()).number(example.beganNanos()).number(example.tookNanos());
@@ -38,7 +40,14 @@ final class CauseWire {
                 .text(cause.reason())
                 .text(cause.key())
                 .number(cause.shortage() ? 1 : 0)
-                .text(cause.keyOwner());
+                .text(cause.keyOwner())
+                .list(cause.traits(), out::constant)
+                .nullable(cause.term(), term -> write(out, term));
+    }
+
+    private static void write(Output out, Term term) {
+        out.text(term.kind()).list(term.arguments(), argument -> write(out, argument));
+        out.text(term.text()).real(term.low()).real(term.high());
     }
 
     static CauseCount count(Input in) {
@@ -56,7 +65,7 @@ final class CauseWire {
         return new TimeSpent(
                 population(in),
                 in.text(),
-                in.list(() -> new TimeSpent.Part(cause(in), in.real(), in.real())),
+                in.list(() -> new TimeSpent.Part(cause(in), in.real(), in.real(), in.list(in::real))),
                 new TimeSpent.Example(in.integer(), in.number(), in.number()));
     }
 
@@ -65,6 +74,18 @@ final class CauseWire {
     }
 
     private static Cause cause(Input in) {
-        return new Cause(in.text(), in.text(), in.text(), in.text(), in.number() == 1, in.text());
+        return new Cause(
+                in.text(),
+                in.text(),
+                in.text(),
+                in.text(),
+                in.number() == 1,
+                in.text(),
+                in.list(() -> in.constant(CauseTrait.values())),
+                in.nullable(() -> term(in)));
+    }
+
+    private static Term term(Input in) {
+        return new Term(in.text(), in.list(() -> term(in)), in.text(), in.real(), in.real());
     }
 }

@@ -8,6 +8,7 @@ import dev.drydock.record.CheckedTrial;
 import dev.drydock.record.Operation;
 import dev.drydock.record.TimeSpent;
 import dev.drydock.record.TrialId;
+import dev.drydock.record.cause.Term;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** Trials are made by reflection, so a component that is added to one of their records is tested too. */
 class TrialWireTest {
-    private static final Set<String> NULLABLE = Set.of("conflict", "evidence", "delay", "violation", "mark");
+    private static final Set<String> NULLABLE = Set.of("conflict", "evidence", "delay", "violation", "mark", "term");
 
     private final Random random = new Random(1);
 
@@ -103,6 +104,8 @@ class TrialWireTest {
                 values[i] = time;
             } else if (type.equals(Cause.class) && components[i].getType().equals(String.class)) {
                 values[i] = "not blank " + any(String.class);
+            } else if (type.equals(Term.class) && name.equals("arguments")) {
+                values[i] = random.nextBoolean() ? List.of() : List.of(any(Term.class));
             } else if (type.equals(CauseCount.class)
                     && List.of("count", "among").contains(name)) {
                 values[i] = 1L + random.nextInt(1_000_000);

@@ -1,6 +1,5 @@
 package dev.drydock.orchestrator.deployment;
 
-import dev.drydock.record.course.OperationWords.Detail;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.cluster.ContainerNodes.Volume;
 import dev.drydock.sim.cluster.GroupNodes;
@@ -9,7 +8,6 @@ import dev.drydock.sim.container.Docker;
 import dev.drydock.sim.container.UnmetNeed;
 import dev.drydock.sim.machine.Machines;
 import dev.drydock.sim.node.NodeHost;
-import dev.drydock.sim.service.server.CpuSupply;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -55,11 +53,7 @@ final class PlacedNodes implements Serving.Tenant {
         this.disks = new int[nodes.count()];
         Arrays.fill(disks, NOWHERE);
         nodes.poweredWhile(node -> disks[node] == NOWHERE || machines.isUp(disks[node]));
-        nodes.explainWith(() -> detail(cpu.throttled()), () -> detail(cpu.coresShared()));
-    }
-
-    private static Detail detail(CpuSupply.Why why) {
-        return new Detail(why.clause(), why.key());
+        nodes.explainWith(cpu::throttled, cpu::coresShared);
     }
 
     @Override

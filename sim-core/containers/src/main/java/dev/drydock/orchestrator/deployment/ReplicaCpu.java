@@ -1,5 +1,7 @@
 package dev.drydock.orchestrator.deployment;
 
+import dev.drydock.record.cause.CommonKind;
+import dev.drydock.record.cause.Term;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.container.Cgroups;
 import dev.drydock.sim.container.Container;
@@ -9,7 +11,6 @@ import dev.drydock.sim.machine.Machines;
 import dev.drydock.sim.processor.ControlGroup;
 import dev.drydock.sim.processor.CpuQuota;
 import dev.drydock.sim.service.server.CpuSupply;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Finds out why the servers of one service lack processor time in their containers, and puts that into words. */
+/** Finds out why the servers of one service lack processor time in their containers. */
 final class ReplicaCpu implements CpuSupply {
     private static final double MILLIS = 1_000;
     /** The least time between two looks at a machine. */
@@ -119,7 +120,7 @@ final class ReplicaCpu implements CpuSupply {
     }
 
     @Override
-    public Why throttled() {
+    public Term throttled() {
         Container worst = replicas.stream()
                 .filter(each -> each.container.spec().limits().cpuMillis() > 0)
                 .max(Comparator.comparingDouble(each -> each.throttled))
@@ -128,25 +129,23 @@ final class ReplicaCpu implements CpuSupply {
         CpuQuota quota = engine.controlGroup(worst).quota().orElseThrow();
         long limit = worst.spec().limits().cpuMillis();
         long idle = worst.spec().behaviour().cpuMillis();
-        return new Why(
-                workload() + " used up its cpuLimit of " + cores(limit) + " (" + time(quota.nanos()) + " in each "
-                        + time(quota.periodNanos()) + ")"
-                        + (idle >= NOTABLE * limit ? ", with an idleCpu of " + cores(idle) : ""),
-                "cpuLimit");
+        return idle >= NOTABLE * limit
+                ? CommonKind.IDLE_USE.of(workload(), idle / MILLIS, limit / MILLIS)
+                : CommonKind.QUOTA.of(
+                        workload(), Term.time(quota.nanos()), Term.time(quota.periodNanos()), limit / MILLIS);
     }
 
     @Override
-    public Why coresShared() {
+    public Term coresShared() {
         Host worst = hosts.values().stream()
                 .max(Comparator.comparingDouble(each -> each.starved))
                 .orElseThrow();
         boolean alone = worst.starved >= NEARLY_ALL * starved();
-        String where =
-                (alone ? "" : "machines like ") + machines.spec(worst.machine).name();
+        Term where = alone ? Term.some(List.of(machines.spec(worst.machine).name())) : Term.some(1);
         long has = machines.spec(worst.machine).capacity().cpuMillis();
-        String all = has == MILLIS ? "the 1 core" : "the " + cores(has) + " cores";
+
         if (worst.looks == 0) {
-            return new Why("containers shared " + all + " of " + where + " (machines.cpu)", "machines.cpu");
+            return CommonKind.SHARED.of(has / MILLIS, where);
         }
         double others = worst.usedByOthers.values().stream()
                 .mapToDouble(Double::doubleValue)
@@ -155,26 +154,22 @@ final class ReplicaCpu implements CpuSupply {
         if (share < NOTABLE) {
             long threads = Math.max(Math.round(worst.wanted / worst.looks), has / 1_000 + 1);
             boolean packed = hosts.size() < Math.min(machines.size(), running().size());
-            return new Why(
-                    "about " + threads + " threads competed for " + all + " of " + where + " (machines.cpu)"
-                            + (packed
-                                    ? "; " + workload() + " ran on " + hosts.size() + " of " + machines.size()
-                                            + " machines"
-                                    : ""),
-                    "machines.cpu");
+            return packed
+                    ? CommonKind.PACKED.of(workload(), hosts.size(), machines.size())
+                    : CommonKind.COMPETING.of(threads, has / MILLIS, where);
         }
         String neighbour = largest(worst.usedByOthers);
-        String took = neighbour + (worst.usedByOthers.get(neighbour) >= NEARLY_ALL * others ? "" : " and others")
-                + " took " + rounded(others / worst.looks) + " of " + all + " of " + where;
-        Why cure = against(neighbour, worst);
-        return new Why(took + cure.clause(), share < 0.5 ? "machines.cpu" : cure.key());
+        Term more =
+                worst.usedByOthers.get(neighbour) >= NEARLY_ALL * others ? Term.NOTHING : CommonKind.AND_OTHERS.of();
+        Term took = CommonKind.NEIGHBOUR.of(neighbour, more, rounded(others / worst.looks), has / MILLIS, where);
+        return took.with(share < 0.5 ? Term.NOTHING.keyed("machines.cpu") : against(neighbour, worst));
     }
 
     /** Returns what would protect the replicas from a neighbour, which depends on what gives containers their weight. */
-    private Why against(String neighbour, Host host) {
+    private Term against(String neighbour, Host host) {
         Cgroups cgroups = engine.cgroups();
         if (cgroups == Cgroups.KUBERNETES) {
-            return new Why(" (cpu of " + workload() + ", machines.cpu)", "cpu");
+            return Term.NOTHING.keyed("cpu");
         }
         ContainerSpec own = replicas.stream()
                 .filter(each -> each.host == host)
@@ -182,22 +177,19 @@ final class ReplicaCpu implements CpuSupply {
                 .getLast()
                 .container
                 .spec();
-        String limit = neighbour + ".cpuLimit";
+
         long weight = cgroups.cpuShares(own);
         long other = host.sharesOfOthers.get(neighbour);
         if (weight < other) {
-            String shares = workload() + ".cpuShares";
-            return new Why(
-                    ", with a weight of " + other + " against " + weight + " (" + shares + ", " + limit + ")", shares);
+            return CommonKind.OUTWEIGHED.of(other, weight, workload());
         }
-        String reserved = own.requests().cpuMillis() == 0
-                ? ""
-                : ", and reservations give no weight under " + (cgroups == Cgroups.SWARM ? "Swarm" : "Docker");
-        return new Why(reserved + " (" + limit + ", machines.cpu)", limit);
+        return own.requests().cpuMillis() == 0
+                ? CommonKind.UNLIMITED.of(neighbour)
+                : CommonKind.RESERVED.of(cgroups == Cgroups.SWARM ? "Swarm" : "Docker", neighbour);
     }
 
     @Override
-    public Optional<Why> severeShortage() {
+    public Optional<Term> severeShortage() {
         double throttled = replicas.stream().mapToDouble(each -> each.throttled).sum();
         double used = replicas.stream()
                 .mapToDouble(each -> engine.controlGroup(each.container).use().usedNanos())
@@ -245,16 +237,7 @@ final class ReplicaCpu implements CpuSupply {
                 .getKey();
     }
 
-    /** Returns thousandths of a core as a scenario would give them. */
-    static String cores(long millis) {
-        return BigDecimal.valueOf(millis, 3).stripTrailingZeros().toPlainString();
-    }
-
-    private static String rounded(double cores) {
-        return cores(cores < 1 ? 10 * Math.round(100 * cores) : 100 * Math.round(10 * cores));
-    }
-
-    private static String time(long nanos) {
-        return cores(nanos / 1_000) + " ms";
+    private static double rounded(double cores) {
+        return cores < 1 ? Math.round(100 * cores) / 100.0 : Math.round(10 * cores) / 10.0;
     }
 }

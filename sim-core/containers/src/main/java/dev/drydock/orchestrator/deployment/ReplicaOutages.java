@@ -18,13 +18,13 @@ final class ReplicaOutages implements Replicas {
     private static final int KILLED = 137;
 
     /** Set before the first request. */
-    OutageWords words;
+    OutageRules rules;
     /** Set before the first request. */
     Unscheduled unscheduled;
     /** Set before the first request. */
     Supplier<Optional<Reset>> reset;
     /** Set before the first request; null unless the replicas are in a registry. */
-    RegistryWords registry;
+    RegistryRules registry;
 
     private final Machines machines;
 
@@ -144,11 +144,11 @@ final class ReplicaOutages implements Replicas {
         Replica replica = replicas.get(server);
         Outage outage = outage(replica);
         if (!accepted) {
-            return words.arriving(outage, replica.container.spec());
+            return rules.arriving(outage, replica.container.spec());
         }
         return outage == Outage.STOPPED && replica.container.exitCode() == KILLED
-                ? words.killed(replica.container.spec())
-                : words.accepted(outage, replica.container.spec());
+                ? rules.killed(replica.container.spec())
+                : rules.accepted(outage, replica.container.spec());
     }
 
     private Outage outage(Replica replica) {
@@ -184,15 +184,15 @@ final class ReplicaOutages implements Replicas {
             return pending;
         }
         if (left == null) {
-            return words.absent(Outage.NOT_STARTED, null);
+            return rules.absent(Outage.NOT_STARTED, null);
         }
         Outage outage = isCutOff(left) ? Outage.CUT_OFF : left.outage != null ? left.outage : left.unready;
-        return words.absent(outage == null ? Outage.STOPPED : outage, left.container.spec());
+        return rules.absent(outage == null ? Outage.STOPPED : outage, left.container.spec());
     }
 
     @Override
     public String countKey() {
-        return words.countKey();
+        return rules.countKey();
     }
 
     @Override

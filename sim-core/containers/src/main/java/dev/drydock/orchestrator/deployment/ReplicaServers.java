@@ -1,6 +1,7 @@
 package dev.drydock.orchestrator.deployment;
 
 import dev.drydock.protocol.placement.MachineSpec;
+import dev.drydock.record.cause.Term;
 import dev.drydock.sim.container.Container;
 import dev.drydock.sim.container.Docker;
 import dev.drydock.sim.machine.Machines;
@@ -127,12 +128,10 @@ abstract class ReplicaServers implements Serving.Tenant {
     }
 
     /** Names the services for which threads wait; empty if they wait for none. */
-    Optional<String> awaited() {
+    Optional<Term> awaited() {
         List<String> callees =
                 pool.calls().calls().stream().map(CallSpec::service).distinct().toList();
-        return callees.isEmpty() || !waitsForCalls()
-                ? Optional.empty()
-                : Optional.of(callees.size() > 2 ? "their calls" : String.join(" and ", callees));
+        return callees.isEmpty() || !waitsForCalls() ? Optional.empty() : Optional.of(Term.some(callees));
     }
 
     boolean isUpIn(Container container) {

@@ -1,6 +1,7 @@
 package dev.drydock.orchestrator.deployment;
 
-import dev.drydock.protocol.text.CountText;
+import dev.drydock.record.cause.ScalingKind;
+import dev.drydock.record.cause.Term;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.container.Behaviour;
 import dev.drydock.sim.container.Container;
@@ -166,7 +167,7 @@ final class ReplicaUsage implements Orchestrator.Usage, ContainerObserver {
         double cores = mean(up, load -> load.cpu.rate());
         double limit = mean(up, load -> load.container.spec().limits().cpuMillis() / MILLIS);
         double busy = service.busyShare();
-        String capped = "cpuLimit (" + Math.round(limit * MILLIS) + "m) caps it";
+        Term capped = ScalingKind.CAPPED.of(limit);
         if (limit > 0 && cores >= FULL * limit) {
             return Optional.of(new Saturation(Math.min(1, cores / limit), true, capped));
         } else if (busy < FULL) {
@@ -178,18 +179,15 @@ final class ReplicaUsage implements Orchestrator.Usage, ContainerObserver {
         double waiting = 1 - throttled - starved - Math.max(0, cores - steady) / (busy * service.threads());
         double most = Math.max(waiting, Math.max(throttled, starved));
         if (most < NOTABLE) {
-            return Optional.of(new Saturation(
-                    busy,
-                    false,
-                    "a replica has only " + CountText.of(service.threads(), "thread") + " (" + service.threadsKey()
-                            + ")"));
+            return Optional.of(
+                    new Saturation(busy, false, ScalingKind.FEW_THREADS.of(service.threadsKey(), service.threads())));
         } else if (most == throttled) {
             return Optional.of(new Saturation(busy, true, capped));
         } else if (most == starved) {
-            return Optional.of(new Saturation(busy, false, "the machines have too few cores"));
+            return Optional.of(new Saturation(busy, false, ScalingKind.FEW_CORES.of()));
         }
         // Without calls, the threads are frozen, which more replicas are not meant to cure.
-        return service.awaited().map(callees -> new Saturation(busy, false, "the threads wait for " + callees));
+        return service.awaited().map(callees -> new Saturation(busy, false, ScalingKind.THREADS_WAIT.of(callees)));
     }
 
     private static double mean(List<Load> some, ToDoubleFunction<Load> what) {

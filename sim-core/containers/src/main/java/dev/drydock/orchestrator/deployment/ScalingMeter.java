@@ -4,6 +4,7 @@ import dev.drydock.record.Cause;
 import dev.drydock.record.CauseCount;
 import dev.drydock.record.Fate;
 import dev.drydock.record.Population;
+import dev.drydock.record.cause.ScalingKind;
 import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
@@ -21,7 +22,7 @@ final class ScalingMeter {
     private final List<Event> obstacles = new ArrayList<>();
     private long evaluations;
 
-    /** A cause in its latest words, which tell how things ended up; its count so far; and its first time. */
+    /** A cause with its latest values, which tell how things ended up; its count so far; and its first time. */
     private record Event(Cause cause, long count, long nanos) {
         Event as(Cause other) {
             return new Event(other, count, nanos);
@@ -70,26 +71,21 @@ final class ScalingMeter {
     void record(String workload, String measure, Optional<OverloadedCallee> behind, Recording recording) {
         Population replicas = new Population(workload, "replica");
         for (Event each : added) {
-            Event told = behind.map(callee -> each.as(inVain(callee, "replicas added")))
+            Event told = behind.map(callee -> each.as(inVain(callee, ScalingKind.ADDED_IN_VAIN)))
                     .orElse(each);
             recording.add(count(told, replicas, measure, 0));
         }
         removed.forEach(each -> recording.add(count(each, replicas, "", 0)));
         for (Event each : obstacles) {
             Event told = behind.filter(callee -> each.cause().shortage())
-                    .map(callee -> each.as(inVain(callee, "evaluations")))
+                    .map(callee -> each.as(inVain(callee, ScalingKind.HELD_IN_VAIN)))
                     .orElse(each);
             recording.add(count(told, new Population(workload, "evaluation"), measure, evaluations));
         }
     }
 
-    private static Cause inVain(OverloadedCallee callee, String things) {
-        return new Cause(
-                        "overloaded-callee",
-                        things + " with " + callee.name() + " overloaded",
-                        "more replicas would only wait for " + callee.words(),
-                        callee.key())
-                .withKeyOwner(callee.name());
+    private static Cause inVain(OverloadedCallee callee, ScalingKind kind) {
+        return Cause.of(kind.of(callee.name(), callee.term()));
     }
 
     private static CauseCount count(Event event, Population of, String measure, long among) {

@@ -22,11 +22,11 @@ abstract class ServedReplicas extends ReplicaServers {
     }
 
     /** Sets the words for the causes of lost requests. */
-    void explainWith(OutageWords words, Unscheduled unscheduled) {
+    void explainWith(OutageRules rules, Unscheduled unscheduled) {
         outages.unscheduled = unscheduled;
-        outages.words = words;
+        outages.rules = rules;
         outages.registry =
-                pool.registry().map(each -> new RegistryWords(each, words)).orElse(null);
+                pool.registry().map(each -> new RegistryRules(each, rules)).orElse(null);
     }
 
     /**

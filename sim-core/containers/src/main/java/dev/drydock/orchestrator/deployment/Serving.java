@@ -133,7 +133,7 @@ final class Serving extends Entity {
                 boolean registered = each instanceof RegisteredReplicas;
                 each.outages.reset = () -> orchestrator.reset(workload);
                 each.explainWith(
-                        new OutageWords(spec, workload, orchestrator.proxySyncNanos(), registered),
+                        new OutageRules(spec, workload, orchestrator.proxySyncNanos(), registered),
                         new Unscheduled(world.simulation(), spec, orchestrator, workload));
             }
         });

@@ -4,12 +4,15 @@ import dev.drydock.orchestrator.placement.MisfitReason;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.protocol.placement.Resources;
 import dev.drydock.record.Cause;
+import dev.drydock.record.cause.CommonKind;
+import dev.drydock.record.cause.ReplicaKind;
+import dev.drydock.record.cause.Term;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.orchestration.Orchestrator;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 
-/** Finds out whether requests find no replica of a workload because none can be scheduled, and puts that into words. */
+/** Finds out whether requests find no replica of a workload because none can be scheduled, and why. */
 final class Unscheduled {
     /** The least time between two questions to the orchestrator. */
     private static final long LOOK_NANOS = 100_000_000L;
@@ -21,7 +24,7 @@ final class Unscheduled {
 
     private long nextLook;
     private boolean holds;
-    /** Worded once; null until then. */
+    /** Made once; null until then. */
     private Cause cause;
 
     Unscheduled(Simulation simulation, DeploymentSpec deployment, Orchestrator orchestrator, String workload) {
@@ -38,22 +41,24 @@ final class Unscheduled {
             Optional<Resources> requests = orchestrator.unscheduled(workload);
             holds = requests.isPresent();
             if (holds && cause == null) {
-                cause = worded(requests.get());
+                cause = Cause.of(ReplicaKind.UNSCHEDULED
+                        .of(isOfPods() ? "pod" : "container", workload)
+                        .with(why(requests.get())));
             }
         }
         return holds ? cause : null;
     }
 
-    private Cause worded(Resources requests) {
+    private Term why(Resources requests) {
         Resources largest = deployment.machines().machines().stream()
                 .map(MachineSpec::capacity)
                 .reduce(Resources.NONE, Resources::max);
         if (requests.cpuMillis() > largest.cpuMillis()) {
             return tooLarge(
                     "cpu",
-                    ReplicaCpu.cores(requests.cpuMillis()) + (requests.cpuMillis() == 1_000 ? " core" : " cores"),
+                    ReplicaKind.CORES.of(requests.cpuMillis() / 1e3),
                     isLimit(requests, Resources::cpuMillis),
-                    ReplicaCpu.cores(largest.cpuMillis()));
+                    largest.cpuMillis() / 1e3);
         } else if (requests.memoryBytes() > largest.memoryBytes()) {
             return tooLarge(
                     "memory",
@@ -61,17 +66,10 @@ final class Unscheduled {
                     isLimit(requests, Resources::memoryBytes),
                     MisfitReason.bytes(largest.memoryBytes()));
         }
-        String size = requests.cpuMillis() == 0
-                ? ""
-                : " (cpu is " + ReplicaCpu.cores(requests.cpuMillis()) + ", machines.cpu is "
-                        + ReplicaCpu.cores(largest.cpuMillis()) + ")";
-        return cause(
-                orchestrator
-                                .obstacle(workload)
-                                .map(found -> ": " + found.reason())
-                                .orElse("")
-                        + size,
-                "machines");
+        return orchestrator
+                .obstacle(workload)
+                .map(found -> CommonKind.COLON.of(Term.quote(found.reason())))
+                .orElse(Term.NOTHING);
     }
 
     /** Returns true if Kubernetes may have taken the request from a limit. */
@@ -84,20 +82,8 @@ final class Unscheduled {
                                 amount.applyAsLong(containers.getFirst().limits()) == amount.applyAsLong(requests));
     }
 
-    private Cause tooLarge(String key, String request, boolean isLimit, String largest) {
-        return cause(
-                ": each requests " + request + (isLimit ? ", as much as its " + key + "Limit" : "")
-                        + ", and the largest machine has " + largest + " (" + key + ", machines." + key + ")",
-                key);
-    }
-
-    private Cause cause(String why, String key) {
-        String noun = isOfPods() ? "pod" : "container";
-        return new Cause(
-                "none-ready-unscheduled",
-                "requests while all " + noun + "s were pending",
-                "no " + noun + " of " + workload + " could be scheduled" + why,
-                key);
+    private static Term tooLarge(String key, Object request, boolean isLimit, Object largest) {
+        return ReplicaKind.TOO_LARGE.of(request, isLimit ? ReplicaKind.AS_LIMIT.of(key) : Term.NOTHING, largest, key);
     }
 
     private boolean isOfPods() {

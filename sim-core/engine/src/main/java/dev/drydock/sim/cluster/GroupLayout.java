@@ -3,11 +3,11 @@ package dev.drydock.sim.cluster;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.TimeRange;
 import dev.drydock.protocol.Tuning;
-import dev.drydock.protocol.text.TimeText;
+import dev.drydock.record.cause.GroupKind;
+import dev.drydock.record.cause.Term;
 import dev.drydock.record.course.GroupCondition;
 import dev.drydock.record.course.OperationCause;
-import dev.drydock.record.course.OperationWords;
-import dev.drydock.record.course.OperationWords.Detail;
+import dev.drydock.record.course.OperationRules;
 import dev.drydock.sim.network.Network;
 import dev.drydock.sim.node.CpuSpec;
 import dev.drydock.sim.node.NodeLinks;
@@ -69,26 +69,25 @@ final class GroupLayout implements GroupCondition.Layout {
     }
 
     @Override
-    public Detail obstacle(int leader) {
+    public Term obstacle(int leader) {
         NodeWaits waits = leader < 0 ? null : nodes.get(leader).waits();
         long half = timeout.minNanos() / 2;
         if (waits != null && (waits.blocked() > 0 || waits.backlog() > half)) {
-            return late("its processor (" + slow.processorKeys(leader, half) + ") was busy for longer than ");
+            return late(GroupKind.BUSY.of(slow.onProcessor(leader, half)));
         } else if (waits != null && around.disk().blocking() && Math.max(waits.unwritten(), waits.held(half)) > half) {
-            return late("its disk (" + slow.diskKeys(leader, half) + ") held it up for longer than ");
+            return late(GroupKind.BLOCKED.of(slow.onDisk(leader, half)));
         }
         long round = roundOfVotes();
         if (round > half && half > 0) {
-            return late("network and disks need " + TimeText.rounded((double) round) + " for a round"
-                    + slow.ofRounds(nodes.size()) + ", too long for ");
+            return late(GroupKind.LONG_ROUND.of(Term.time(round), slow.onRounds(nodes.size())));
         } else if (leader < 0 && timeout.maxNanos() - timeout.minNanos() <= 2 * round) {
-            return late("the nodes start elections at the same time, with too little randomness in ");
+            return late(GroupKind.SPLIT_VOTES.of());
         } else if (nodes.stream().anyMatch(node -> network.loss(node.index()) >= HEAVY_LOSS)) {
-            return new Detail("the network lost too many messages (network.loss) for " + takeover(), "network.loss");
+            return GroupKind.LOSSY.of();
         } else if (network.isPartitioned()) {
-            return new Detail("a partition cut some of the links (faults)", "faults");
+            return GroupKind.PARTITIONED.of();
         }
-        return leader < 0 ? new Detail("", "") : late("the nodes did not hear from each other within ");
+        return leader < 0 ? Term.NOTHING : late(GroupKind.UNHEARD.of());
     }
 
     @Override
@@ -126,29 +125,24 @@ final class GroupLayout implements GroupCondition.Layout {
     }
 
     @Override
-    public Detail absence() {
+    public Term absence() {
         for (SimNode<?, ?> node : nodes) {
             if (node.ownHalt().isPresent()) {
-                return new Detail(
-                        "the protocol had halted some: " + node.ownHalt().orElseThrow(), "");
+                return GroupKind.SELF_HALTED.of(Term.quote(node.ownHalt().orElseThrow()));
             } else if (node.isHalted() && spec.disk().capacityBytes().isPresent()) {
-                return new Detail("nodes halt when their disk is full (nodes.disk.capacity)", "nodes.disk.capacity");
+                return GroupKind.DISK_FULL.of();
             }
         }
         if (spec.group().containers().isPresent()) {
-            return new Detail("too many of their containers were down or frozen", "");
+            return GroupKind.CONTAINERS_DOWN.of();
         }
-        return spec.faults().isEmpty() && !spec.group().down().isEmpty()
-                ? new Detail("too many were never started (nodes.group.down)", "nodes.group.down")
-                : GroupCondition.Layout.super.absence();
+        boolean enoughStarted = majority(
+                node -> nodes.get(node).isRunning() || !spec.group().down().contains(new NodeId(node + 1)));
+        return (enoughStarted ? GroupKind.DOWN : GroupKind.NEVER_STARTED).of();
     }
 
-    private String takeover() {
-        return new OperationWords(tuning).takeover();
-    }
-
-    private Detail late(String text) {
-        return new Detail(text + takeover(), tuning.timeoutKey());
+    private Term late(Term why) {
+        return OperationRules.byTimeout(why, tuning);
     }
 
     /** Returns the time in which the best placed node can hear from a majority that writes to its disks first. */
@@ -166,25 +160,22 @@ final class GroupLayout implements GroupCondition.Layout {
     }
 
     /** Names the keys of the scenario that set the time in processors, disks and the network. */
-    static void addKeys(ClusterSpec spec, OperationWords words) {
+    static void addKeys(ClusterSpec spec, OperationRules rules) {
         CpuSpec cpu = spec.cpu();
         List<String> work = new ArrayList<>();
         addIfSet(cpu.perRequest(), "nodes.cpu.perRequest", work);
         addIfSet(cpu.perMessage(), "nodes.cpu.perMessage", work);
         addIfSet(cpu.perApply(), "nodes.cpu.perApply", work);
         addIfSet(cpu.perSnapshot(), "nodes.cpu.perSnapshot", work);
-        name(words, OperationCause.PROCESSOR, work.size() == 1 ? work.getFirst() : "nodes.cpu");
+        name(rules, OperationCause.PROCESSOR, work.size() == 1 ? work.getFirst() : "nodes.cpu");
         boolean syncs =
                 spec.disk().sync().isPresent() && spec.disk().bytesPerSecond().isEmpty();
-        name(words, OperationCause.DISK, syncs ? "nodes.disk.sync" : "nodes.disk");
+        name(rules, OperationCause.DISK, syncs ? "nodes.disk.sync" : "nodes.disk");
         boolean limited = spec.network().bitsPerSecond().isPresent();
-        name(words, OperationCause.BANDWIDTH, limited ? "network.bandwidth" : "network.links");
+        name(rules, OperationCause.BANDWIDTH, limited ? "network.bandwidth" : "network.links");
         boolean spread = spec.group().places().stream().distinct().count() > 1;
-        String distance = spread ? "nodes.group.place" : "network.latency";
-        String more =
-                (limited ? ", network.bandwidth" : "") + (spec.network().links().isEmpty() ? "" : ", network.links");
-        words.detail(OperationCause.REPLICATION, new Detail(distance + more, distance));
-        name(words, OperationCause.CLIENT_NETWORK, spread ? "workload.clients" : "network.latency");
+        name(rules, OperationCause.REPLICATION, spread ? "nodes.group.place" : "network.latency");
+        name(rules, OperationCause.CLIENT_NETWORK, spread ? "workload.clients" : "network.latency");
     }
 
     private static void addIfSet(Optional<Distribution> time, String key, List<String> keys) {
@@ -193,7 +184,7 @@ final class GroupLayout implements GroupCondition.Layout {
         }
     }
 
-    private static void name(OperationWords words, OperationCause cause, String key) {
-        words.detail(cause, new Detail(key, key));
+    private static void name(OperationRules rules, OperationCause cause, String key) {
+        rules.detailLater(cause, () -> Term.NOTHING.keyed(key));
     }
 }

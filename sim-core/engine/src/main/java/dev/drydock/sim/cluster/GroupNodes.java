@@ -1,8 +1,8 @@
 package dev.drydock.sim.cluster;
 
+import dev.drydock.record.cause.Term;
 import dev.drydock.record.course.OperationCause;
-import dev.drydock.record.course.OperationWords;
-import dev.drydock.record.course.OperationWords.Detail;
+import dev.drydock.record.course.OperationRules;
 import dev.drydock.sim.node.NodeHost;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
@@ -69,11 +69,11 @@ public final class GroupNodes {
     }
 
     /** Sets what explains that nodes were throttled or waited for a core. It is asked after the trial, and only if they did. */
-    public void explainWith(Supplier<Detail> throttled, Supplier<Detail> coresShared) {
+    public void explainWith(Supplier<Term> throttled, Supplier<Term> coresShared) {
         if (cluster.causes != null) {
-            OperationWords words = cluster.causes.condition().words();
-            words.detailLater(OperationCause.THROTTLED, throttled);
-            words.detailLater(OperationCause.CORES_SHARED, coresShared);
+            OperationRules rules = cluster.causes.condition().rules();
+            rules.detailLater(OperationCause.THROTTLED, throttled);
+            rules.detailLater(OperationCause.CORES_SHARED, coresShared);
         }
     }
 

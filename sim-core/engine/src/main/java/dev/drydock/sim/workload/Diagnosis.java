@@ -2,10 +2,11 @@ package dev.drydock.sim.workload;
 
 import dev.drydock.protocol.TimeRange;
 import dev.drydock.protocol.Tuning;
+import dev.drydock.record.cause.GroupKind;
+import dev.drydock.record.cause.Term;
 import dev.drydock.record.course.GroupCondition;
 import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.OperationCauses;
-import dev.drydock.record.course.OperationWords.Detail;
 import dev.drydock.record.course.Setbacks;
 import dev.drydock.sim.network.Network;
 import dev.drydock.sim.node.NodeWaits;
@@ -29,8 +30,7 @@ public final class Diagnosis {
     /** Its container is to blame for that if it loses this share of its time. */
     private static final double LARGE_LOSS = 0.25;
 
-    private static final Detail MISSING_NODES =
-            new Detail("it may need the nodes that were missing (faults)", "faults");
+    private static final Term MISSING_NODES = GroupKind.MISSING_NODES.of();
 
     final OperationCauses causes;
     final Network network;
@@ -55,6 +55,13 @@ public final class Diagnosis {
         this.slow = slow;
         this.times = new AttemptSplit(this);
         this.recoveryNanos = tuning.timeout().map(TimeRange::minNanos).orElse(Long.MAX_VALUE);
+        causes.condition().rules().leaderIsBusiestIf(this::isLeaderBusiest);
+    }
+
+    /** Returns true if the leader has worked over one and a half times as much as any other node. */
+    private boolean isLeaderBusiest() {
+        long most = nodes.stream().mapToLong(NodeWaits::worked).max().orElse(0);
+        return nodes.stream().allMatch(node -> causes.condition().leads(node.node()) || 3 * node.worked() < 2 * most);
     }
 
     /** Says that the simulator does not control the time of the nodes. */
@@ -126,11 +133,14 @@ public final class Diagnosis {
                 || nodes.size() == 1
                 || held <= STALLED_AFTER * ofMajority(attempt.node, NodeWaits::meanWrite)) {
             return false;
-        } else if (condition.words().lacksDetail(OperationCause.NODE_STALLED)) {
-            String what = "the disk of n" + (attempt.node + 1) + " stalled (" + slow.diskKeys(attempt.node, age) + ")";
-            String deposed =
-                    condition.wasDeposed(attempt.node, attempt.sent - held) ? ", which deposed it as leader" : "";
-            condition.words().detail(OperationCause.NODE_STALLED, new Detail(what + deposed, ""));
+        } else if (condition.rules().lacksDetail(OperationCause.NODE_STALLED)) {
+            boolean deposed = condition.wasDeposed(attempt.node, attempt.sent - held);
+            Term node = Term.some(List.of("n" + (attempt.node + 1)));
+            condition
+                    .rules()
+                    .detail(
+                            OperationCause.NODE_STALLED,
+                            (deposed ? GroupKind.ON_DEPOSED : GroupKind.ON_NODES).of(node));
         }
         return true;
     }
@@ -251,7 +261,7 @@ public final class Diagnosis {
     /** Returns the cause of a wait that nothing outside the protocol explains. */
     OperationCause stalled(AttemptTrace attempt) {
         if (causes.condition().lacksPeer(attempt.sent)) {
-            causes.condition().words().detail(OperationCause.STALLED, MISSING_NODES);
+            causes.condition().rules().detail(OperationCause.STALLED, MISSING_NODES);
         }
         return OperationCause.STALLED;
     }

@@ -7,7 +7,6 @@ import dev.drydock.record.Action;
 import dev.drydock.record.Operation;
 import dev.drydock.record.course.GroupCondition;
 import dev.drydock.record.course.OperationCause;
-import dev.drydock.record.course.OperationWords.Detail;
 import dev.drydock.record.course.Setbacks;
 import dev.drydock.sim.node.NodeWaits;
 
@@ -103,7 +102,7 @@ final class OperationTrace {
         trouble = condition.trouble(now);
         if (reply instanceof Reply.Refused(String reason)) {
             refusal = OperationCause.REFUSED;
-            condition.words().detail(refusal, new Detail(reason, ""));
+            condition.rules().quote(refusal, reason);
         } else if (condition.handsOver(node)) {
             refusal = OperationCause.HANDOVER;
         }
@@ -160,7 +159,7 @@ final class OperationTrace {
 
     /** Handles a node's reply that it cannot tell the outcome, which ends the operation. */
     void toldUnknown(String reason, long now) {
-        condition.words().detail(OperationCause.UNKNOWN_OUTCOME, new Detail(reason, ""));
+        condition.rules().quote(OperationCause.UNKNOWN_OUTCOME, reason);
         earlier = null;
         setbacks().turnedAway(OperationCause.UNKNOWN_OUTCOME, trouble, now);
     }

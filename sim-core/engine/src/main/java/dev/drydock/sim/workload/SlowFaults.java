@@ -1,7 +1,9 @@
 package dev.drydock.sim.workload;
 
+import dev.drydock.record.cause.GroupKind;
+import dev.drydock.record.cause.Term;
 import dev.drydock.record.course.OperationCause;
-import dev.drydock.record.course.OperationWords;
+import dev.drydock.record.course.OperationRules;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.node.NodeWaits;
 
@@ -13,17 +15,16 @@ public final class SlowFaults {
 
     /** Starts without faults, with the clock of the trial. */
     public SlowFaults(Simulation simulation) {
-        processors = new Slowdowns(simulation, OperationCause.SLOW_PROCESSOR, "processor", "slow");
-        disks = new Slowdowns(simulation, OperationCause.SLOW_DISK, "disk", "slowDisk");
-        network = new Slowdowns(simulation, OperationCause.SLOW_NETWORK, "network", "slower");
+        processors = new Slowdowns(simulation, OperationCause.SLOW_PROCESSOR, "slow");
+        disks = new Slowdowns(simulation, OperationCause.SLOW_DISK, "slowDisk");
+        network = new Slowdowns(simulation, OperationCause.SLOW_NETWORK, "slower");
     }
 
-    /** Lets the words of the causes name the faults and their nodes. */
-    public void explainIn(OperationWords words, boolean disksBlock) {
-        String blocks = disksBlock ? ", and messages wait for disks (nodes.disk.blocking)" : "";
-        words.detailLater(processors.cause, () -> processors.detail(""));
-        words.detailLater(disks.cause, () -> disks.detail(blocks));
-        words.detailLater(network.cause, () -> network.detail(""));
+    /** Lets the causes name the faults and their nodes. */
+    public void explainIn(OperationRules rules, boolean disksBlock) {
+        rules.detailLater(processors.cause, processors::detail);
+        rules.detailLater(disks.cause, () -> disks.detail().with(disksBlock ? GroupKind.BLOCKING.of() : Term.NOTHING));
+        rules.detailLater(network.cause, network::detail);
     }
 
     /** Notes the factor by which a node's processor is slowed from now on. */
@@ -46,19 +47,19 @@ public final class SlowFaults {
         return processors.orElse(OperationCause.PROCESSOR, node);
     }
 
-    /** Returns the keys that make a node's processor as slow as it has been within this time. */
-    public String processorKeys(int node, long withinNanos) {
-        return processors.keys(node, withinNanos, "nodes.cpu");
+    /** Returns the fault that has slowed a node's processor within this time, if any, as a detail. */
+    public Term onProcessor(int node, long withinNanos) {
+        return processors.fault(node, withinNanos);
     }
 
-    /** Returns the keys that make a node's disk hold up its messages within this time. */
-    public String diskKeys(int node, long withinNanos) {
-        return disks.keys(node, withinNanos, "nodes.disk.blocking");
+    /** Returns the same for its disk. */
+    public Term onDisk(int node, long withinNanos) {
+        return disks.fault(node, withinNanos);
     }
 
-    /** Returns the faults that now slow a round among a majority of this many nodes, each in parentheses. */
-    public String ofRounds(int nodes) {
-        return network.ifMoreThan(0) + disks.ifMoreThan((nodes - 1) / 2);
+    /** Returns the fault that now slows a round among a majority of this many nodes, if any, as a detail. */
+    public Term onRounds(int nodes) {
+        return network.ifMoreThan(0, disks.ifMoreThan((nodes - 1) / 2, Term.NOTHING));
     }
 
     boolean isCalmSince(long since) {

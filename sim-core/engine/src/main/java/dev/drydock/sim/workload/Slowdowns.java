@@ -1,8 +1,8 @@
 package dev.drydock.sim.workload;
 
-import dev.drydock.protocol.text.CountText;
+import dev.drydock.record.cause.GroupKind;
+import dev.drydock.record.cause.Term;
 import dev.drydock.record.course.OperationCause;
-import dev.drydock.record.course.OperationWords.Detail;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.node.NodeWaits;
 import java.util.ArrayList;
@@ -14,13 +14,12 @@ final class Slowdowns {
     static final int EVERYWHERE = -1;
 
     private static final long NEVER = Long.MAX_VALUE;
-    private static final int MOST_NAMES = 3;
 
     /** The cause of what a fault adds. */
     final OperationCause cause;
 
     private final Simulation simulation;
-    private final String thing;
+
     private final String key;
     private final List<Spell> spells = new ArrayList<>();
 
@@ -45,10 +44,10 @@ final class Slowdowns {
         long givenBefore;
     }
 
-    Slowdowns(Simulation simulation, OperationCause cause, String thing, String key) {
+    Slowdowns(Simulation simulation, OperationCause cause, String key) {
         this.simulation = simulation;
         this.cause = cause;
-        this.thing = thing;
+
         this.key = key;
     }
 
@@ -79,14 +78,15 @@ final class Slowdowns {
         }
     }
 
-    /** Returns the fault in parentheses if it slows more than this many nodes now, and otherwise nothing. */
-    String ifMoreThan(int nodes) {
-        return open.size() > nodes ? " (faults: " + key + ")" : "";
+    /** Returns the fault as a detail if it slows more than this many nodes now. */
+    Term ifMoreThan(int nodes, Term otherwise) {
+        return open.size() > nodes ? GroupKind.UNDER_FAULT.of(key) : otherwise;
     }
 
-    /** Returns another key, after that of the fault if a node has been slowed within this time. */
-    String keys(int node, long withinNanos, String other) {
-        return (factor(node, simulation.now() - withinNanos, simulation.now()) > 1 ? key + ", " : "") + other;
+    /** Returns the fault as a detail if a node has been slowed within this time. */
+    Term fault(int node, long withinNanos) {
+        boolean slowed = factor(node, simulation.now() - withinNanos, simulation.now()) > 1;
+        return slowed ? GroupKind.UNDER_FAULT.of(key) : Term.NOTHING;
     }
 
     /** Returns true if nothing has been slowed since this time. */
@@ -163,23 +163,8 @@ final class Slowdowns {
         }
     }
 
-    /** Returns words such as {@code the disks of n2 and n3 by a factor of 50 (faults: slowDisk)}, followed by more. */
-    Detail detail(String more) {
-        double most = 1;
-        boolean alike = true;
-        for (Spell spell : blamed) {
-            most = Math.max(most, spell.factor);
-            alike &= spell.factor == blamed.getFirst().factor;
-        }
-        long hundredths = Math.round(100 * most);
-        String factor = hundredths % 100 == 0 ? CountText.grouped(hundredths / 100) : "" + hundredths / 100.0;
-        return new Detail(
-                "the " + things() + " by a factor of " + (alike ? "" : "up to ") + factor + " (faults: " + key + ")"
-                        + more,
-                "faults");
-    }
-
-    private String things() {
+    /** Returns the nodes and the factors that have delayed operations. */
+    Term detail() {
         List<String> names = blamed.stream()
                 .map(spell -> spell.node)
                 .filter(node -> node != EVERYWHERE)
@@ -187,11 +172,11 @@ final class Slowdowns {
                 .sorted()
                 .map(node -> "n" + (node + 1))
                 .toList();
-        if (names.size() <= 1) {
-            return names.isEmpty() ? thing : thing + " of " + names.getFirst();
-        } else if (names.size() > MOST_NAMES) {
-            return thing + "s of " + names.size() + " nodes";
-        }
-        return thing + "s of " + String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.getLast();
+        List<Double> factors =
+                blamed.stream().map(spell -> spell.factor).sorted().toList();
+        Term where = names.isEmpty() ? Term.NOTHING : GroupKind.ON_NODES.of(Term.some(names));
+        return factors.isEmpty()
+                ? where
+                : where.with(GroupKind.BY_FACTOR.of(Term.range(factors.getFirst(), factors.getLast())));
     }
 }

@@ -4,7 +4,8 @@ import dev.drydock.protocol.Role;
 import dev.drydock.protocol.TimeRange;
 import dev.drydock.protocol.Tuning;
 import dev.drydock.record.TimelineEvent.Kind;
-import dev.drydock.record.course.OperationWords.Detail;
+import dev.drydock.record.cause.GroupKind;
+import dev.drydock.record.cause.Term;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -35,7 +36,7 @@ public final class GroupCondition implements Connectivity {
         boolean majority(IntPredicate holds);
 
         /** Returns why nodes do not hear from a working leader in time; with -1, why they elect none. */
-        Detail obstacle(int leader);
+        Term obstacle(int leader);
 
         /** Returns the queue or the shortage that delays the messages of nodes beyond their timeouts, or else this cause. */
         default OperationCause overload(OperationCause otherwise) {
@@ -48,8 +49,8 @@ public final class GroupCondition implements Connectivity {
         }
 
         /** Returns why no majority is running. */
-        default Detail absence() {
-            return new Detail("too many were down or frozen (faults)", "faults");
+        default Term absence() {
+            return GroupKind.DOWN.of();
         }
     }
 
@@ -83,7 +84,7 @@ public final class GroupCondition implements Connectivity {
     private final Leadership leadership;
     private final Layout layout;
     private final Tuning tuning;
-    private final OperationWords words;
+    private final OperationRules rules;
 
     /** The longest timeout of the protocol; 0 if it is not known. */
     private final long timeout;
@@ -120,7 +121,7 @@ public final class GroupCondition implements Connectivity {
         this.leadership = leadership;
         this.layout = layout;
         this.tuning = tuning;
-        this.words = new OperationWords(tuning);
+        this.rules = new OperationRules(tuning);
         this.timeout = tuning.timeout().map(TimeRange::maxNanos).orElse(0L);
         this.nodes = new Node[count];
         for (int node = 0; node < count; node++) {
@@ -129,14 +130,14 @@ public final class GroupCondition implements Connectivity {
     }
 
     /** Returns the words for its causes. */
-    public OperationWords words() {
-        return words;
+    public OperationRules rules() {
+        return rules;
     }
 
     /** Says that a node can answer alone, so that only its own state explains why it does not. */
     public void needsNoMajority() {
         needsMajority = false;
-        words.needsNoMajority();
+        rules.needsNoMajority();
     }
 
     /** Announces a change of links, members or roles. */
@@ -321,7 +322,7 @@ public final class GroupCondition implements Connectivity {
         }
         if (overdueAt <= now && open != null && open.from < overdueAt) {
             begin(overdue == OperationCause.FAILING_ELECTIONS ? explain(overdue, -1) : overdue, overdueAt);
-            words.causedElection(open.cause);
+            rules.causedElection(open.cause);
         }
     }
 
@@ -352,8 +353,8 @@ public final class GroupCondition implements Connectivity {
             assessed = cause;
             overdue = later;
             overdueAt = later == OperationCause.STUCK_LEADER ? now + 1 + STUCK_AFTER * timeout : NEVER;
-            if (cause == OperationCause.NO_MAJORITY && words.lacksDetail(cause)) {
-                words.detail(cause, layout.absence());
+            if (cause == OperationCause.NO_MAJORITY && rules.lacksDetail(cause)) {
+                rules.detail(cause, layout.absence());
             }
             begin(cause, now);
         }
@@ -404,18 +405,18 @@ public final class GroupCondition implements Connectivity {
             lostBy = lostBy == null ? explain(OperationCause.DEPOSED, leader) : lostBy;
             lost.lostOfficeBy = lostBy;
             deposedBy = isDeposition(lostBy) ? lostBy : deposedBy;
-            words.causedElection(lostBy);
+            rules.causedElection(lostBy);
             return;
         }
         boolean alone = isRunning(leader) && !layout.majority(this::isRunning);
         lostBy = OperationCause.ELECTION;
         lost.lostOfficeBy = alone ? OperationCause.NO_MAJORITY : lost.absence.cause;
-        words.leaderLost(
+        rules.leaderLost(
                 switch (lost.process) {
-                    case CRASHED -> "crashed";
-                    case HALTED -> "halted";
-                    case PAUSED -> "was frozen";
-                    default -> alone ? "lost its majority" : "was cut off";
+                    case CRASHED -> GroupKind.CRASHED;
+                    case HALTED -> GroupKind.HALTED;
+                    case PAUSED -> GroupKind.FROZE;
+                    default -> alone ? GroupKind.ALONE : GroupKind.ISOLATED;
                 },
                 lost.process == Kind.PAUSED || layout.isSilent(leader) || (isRunning(leader) && !alone));
     }
@@ -431,15 +432,17 @@ public final class GroupCondition implements Connectivity {
                 return false;
             }
         }
-        words.detail(OperationCause.NO_QUORUM, new Detail(quorum.key() + " (" + quorum.size() + ")", quorum.key()));
+        if (rules.lacksDetail(OperationCause.NO_QUORUM)) {
+            rules.detail(OperationCause.NO_QUORUM, Term.NOTHING.keyed(quorum.key(), quorum.size()));
+        }
         return true;
     }
 
     /** Returns the overload behind a cause; or else the cause, which gets its detail. */
     private OperationCause explain(OperationCause cause, int node) {
         OperationCause root = layout.overload(cause);
-        if (root == cause && words.lacksDetail(cause)) {
-            words.detail(cause, layout.obstacle(node));
+        if (root == cause && rules.lacksDetail(cause)) {
+            rules.detail(cause, layout.obstacle(node));
         }
         return root;
     }

@@ -5,6 +5,7 @@ import dev.drydock.record.CauseCount;
 import dev.drydock.record.Fate;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Population;
+import dev.drydock.record.cause.Term;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ public final class LookupStats {
 
     private final Window window;
     private final CauseCounter counter = new CauseCounter(Fate.FAILED);
-    private final List<Cause> causes = new ArrayList<>();
+    private final List<Term> causes = new ArrayList<>();
     private String measure = FAILED;
     private long asked;
     private long failed;
@@ -30,7 +31,7 @@ public final class LookupStats {
     }
 
     /** Records that a periodic look-up that began at this time has failed, or that a watch did so then. */
-    public void failed(Cause cause, long nanos) {
+    public void failed(Term cause, long nanos) {
         if (isMeasured(nanos)) {
             if (!causes.contains(cause)) {
                 causes.add(cause);
@@ -51,7 +52,8 @@ public final class LookupStats {
 
     /** Adds the causes, after {@link #measure}. Their {@link CauseCount#among} is 0 for watches. */
     void record(String service, Recording recording) {
-        counter.record(new Population(service, "look-up"), measure, asked, causes::get, recording);
+        counter.record(
+                new Population(service, "look-up"), measure, asked, number -> Cause.of(causes.get(number)), recording);
     }
 
     static Measure declared() {

@@ -7,6 +7,9 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.Population;
+import dev.drydock.record.cause.CommonKind;
+import dev.drydock.record.cause.Term;
+import dev.drydock.record.cause.TermText;
 
 /** Why the operations of a trial were lost or retried, and where their time went. {@link Setbacks} supplies each one. */
 public final class OperationCauses {
@@ -77,20 +80,24 @@ public final class OperationCauses {
 
     /** Adds the causes and the times, after the trial. */
     public void record(OperationStats stats, Recording recording) {
-        OperationWords words = condition.words();
+
         failed.record(OPERATIONS, Measures.LOST_OPERATIONS, stats.ended(), this::ofLoss, recording);
         unknown.record(OPERATIONS, Measures.LOST_OPERATIONS, stats.ended(), this::ofLoss, recording);
-        retries.record(OPERATIONS, Measures.RETRIES, stats.ended(), this::ofAttempt, recording);
-        times.record(OPERATIONS, "all", cause -> words.ofTime(OperationCause.ALL[cause], timeoutNanos), recording);
+        retries.record(OPERATIONS, Measures.RETRIES, stats.ended(), cause -> Cause.of(term(cause)), recording);
+        times.record(OPERATIONS, "all", cause -> Cause.of(CommonKind.AS_TIME.of(term(cause))), recording);
     }
 
     private Cause ofLoss(int cause) {
-        return resends
-                ? condition.words().ofLoss(OperationCause.ALL[cause], timeoutNanos, "workload.giveUp", giveUpNanos)
-                : ofAttempt(cause);
+        boolean givenUp = resends && cause == OperationCause.SHORT_TIMEOUT.number();
+        return Cause.of(givenUp ? term(cause).keyed("workload.giveUp", Term.time(giveUpNanos)) : term(cause));
     }
 
-    private Cause ofAttempt(int cause) {
-        return condition.words().ofLoss(OperationCause.ALL[cause], timeoutNanos, "workload.timeout", timeoutNanos);
+    private Term term(int cause) {
+        return condition.rules().detailed(OperationCause.ALL[cause], timeoutNanos);
+    }
+
+    /** Returns what happened, without details and keys. */
+    String what(OperationCause cause) {
+        return TermText.clause(condition.rules().plain(cause, timeoutNanos));
     }
 }

@@ -21,6 +21,7 @@ public final class Recording {
     private final List<Accounting> accounts = new ArrayList<>();
     private final Map<String, Double> withUnanswered = new TreeMap<>();
     private final Map<List<Object>, CauseCount> causes = new LinkedHashMap<>();
+    private final Map<List<Object>, CauseMerger> mergers = new LinkedHashMap<>();
     private final List<TimeSpent> times = new ArrayList<>();
     private RunningCheck check;
     private long omitted;
@@ -41,8 +42,10 @@ public final class Recording {
         bottlenecks.add(bottleneck);
     }
 
-    /** Adds things that met their fate for one cause. Counts of the same cause are added up, and keep the first words. */
+    /** Adds things that met their fate for one cause. Counts of the same cause are added up, and their arguments merged. */
     public void add(CauseCount count) {
+        CauseMerger merger = mergers.computeIfAbsent(count.identity(), any -> new CauseMerger());
+        merger.add(count.cause(), (double) count.count());
         causes.merge(
                 count.identity(),
                 count,
@@ -63,7 +66,16 @@ public final class Recording {
 
     /** Returns the causes in the order in which they were added. */
     public List<CauseCount> causes() {
-        return List.copyOf(causes.values());
+        return causes.values().stream()
+                .map(sum -> new CauseCount(
+                        sum.of(),
+                        sum.fate(),
+                        sum.measure(),
+                        mergers.get(sum.identity()).merged(),
+                        sum.count(),
+                        sum.among(),
+                        sum.firstNanos()))
+                .toList();
     }
 
     /** Returns where the time went, in the order in which it was added. */

@@ -160,10 +160,10 @@ public final class Setbacks {
             return "";
         }
         if (timeouts > 0) {
-            return condition.words().what(ofLastTimeout) + "; the client tried again after its time-out of "
-                    + causes.timeoutText + (timeouts > 1 ? ", " + timeouts + " times" : "");
+            return causes.what(ofLastTimeout) + "; the client tried again after its time-out of " + causes.timeoutText
+                    + (timeouts > 1 ? ", " + timeouts + " times" : "");
         }
-        return condition.words().what(most)
+        return causes.what(most)
                 + (retried == 0 ? "" : "; the client tried again" + (retried > 1 ? " " + retried + " times" : ""));
     }
 

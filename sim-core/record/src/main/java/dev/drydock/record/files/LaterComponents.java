@@ -70,12 +70,24 @@ final class LaterComponents {
             if (!cause.has("keyOwner")) {
                 cause.put("keyOwner", "");
             }
+            nulls(cause, "term");
+            fillTerm(cause.path("term"));
             if (!cause.has("traits")) {
                 ArrayNode traits = cause.putArray("traits");
                 Stream.of(CauseTrait.values())
                         .filter(trait -> had(cause, trait))
                         .forEach(trait -> traits.add(trait.name()));
             }
+        }
+    }
+
+    private static void fillTerm(JsonNode node) {
+        if (node instanceof ObjectNode term) {
+            lists(term, "arguments");
+            term.put("text", term.path("text").asString(""));
+            term.put("low", term.path("low").asDouble(0));
+            term.put("high", term.path("high").asDouble(0));
+            term.path("arguments").forEach(LaterComponents::fillTerm);
         }
     }
 

@@ -28,6 +28,7 @@ import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.Violation;
+import dev.drydock.record.cause.Term;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -66,6 +67,7 @@ final class RunJson {
             .addMixIn(Verdict.class, VerdictWithEvidence.class)
             .addMixIn(Expectation.class, ExpectationWithGrounds.class)
             .addMixIn(Cause.class, CauseWithoutDefaults.class)
+            .addMixIn(Term.class, TermWithoutDefaults.class)
             .addMixIn(Action.class, ActionByName.class)
             .addMixIn(Block.class, BlockByKind.class)
             .addModule(new SimpleModule().addSerializer(Double.class, new ShortestNumber()))
@@ -162,7 +164,13 @@ final class RunJson {
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         String keyOwner();
+
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        Term term();
     }
+
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+    private interface TermWithoutDefaults {}
 
     interface PointWithDelay {
         @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -2,6 +2,7 @@ package dev.drydock.sim.registry;
 
 import dev.drydock.engine.server.Condition;
 import dev.drydock.protocol.TimeRange;
+import dev.drydock.record.cause.Term;
 import dev.drydock.sim.Simulation;
 import java.util.List;
 import java.util.Optional;
@@ -48,19 +49,18 @@ public interface DiscoverySpec {
     /**
      * How a registry comes to remove a server that does not work.
      *
-     * @param rule a clause with the values and keys that decide how long that takes
-     * @param key the one that shortens it
+     * @param rule what decides how long that takes, with the key that shortens it
      * @param longestNanos until balancers know, if the registry itself is well
      * @param renewed whether a new leader starts that time again
      */
-    record Expiry(String rule, String key, long longestNanos, boolean renewed) {
+    record Expiry(Term rule, long longestNanos, boolean renewed) {
         /** Allows for rounds of expiry, and for the way to the balancers. */
         private static final long SLACK_NANOS = 2_000_000_000L;
 
         /** Returns the expiry of a session or a lease, which ends only if the server's process stops. */
-        public static Optional<Expiry> ofLease(Condition server, String rule, String key, long nanos) {
+        public static Optional<Expiry> ofLease(Condition server, Term rule, long nanos) {
             return server.down() || server.paused()
-                    ? Optional.of(new Expiry(rule, key, nanos + SLACK_NANOS, true))
+                    ? Optional.of(new Expiry(rule, nanos + SLACK_NANOS, true))
                     : Optional.empty();
         }
     }
@@ -71,10 +71,9 @@ public interface DiscoverySpec {
     /**
      * Why balancers learn something late, even if the registry is well.
      *
-     * @param rule a clause with the value that decides how late
-     * @param key the one that shortens it
+     * @param rule what decides how late, with the key that shortens it
      */
-    record Lag(String rule, String key, long longestNanos) {}
+    record Lag(Term rule, long longestNanos) {}
 
     /** Returns why balancers learn late of a change in the registry; empty if they are notified. */
     default Optional<Lag> readingLag() {

@@ -291,6 +291,10 @@ final class BalancedService extends Service implements ServerPool.Users {
         balancers.causes().waitsFor(callee);
     }
 
+    void beyondCapacity(boolean beyond) {
+        balancers.causes().beyondCapacity(beyond);
+    }
+
     private boolean threadsMostlyWait() {
         double computing = servers.all().stream()
                 .map(SimServer::cpuLosses)

@@ -2,6 +2,7 @@ package dev.drydock.sim.service;
 
 import dev.drydock.engine.server.Trouble;
 import dev.drydock.record.FaultBand;
+import dev.drydock.record.cause.CommonKind;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.service.cause.CalleeFault;
 import dev.drydock.sim.service.cause.Facts;
@@ -37,7 +38,7 @@ final class CalleeFaults {
      * @param swallows true if it leaves calls unanswered
      * @param rivals the other trouble of the same service
      */
-    private record Harm(String key, String did, List<FaultBand> bands, boolean swallows, List<FaultBand> rivals) {}
+    private record Harm(CommonKind did, List<FaultBand> bands, boolean swallows, List<FaultBand> rivals) {}
 
     /**
      * Looks at a trial that has been measured.
@@ -72,33 +73,28 @@ final class CalleeFaults {
     }
 
     private Optional<CalleeFault> ofFaults(Service caller, List<Service> chain, Service callee) {
-        double share = callee.spec.work().mean()
-                / chain.stream().mapToDouble(each -> each.spec.work().mean()).sum();
+        double share = share(chain, callee);
         List<ServerFault> harmful = faultsOf(callee).stream()
-                .filter(fault -> !harm(fault.trouble(), share).isEmpty()
+                .filter(fault -> harm(fault.trouble(), share) != null
                         && !bands(callee, fault).isEmpty())
                 .toList();
         List<FaultBand> bands = harmful.stream()
                 .flatMap(fault -> bands(callee, fault).stream())
                 .sorted(Comparator.comparingLong(FaultBand::fromNanos))
                 .toList();
-        List<String> did = harmful.stream()
+        List<CommonKind> did = harmful.stream()
                 .map(fault -> harm(fault.trouble(), share))
                 .distinct()
                 .toList();
         boolean swallows = harmful.stream().anyMatch(fault -> swallows(fault.trouble()));
-        String words = did.size() == 1 ? did.getFirst() : "which faults had held up";
-        return of(caller, chain, callee, new Harm(CalleeFault.FAULTS, words, bands, swallows, List.of()));
+        CommonKind kind = did.size() == 1 ? did.getFirst() : CommonKind.HELD_UP;
+        return of(caller, chain, callee, new Harm(kind, bands, swallows, List.of()));
     }
 
     private Optional<CalleeFault> ofPauses(Service caller, List<Service> chain, Service callee) {
-        List<FaultBand> rivals = new ArrayList<>(new Disturbances(callee.spec, window.endNanos()).passing());
-        faultsOf(callee).forEach(fault -> rivals.addAll(bands(callee, fault)));
-        return of(
-                caller,
-                chain,
-                callee,
-                new Harm(CalleeFault.PAUSES, "whose servers paused", pausesOf(callee), false, rivals));
+        List<FaultBand> rivals = new ArrayList<>(passing(chain, callee));
+        notable(chain, callee).forEach(fault -> rivals.addAll(bands(callee, fault)));
+        return of(caller, chain, callee, new Harm(CommonKind.PAUSING, pausesOf(callee), false, rivals));
     }
 
     private Optional<CalleeFault> of(Service caller, List<Service> chain, Service callee, Harm harm) {
@@ -114,7 +110,6 @@ final class CalleeFaults {
                 && chain.stream().allMatch(each -> load(each).orElse(1.0) <= Facts.BUSY);
         return Optional.of(new CalleeFault(
                 callee.spec.name(),
-                harm.key(),
                 harm.did(),
                 times,
                 rivals,
@@ -139,8 +134,8 @@ final class CalleeFaults {
         List<FaultBand> rivals = new ArrayList<>();
         for (Service other : services) {
             if (!other.equals(callee)) {
-                rivals.addAll(new Disturbances(other.spec, window.endNanos()).passing());
-                for (ServerFault fault : chain.contains(other) ? faultsOf(other) : List.<ServerFault>of()) {
+                rivals.addAll(passing(chain, other));
+                for (ServerFault fault : chain.contains(other) ? notable(chain, other) : List.<ServerFault>of()) {
                     bands(other, fault).stream()
                             .filter(band -> band.fromNanos() >= first - window.endNanos() / 10)
                             .forEach(rivals::add);
@@ -148,6 +143,25 @@ final class CalleeFaults {
             }
         }
         return rivals;
+    }
+
+    private List<FaultBand> passing(List<Service> chain, Service service) {
+        ServiceSpec notable = service.spec.withServers(service.spec.servers().withFaults(notable(chain, service)));
+        return new Disturbances(notable, window.endNanos()).passing();
+    }
+
+    /** Returns the faults of a service, without slowdowns that neither hold up a request nor fill the service. */
+    private List<ServerFault> notable(List<Service> chain, Service service) {
+        return faultsOf(service).stream()
+                .filter(fault -> !(fault.trouble() instanceof Trouble.Slow slow)
+                        || harm(slow, share(chain, service)) != null
+                        || slow.factor() * load(service).orElse(1.0) > Facts.BUSY)
+                .toList();
+    }
+
+    private static double share(List<Service> chain, Service service) {
+        return service.spec.work().mean()
+                / chain.stream().mapToDouble(each -> each.spec.work().mean()).sum();
     }
 
     /** An orchestrator's faults and updates are not known here, so with containers the losses must begin with the fault. */
@@ -214,18 +228,18 @@ final class CalleeFaults {
     }
 
     /**
-     * Returns what a fault does to calls; empty unless it at least doubles the time of a request.
+     * Returns what a fault does to calls; null unless it at least doubles the time of a request.
      *
      * @param share of the work of a request that is done by the service with the fault
      */
-    private static String harm(Trouble trouble, double share) {
+    private static CommonKind harm(Trouble trouble, double share) {
         if (trouble instanceof Trouble.Slow slow) {
-            return (slow.factor() - 1) * share >= 1 ? "which a fault had slowed" : "";
+            return (slow.factor() - 1) * share >= 1 ? CommonKind.SLOWED : null;
         }
         if (trouble instanceof Trouble.Pause) {
-            return "which a fault had frozen";
+            return CommonKind.FROZEN;
         }
-        return swallows(trouble) ? "where a fault left calls unanswered" : "";
+        return swallows(trouble) ? CommonKind.SWALLOWING : null;
     }
 
     private static boolean swallows(Trouble trouble) {

@@ -24,7 +24,7 @@ import dev.drydock.sim.service.queue.Outages;
 import dev.drydock.sim.service.queue.QueueLaws;
 import dev.drydock.sim.service.queue.QueueParts;
 import dev.drydock.sim.service.queue.WatchedConsumers;
-import dev.drydock.sim.service.queue.cause.QueueWords;
+import dev.drydock.sim.service.queue.cause.QueueRules;
 import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.spec.BrokerSpec;
 import dev.drydock.sim.service.spec.MessageRoutes;
@@ -104,7 +104,7 @@ final class QueuedService extends Service implements InProgress {
         this.answers = consumed
                 || spec.traffic().isPresent()
                 || (awaited && !routes.next(spec).isEmpty());
-        parts.ledger().causes().wordedBy(this::words);
+        parts.ledger().causes().explainedBy(this::rules);
         servers.observer(consumers);
         spec.queue().ifPresent(queue -> stats.countsMessages());
         if (spec.contents().backlog() > 0) {
@@ -364,7 +364,7 @@ final class QueuedService extends Service implements InProgress {
 
     @Override
     void record(String prefix, Recording recording) {
-        parts.ledger().causes().record(prefix, answers, words(), recording);
+        parts.ledger().causes().record(prefix, answers, rules(), recording);
         parts.ledger().stats().record(spec.name(), recording);
     }
 
@@ -379,8 +379,8 @@ final class QueuedService extends Service implements InProgress {
         parts.ledger().causes().waitsFor(callee);
     }
 
-    private QueueWords words() {
-        return broker.words(new QueueWords.Trial(spec, parts.ledger().causes(), busy(), servers.cpuSupply()));
+    private QueueRules rules() {
+        return broker.rules(new QueueRules.Trial(spec, parts.ledger().causes(), busy(), servers.cpuSupply()));
     }
 
     @Override

@@ -228,7 +228,12 @@ public final class Services implements Part, EndState {
             service.measure(prefix(i), measures);
             measures.replace(prefix(i) + Measures.OVERLOADED, steady.isOverloaded(service) ? 1.0 : 0.0);
         }
-        services.forEach(service -> steady.behind(service).ifPresent(service::waitsFor));
+        services.forEach(service -> {
+            steady.behind(service).ifPresent(service::waitsFor);
+            if (service instanceof BalancedService balanced) {
+                balanced.beyondCapacity(steady.isBeyondCapacity(service));
+            }
+        });
         CalleeFaults calleeFaults = new CalleeFaults(spec, services, faults, callee -> {
             String prefix = prefix(services.indexOf(callee));
             return measures.getOrDefault(prefix + Measures.ERRORS, 0.0)

@@ -85,6 +85,11 @@ final class SteadyStates {
                         .orElse(excess);
     }
 
+    /** Returns true if the traffic asks more of a service than it can serve, even if its callers held that back. */
+    boolean isBeyondCapacity(Service service) {
+        return model.excesses().stream().anyMatch(excess -> excess.tier().name().equals(service.spec.name()));
+    }
+
     /** Returns true if the requests of a service pile up, at it or at one that it waits for. */
     boolean isOverloaded(Service service) {
         return overloaded.contains(service.spec.name());
@@ -97,7 +102,7 @@ final class SteadyStates {
     Optional<OverloadedCallee> behind(Service service) {
         String name = service.spec.name();
         List<ServiceSpec> tiers = model.excesses().stream().map(Excess::tier).toList();
-        boolean keepsUp = tiers.stream().noneMatch(tier -> tier.name().equals(name));
+        boolean keepsUp = !isBeyondCapacity(service);
         for (ServiceSpec tier : tiers) {
             // If the load has not reached it, what held the load back is a cause of its own.
             if (keepsUp

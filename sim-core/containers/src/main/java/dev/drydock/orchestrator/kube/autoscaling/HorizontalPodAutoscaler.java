@@ -19,7 +19,6 @@ import dev.drydock.sim.orchestration.Saturation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -125,7 +124,7 @@ public final class HorizontalPodAutoscaler extends ClusterPart {
                 workload.name(), name -> new Normalisation(autoscaler, current, api.now()));
         if (!isWithinBounds(current, autoscaler)) {
             int bounded = Math.max(autoscaler.min(), Math.min(autoscaler.max(), current));
-            course.autoscaled(workload.name(), bounded - current, ScalingCauses.bounds(autoscaler, bounded > current));
+            course.autoscaled(workload.name(), bounded - current, ScalingRules.bounds(autoscaler, bounded > current));
             scale(workload, normalisation, bounded, "its bounds");
             return;
         }
@@ -135,7 +134,7 @@ public final class HorizontalPodAutoscaler extends ClusterPart {
         Optional<Opinion> recommended = recommend(workload, opinions, current);
         if (recommended.isEmpty()) {
             course.evaluated(
-                    workload.name(), blind.or(() -> Optional.of(ScalingCauses.noMetric(silent.get(workload.name())))));
+                    workload.name(), blind.or(() -> Optional.of(ScalingRules.noMetric(silent.get(workload.name())))));
             return;
         }
         Opinion decisive = recommended.get();
@@ -145,7 +144,7 @@ public final class HorizontalPodAutoscaler extends ClusterPart {
                 workload.name(),
                 withoutRoom(workload)
                         .or(() -> blind.filter(any -> mayGrow))
-                        .or(() -> ScalingCauses.limit(autoscaler, decisive.replicas(), outcome))
+                        .or(() -> ScalingRules.limit(autoscaler, decisive.replicas(), outcome))
                         .or(() -> decisive.capped().filter(any -> outcome.replicas() < autoscaler.max())));
         explain(workload, autoscaler, opinions, decisive, outcome.replicas());
         scale(workload, normalisation, outcome.replicas(), decisive.why());
@@ -157,7 +156,7 @@ public final class HorizontalPodAutoscaler extends ClusterPart {
                 .filter(pod ->
                         !pod.isPlaced() && !pod.isEnding() && !pod.refusal().isEmpty())
                 .findFirst()
-                .map(pod -> ScalingCauses.noRoom(pod.refusal()));
+                .map(pod -> ScalingRules.NO_ROOM);
     }
 
     /** Reports the causes of a change. Replicas beyond those that warm pods would need are due to the warm-up. */
@@ -167,7 +166,7 @@ public final class HorizontalPodAutoscaler extends ClusterPart {
         int more = to - current;
         int forWarmUp = warm < decisive.replicas() ? Math.max(0, to - Math.max(current, warm)) : 0;
         if (forWarmUp > 0) {
-            course.autoscaled(workload.name(), forWarmUp, ScalingCauses.warmUp(autoscaler));
+            course.autoscaled(workload.name(), forWarmUp, ScalingRules.warmUp(autoscaler));
         }
         if (more != forWarmUp) {
             course.autoscaled(
@@ -215,7 +214,7 @@ public final class HorizontalPodAutoscaler extends ClusterPart {
     }
 
     private Opinion opinion(Workload workload, Autoscaler autoscaler, Target target, int current) {
-        ScalingCauses.Metric metric = ScalingCauses.Metric.of(target);
+        ScalingRules.Metric metric = ScalingRules.Metric.of(target);
         List<PodMetrics> pods = new ArrayList<>();
         List<PodMetrics> warm = new ArrayList<>();
         for (Pod pod : api.pods(workload.name())) {
@@ -239,32 +238,28 @@ public final class HorizontalPodAutoscaler extends ClusterPart {
         Optional<Cause> saturated = metrics.saturation(workload.name())
                 .filter(each ->
                         grows ? each.byLimit() && each.share() >= AT_LIMIT : isOutOfReach(target, proposal, each))
-                .map(each -> ScalingCauses.saturated(
-                        target,
-                        proposal.usage(),
-                        each,
-                        grows ? OptionalInt.empty() : OptionalInt.of(current),
-                        queueKey(workload, autoscaler)));
+                .map(each ->
+                        ScalingRules.saturated(target, proposal.usage(), each, grows, queueKey(workload, autoscaler)));
         return new Opinion(
                 proposal,
                 why,
                 metric,
                 propose(target, current, warm, true).replicas().orElse(0),
-                unready ? Optional.of(ScalingCauses.UNREADY) : saturated.filter(any -> !grows),
+                unready ? Optional.of(ScalingRules.UNREADY) : saturated.filter(any -> !grows),
                 saturated.filter(any -> grows));
     }
 
     private static Opinion withoutRequest(
-            Autoscaler autoscaler, Pod pod, RequestedResource request, ScalingCauses.Metric metric) {
+            Autoscaler autoscaler, Pod pod, RequestedResource request, ScalingRules.Metric metric) {
         String container = "container " + request.missingIn() + " of ";
-        String who = (pod.template().containers().size() > 1 ? container : "") + pod.workload();
+
         boolean alone = autoscaler.targets().size() + autoscaler.queueTargets().size() == 1;
         return new Opinion(
                 ReplicaProposal.none(
                         "missing request for " + request.resource() + " in " + container + "Pod " + pod.name()),
                 "",
                 metric,
-                Optional.of(ScalingCauses.noRequest(who, request.resource(), alone)));
+                Optional.of(ScalingRules.noRequest(pod, request, metric, alone)));
     }
 
     /** Returns the key of a target for a queue that the workload consumes; empty if there is no queue, or it has a target. */

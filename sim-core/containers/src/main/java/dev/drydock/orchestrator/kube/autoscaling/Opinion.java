@@ -14,16 +14,16 @@ import java.util.Optional;
 record Opinion(
         ReplicaProposal proposal,
         String why,
-        ScalingCauses.Metric metric,
+        ScalingRules.Metric metric,
         int warm,
         Optional<Cause> blind,
         Optional<Cause> capped) {
     /** Creates the opinion of a metric on which warming up has no effect. */
-    Opinion(ReplicaProposal proposal, String why, ScalingCauses.Metric metric, Optional<Cause> blind) {
+    Opinion(ReplicaProposal proposal, String why, ScalingRules.Metric metric, Optional<Cause> blind) {
         this(proposal, why, metric, proposal.replicas().orElse(0), blind, Optional.empty());
     }
 
-    static Opinion none(String reason, ScalingCauses.Metric metric) {
+    static Opinion none(String reason, ScalingRules.Metric metric) {
         return new Opinion(ReplicaProposal.none(reason), "", metric, Optional.empty());
     }
 

@@ -2,6 +2,7 @@ package dev.drydock.orchestrator.kube.autoscaling;
 
 import dev.drydock.orchestrator.kube.api.Pod;
 import dev.drydock.record.Cause;
+import dev.drydock.record.cause.ScalingKind;
 import dev.drydock.sim.orchestration.QueueStatus;
 import dev.drydock.sim.orchestration.QueueTarget;
 import dev.drydock.sim.service.queue.Offsets;
@@ -28,12 +29,12 @@ record QueueMetrics(ReplicaCalculator calculator, List<Pod> pods, int current, P
         return opinions.isEmpty()
                 ? List.of(Opinion.none(
                         "its pods consume no queue of " + (target.count().isLag() ? "Kafka" : "RabbitMQ"),
-                        ScalingCauses.Metric.of(target)))
+                        ScalingRules.Metric.of(target)))
                 : opinions;
     }
 
     private Opinion opinion(QueueTarget target, QueueStatus queue) {
-        ScalingCauses.Metric metric = ScalingCauses.Metric.of(target);
+        ScalingRules.Metric metric = ScalingRules.Metric.of(target);
         if (!queue.up()) {
             return Opinion.none("the broker of " + queue.name() + " is down", metric);
         }
@@ -49,12 +50,12 @@ record QueueMetrics(ReplicaCalculator calculator, List<Pod> pods, int current, P
                 + " for a target of " + target.messages();
         long enough = target.messages() * (target.type() == QueueTarget.MetricType.VALUE ? 1 : current);
         Optional<Cause> blind = reported < counted && current >= queue.partitions()
-                ? Optional.of(ScalingCauses.PARTITIONS)
-                : Optional.of(ScalingCauses.PERSISTENT_LAG).filter(any -> counted <= enough && all > enough);
+                ? Optional.of(ScalingRules.PARTITIONS)
+                : Optional.of(ScalingRules.PERSISTENT_LAG).filter(any -> counted <= enough && all > enough);
         if (!target.excludePersistentLag() && all > enough && all - behindPoison(queue) <= enough) {
-            metric = metric.raisedBy(ScalingCauses.POISONED_LAG);
+            metric = metric.raisedBy(ScalingKind.POISONED_LAG);
         } else if (all > enough && queue.ready() <= enough && isMostlyHandled(queue)) {
-            metric = metric.raisedBy(ScalingCauses.UNCOMMITTED_LAG);
+            metric = metric.raisedBy(ScalingKind.UNCOMMITTED_LAG);
         }
         return switch (target.type()) {
             case AVERAGE_VALUE ->

@@ -1,6 +1,7 @@
 package dev.drydock.sim.registry.consul;
 
 import dev.drydock.engine.Timer;
+import dev.drydock.record.cause.RegistryKind;
 import dev.drydock.sim.registry.ensemble.Connection;
 import dev.drydock.sim.registry.ensemble.Ensemble;
 import dev.drydock.sim.registry.ensemble.Listing;
@@ -76,9 +77,9 @@ final class BlockingQuery {
 
     private void failed() {
         if (spec.stale()) {
-            call.report(list, "the node that was asked had no copy yet (faults)", "faults", ensemble.now());
+            call.report(list, RegistryKind.NO_COPY.of(), ensemble.now());
         } else {
-            call.report(list, "only the leader answers while stale is off", "stale", ensemble.now());
+            call.report(list, RegistryKind.ONLY_LEADER.of("stale"), ensemble.now());
         }
         end();
         retry.arm(spec.retryNanos());

@@ -1,6 +1,7 @@
 package dev.drydock.sim.registry.consul;
 
 import dev.drydock.engine.Timer;
+import dev.drydock.record.cause.Term;
 import dev.drydock.sim.registry.ensemble.Connection;
 import dev.drydock.sim.registry.ensemble.Ensemble;
 import dev.drydock.sim.registry.ensemble.LookupFailure;
@@ -155,8 +156,8 @@ final class ConsulServers {
          *
          * @param rule why a look-up that needed the leader did so
          */
-        void report(ServerList list, String rule, String key, long since) {
-            list.failed(new LookupFailure("Consul", needsLeader ? rule : "", key), connection, since);
+        void report(ServerList list, Term rule, long since) {
+            list.failed(new LookupFailure("Consul", needsLeader ? rule : null), connection, since);
         }
 
         private void fail() {

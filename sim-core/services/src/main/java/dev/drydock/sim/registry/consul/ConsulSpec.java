@@ -5,7 +5,8 @@ import dev.drydock.protocol.About;
 import dev.drydock.protocol.Bounds;
 import dev.drydock.protocol.Range;
 import dev.drydock.protocol.TimeRange;
-import dev.drydock.protocol.text.TimeText;
+import dev.drydock.record.cause.RegistryKind;
+import dev.drydock.record.cause.Term;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.registry.Directory;
 import dev.drydock.sim.registry.DiscoverySpec;
@@ -171,29 +172,26 @@ public record ConsulSpec(
         if (!fails) {
             return Optional.empty();
         }
-        String key = server.silent() ? "gossip_lan" : byTtl ? "check.ttl" : "check.interval";
         long every = check.ttlNanos().orElse(check.everyNanos());
-        String rule = server.silent()
-                ? "gossip takes time to find a dead machine (gossip_lan)"
-                : key + " is " + TimeText.seconds(every);
-        if (!server.silent() && !byTtl && check.failures() > 1) {
-            key = "check.failures_before_critical";
-            rule = key + " is " + check.failures() + ", with checks " + TimeText.seconds(every) + " apart";
+        Term rule = (byTtl ? RegistryKind.CHECK_TTL : RegistryKind.CHECK).of(Term.time(every));
+        if (server.silent()) {
+            rule = RegistryKind.GOSSIP.of();
+        } else if (!byTtl && check.failures() > 1) {
+            rule = RegistryKind.CHECKS.of(check.failures());
         }
         // A suspicion that no other agent confirms lasts six times as long.
         long noticed = server.silent()
                 ? gossip.probeNanos() * (10 + 6L * gossip.suspicion())
                 : (every + check.timeoutNanos()) * Math.max(1, check.failures());
-        Lag lag = andReading(new Lag(rule, key, noticed), every);
-        return Optional.of(new Expiry(lag.rule(), lag.key(), lag.longestNanos() + 2 * SECOND, false));
+        Lag lag = andReading(new Lag(rule, noticed), every);
+        return Optional.of(new Expiry(lag.rule(), lag.longestNanos() + 2 * SECOND, false));
     }
 
-    /** Adds the age of DNS answers to a lag, and takes their key if they can be older than this. */
+    /** Adds the age of DNS answers to a lag, and takes their rule if they can be older than this. */
     private Lag andReading(Lag lag, long nanos) {
         return readingLag()
                 .map(cached -> new Lag(
-                        lag.rule() + ", and " + cached.rule(),
-                        cached.longestNanos() > nanos ? cached.key() : lag.key(),
+                        cached.longestNanos() > nanos ? cached.rule() : lag.rule(),
                         lag.longestNanos() + cached.longestNanos()))
                 .orElse(lag);
     }
@@ -202,8 +200,8 @@ public record ConsulSpec(
     public Optional<Lag> readingLag() {
         long cached = refreshNanos + dns.grantedTtlNanos();
         String cache = dns.grantedTtlNanos() > refreshNanos ? "service_ttl" : "refresh";
-        String rule = "DNS answers are kept for up to " + TimeText.seconds(cached) + " (" + cache + ")";
-        return reading == Reading.DNS ? Optional.of(new Lag(rule, cache, cached)) : Optional.empty();
+        Term rule = RegistryKind.DNS.of(Term.time(cached), cache);
+        return reading == Reading.DNS ? Optional.of(new Lag(rule, cached)) : Optional.empty();
     }
 
     @Override
@@ -212,8 +210,8 @@ public record ConsulSpec(
             return readingLag();
         }
         long checks = check.everyNanos() * Math.max(1, check.successes());
-        String rule = "check.interval is " + TimeText.seconds(check.everyNanos());
-        return Optional.of(andReading(new Lag(rule, "check.interval", checks), checks));
+        Term rule = RegistryKind.CHECK.of(Term.time(check.everyNanos()));
+        return Optional.of(andReading(new Lag(rule, checks), checks));
     }
 
     @Override

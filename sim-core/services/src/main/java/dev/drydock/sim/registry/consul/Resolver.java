@@ -1,6 +1,7 @@
 package dev.drydock.sim.registry.consul;
 
 import dev.drydock.engine.Timer;
+import dev.drydock.record.cause.RegistryKind;
 import dev.drydock.sim.registry.ensemble.Connection;
 import dev.drydock.sim.registry.ensemble.Ensemble;
 import dev.drydock.sim.registry.ensemble.Listing;
@@ -82,9 +83,9 @@ final class Resolver {
 
         private void failed() {
             if (spec.dns().stale()) {
-                call.report(list, "the node that was asked had no copy newer than max_stale", "max_stale", askedAt);
+                call.report(list, RegistryKind.OLD_COPY.of(), askedAt);
             } else {
-                call.report(list, "only the leader answers while allow_stale is off", "allow_stale", askedAt);
+                call.report(list, RegistryKind.ONLY_LEADER.of("allow_stale"), askedAt);
             }
             end();
         }

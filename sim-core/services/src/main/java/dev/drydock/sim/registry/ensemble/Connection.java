@@ -1,6 +1,6 @@
 package dev.drydock.sim.registry.ensemble;
 
-import dev.drydock.record.Cause;
+import dev.drydock.record.cause.Term;
 import java.util.Optional;
 
 /** A TCP connection from a client to a node of the registry. */
@@ -86,7 +86,7 @@ public final class Connection {
         notifyWatch();
     }
 
-    Optional<Cause> cause(LookupFailure failure) {
+    Optional<Term> cause(LookupFailure failure) {
         return failure.cause(ensemble, member, !acceptedByNode);
     }
 

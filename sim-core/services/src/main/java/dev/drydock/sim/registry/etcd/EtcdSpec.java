@@ -4,7 +4,8 @@ import dev.drydock.engine.server.Condition;
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.Bounds;
 import dev.drydock.protocol.Range;
-import dev.drydock.protocol.text.TimeText;
+import dev.drydock.record.cause.RegistryKind;
+import dev.drydock.record.cause.Term;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.registry.Directory;
 import dev.drydock.sim.registry.DiscoverySpec;
@@ -106,11 +107,8 @@ public record EtcdSpec(
     @Override
     public Optional<Expiry> expiry(Condition server) {
         long granted = grantedNanos();
-        String rule = granted == ttlNanos
-                ? "the ttl of a lease is " + TimeText.seconds(granted)
-                : "a lease lasts " + TimeText.seconds(granted) + " (ttl is " + TimeText.seconds(ttlNanos)
-                        + ", bounded by election-timeout)";
-        return Expiry.ofLease(server, rule, granted == ttlNanos ? "ttl" : "election-timeout", granted + electionNanos);
+        Term rule = (granted == ttlNanos ? RegistryKind.LEASE : RegistryKind.SHORTEST_LEASE).of(Term.time(granted));
+        return Expiry.ofLease(server, rule, granted + electionNanos);
     }
 
     @Override

@@ -1,6 +1,8 @@
 package dev.drydock.sim.registry.etcd;
 
 import dev.drydock.engine.Timer;
+import dev.drydock.record.cause.RegistryKind;
+import dev.drydock.record.cause.Term;
 import dev.drydock.sim.registry.ensemble.Connection;
 import dev.drydock.sim.registry.ensemble.Ensemble;
 import dev.drydock.sim.registry.ensemble.Listing;
@@ -50,8 +52,8 @@ final class PrefixWatch {
     private void failed() {
         // A watch that is turned away by the running members also tries those that are down.
         boolean needsLeader = spec.requireLeader() && (target.node().isRunning() || !streamed);
-        String rule = needsLeader ? "require-leader ends watches at a member without a leader" : "";
-        list.failed(new LookupFailure("etcd", rule, "require-leader"), connection, ensemble.now());
+        Term rule = needsLeader ? RegistryKind.REQUIRE_LEADER.of() : null;
+        list.failed(new LookupFailure("etcd", rule), connection, ensemble.now());
     }
 
     /** Watches the next member. */

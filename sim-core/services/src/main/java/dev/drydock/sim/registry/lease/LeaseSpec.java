@@ -4,7 +4,8 @@ import dev.drydock.engine.server.Condition;
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.Bounds;
 import dev.drydock.protocol.Range;
-import dev.drydock.protocol.text.TimeText;
+import dev.drydock.record.cause.RegistryKind;
+import dev.drydock.record.cause.Term;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.registry.Directory;
 import dev.drydock.sim.registry.DiscoverySpec;
@@ -67,16 +68,17 @@ public record LeaseSpec(
 
     @Override
     public Optional<Expiry> expiry(Condition server) {
-        boolean polls = reading == Reading.POLL;
-        String rule = "the ttl of a lease is " + TimeText.seconds(ttlNanos)
-                + readingLag().map(lag -> ", and " + lag.rule()).orElse("");
-        return Expiry.ofLease(server, rule, polls && everyNanos > ttlNanos ? "every" : "ttl", ttlNanos + everyNanos);
+        Term rule = readingLag()
+                .filter(any -> everyNanos > ttlNanos)
+                .map(Lag::rule)
+                .orElse(RegistryKind.LEASE.of(Term.time(ttlNanos)));
+        return Expiry.ofLease(server, rule, ttlNanos + everyNanos);
     }
 
     @Override
     public Optional<Lag> readingLag() {
         return reading == Reading.POLL
-                ? Optional.of(new Lag("balancers poll every " + TimeText.seconds(everyNanos), "every", everyNanos))
+                ? Optional.of(new Lag(RegistryKind.POLL.of(Term.time(everyNanos)), everyNanos))
                 : Optional.empty();
     }
 

@@ -1,5 +1,6 @@
 package dev.drydock.sim.registry.zookeeper;
 
+import dev.drydock.record.cause.RegistryKind;
 import dev.drydock.sim.registry.ensemble.Connection;
 import dev.drydock.sim.registry.ensemble.Ensemble;
 import dev.drydock.sim.registry.ensemble.Listing;
@@ -13,8 +14,7 @@ import java.util.List;
  * again too, so it does not matter whether its session has survived.
  */
 final class ChildrenWatch extends ZooKeeperClient {
-    private static final LookupFailure FAILURE =
-            new LookupFailure("ZooKeeper", "a node serves clients only while it has a leader (faults)", "faults");
+    private static final LookupFailure FAILURE = new LookupFailure("ZooKeeper", RegistryKind.SERVES_WITH_LEADER.of());
 
     private final ServerList list;
 

@@ -4,7 +4,8 @@ import dev.drydock.engine.server.Condition;
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.Bounds;
 import dev.drydock.protocol.Range;
-import dev.drydock.protocol.text.TimeText;
+import dev.drydock.record.cause.RegistryKind;
+import dev.drydock.record.cause.Term;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.registry.Directory;
 import dev.drydock.sim.registry.DiscoverySpec;
@@ -95,12 +96,11 @@ public record ZooKeeperSpec(
     public Optional<Expiry> expiry(Condition server) {
         long granted = negotiatedNanos();
         String bound = granted < sessionTimeoutNanos ? "maxSessionTimeout" : "minSessionTimeout";
-        String rule = granted == sessionTimeoutNanos
-                ? "sessionTimeout is " + TimeText.seconds(granted)
-                : "a session lasts " + TimeText.seconds(granted) + " (sessionTimeout is "
-                        + TimeText.seconds(sessionTimeoutNanos) + ", bounded by " + bound + ")";
-        return Expiry.ofLease(
-                server, rule, granted > sessionTimeoutNanos ? bound : "sessionTimeout", granted + tickNanos);
+        Term rule = granted == sessionTimeoutNanos
+                ? RegistryKind.SESSION.of(Term.time(granted))
+                : RegistryKind.BOUNDED_SESSION.of(
+                        Term.time(granted), bound, granted > sessionTimeoutNanos ? bound : "sessionTimeout");
+        return Expiry.ofLease(server, rule, granted + tickNanos);
     }
 
     @Override

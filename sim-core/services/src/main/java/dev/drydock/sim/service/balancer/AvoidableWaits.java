@@ -47,12 +47,16 @@ final class AvoidableWaits {
         all += ahead;
         for (int look = 0; look < Math.min(MOST_LOOKS, among.count()); look++) {
             SimServer other = servers.at(among.at((chosen.number() + look) % among.count()));
-            if (other.condition().equals(Condition.WELL)
-                    && other.present() < other.spec().cores()) {
+            if (serves(other.condition()) && other.present() < other.spec().cores()) {
                 avoidable += ahead;
                 return;
             }
         }
+    }
+
+    /** Returns true if a server would answer, and at more than half of its speed. */
+    private static boolean serves(Condition server) {
+        return server.speaks() && !server.drained() && server.errors() + server.loses() == 0 && server.speed() > 0.5;
     }
 
     /** Returns their share of all waits; 0 if there were too few. */

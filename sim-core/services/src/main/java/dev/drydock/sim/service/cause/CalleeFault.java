@@ -1,14 +1,15 @@
 package dev.drydock.sim.service.cause;
 
 import dev.drydock.record.FaultBand;
+import dev.drydock.record.cause.CommonKind;
+import dev.drydock.record.cause.Term;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * The faults, or the pauses, that held up the calls to a service, as seen by one that waits for it, also through others.
  *
- * @param key {@link #FAULTS} or {@link #PAUSES}
- * @param did follows the name of the service
+ * @param did what happened to the service
  * @param times each occurrence, until its backlog should be gone
  * @param rivals spikes and other faults that explain the losses of their time as well
  * @param spared share of the measured time outside of the occurrences
@@ -17,18 +18,12 @@ import java.util.Optional;
  */
 public record CalleeFault(
         String name,
-        String key,
-        String did,
+        CommonKind did,
         List<FaultBand> times,
         List<FaultBand> rivals,
         double spared,
         long latestStart,
         boolean shownByLoad) {
-    /** The key of the called service that sets its faults. */
-    public static final String FAULTS = "servers.faults";
-
-    /** The key that sets its pauses. */
-    public static final String PAUSES = "servers.pauses";
 
     /** A smaller share of the time without the fault cannot show that losses need it. */
     private static final double ENOUGH_TIME = 0.1;
@@ -56,7 +51,7 @@ public record CalleeFault(
     private boolean comesWith(LossTimes losses, int loss) {
         long from = losses.arrived(loss);
         long until = losses.lost(loss);
-        return key.equals(PAUSES)
+        return did == CommonKind.PAUSING
                 ? times.stream()
                         .anyMatch(band -> 2 * (Math.min(until, band.untilNanos()) - Math.max(from, band.fromNanos()))
                                 >= until - from)
@@ -68,8 +63,8 @@ public record CalleeFault(
                 .anyMatch(band -> losses.lost(loss) >= band.fromNanos() && losses.arrived(loss) <= band.untilNanos());
     }
 
-    /** Returns a noun phrase that ends with the key in brackets. */
-    public String words() {
-        return name + ", " + did + " (" + key + " of " + name + ")";
+    /** Returns it as the detail of a cause. */
+    public Term term() {
+        return did.of(name);
     }
 }

@@ -1,11 +1,13 @@
 package dev.drydock.sim.service.cause;
 
+import dev.drydock.record.cause.CommonKind;
+import dev.drydock.record.cause.Term;
 import dev.drydock.sim.service.server.CpuSupply;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * What a trial has shown about a service, as far as it decides the words of its causes.
+ * What a trial has shown about a service, as far as it decides its causes.
  *
  * @param utilisation mean over its servers
  * @param busiest utilisation of the busiest server; 0 if that is not known
@@ -44,4 +46,9 @@ public record Facts(
 
     /** From this utilisation on, a service has no time left for more requests. */
     public static final double SATURATED = 0.95;
+
+    /** Marks a cause as one that an autoscaler could relieve, if one sets the number of servers. */
+    static Term ofCapacity(Term cause, String countKey) {
+        return countKey.equals("autoscale") ? CommonKind.AUTOSCALED.of(cause) : cause;
+    }
 }

@@ -7,20 +7,16 @@ import java.util.List;
 
 /**
  * One thing that cost a service's requests time or success. There is one object for each, so that counting allocates
- * nothing. It collects the servers and the circumstances that its words will name.
+ * nothing. It collects the servers and the circumstances that its cause will name.
  */
 @SuppressWarnings("EnumOrdinal") // Arrays are indexed by constants.
 public final class RequestBlame {
     final ServiceCauses owner;
     final int number;
 
-    /** A {@link TimeUse}, a kind of slowdown, a {@link Failure}, a {@link Limit}, a cause in words, or null for a call. */
-    final Object what;
+    final Blamed what;
 
-    /** The delay that met a limit, or the blame of another service; null for anything else. */
-    final RequestBlame inner;
-
-    final long[] circumstances = new long[Circumstance.values().length];
+    private final long[] circumstances = new long[Circumstance.values().length];
 
     /** When requests were lost for it, also those of callers. */
     final LossTimes losses;
@@ -45,19 +41,45 @@ public final class RequestBlame {
 
     private final List<RequestBlame> derived = new ArrayList<>();
 
-    RequestBlame(ServiceCauses owner, int number, Object what, RequestBlame inner) {
+    RequestBlame(ServiceCauses owner, int number, Blamed what) {
         this.owner = owner;
         this.number = number;
         this.what = what;
-        this.inner = inner;
+
         this.losses = new LossTimes(owner.spec);
     }
 
     /** Notes a request that is lost for it, and so for all that it is derived from. */
     void lost(long arrived, long now) {
-        for (RequestBlame each = this; each != null; each = each.inner) {
-            each.losses.add(arrived, now);
+        losses.add(arrived, now);
+        if (what instanceof Blamed.Limited limited) {
+            limited.delay().lost(arrived, now);
+        } else if (what instanceof Blamed.Called called) {
+            called.blame().lost(arrived, now);
         }
+    }
+
+    boolean is(TimeUse use) {
+        return what instanceof Blamed.Time time && time.use() == use;
+    }
+
+    /** Returns the limit that a delay has met; null if it is about something else. */
+    Limit limit() {
+        return what instanceof Blamed.Limited limited ? limited.limit() : null;
+    }
+
+    /** Returns the number of cases with a circumstance. */
+    long cases(Circumstance circumstance) {
+        return circumstances[circumstance.ordinal()];
+    }
+
+    /** Returns the most frequent of a range of circumstances; null if none occurred. */
+    Circumstance usual(Circumstance from, Circumstance to) {
+        int usual = from.ordinal();
+        for (int each = usual; each <= to.ordinal(); each++) {
+            usual = circumstances[each] > circumstances[usual] ? each : usual;
+        }
+        return circumstances[usual] == 0 ? null : Circumstance.values()[usual];
     }
 
     /** Returns its number in its service. */
@@ -96,11 +118,11 @@ public final class RequestBlame {
     @SuppressWarnings("ReferenceEquality") // There is one object for each.
     RequestBlame derive(ServiceCauses by, Limit limit) {
         for (int i = 0; i < derived.size(); i++) {
-            if (derived.get(i).owner == by && derived.get(i).what == limit) {
+            if (derived.get(i).owner == by && derived.get(i).limit() == limit) {
                 return derived.get(i);
             }
         }
-        derived.add(by.add(limit, this));
+        derived.add(by.add(limit == null ? new Blamed.Called(this) : new Blamed.Limited(limit, this)));
         return derived.getLast();
     }
 }

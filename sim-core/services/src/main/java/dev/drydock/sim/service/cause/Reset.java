@@ -1,9 +1,4 @@
 package dev.drydock.sim.service.cause;
 
 /** Applying a manifest has lowered the number of replicas that an autoscaler had chosen. */
-public record Reset(int from, int to) {
-    /** Returns it as a clause. */
-    public String text() {
-        return "kubectl apply reset the replicas from " + from + " to " + to;
-    }
-}
+public record Reset(int from, int to) {}

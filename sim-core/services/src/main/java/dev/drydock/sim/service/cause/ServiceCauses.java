@@ -13,6 +13,7 @@ import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The blames of one service, and the counts of its measured requests under them. */
 @SuppressWarnings("EnumOrdinal") // Arrays are indexed by constants.
@@ -25,6 +26,7 @@ public final class ServiceCauses {
 
     Optional<OverloadedCallee> behind = Optional.empty();
     List<CalleeFault> calleeFaults = List.of();
+    boolean beyondCapacity;
 
     /** True if a server has gone on with an attempt that its caller had given up. */
     boolean untold;
@@ -33,7 +35,7 @@ public final class ServiceCauses {
     long checkNanos;
 
     /** The names of the queues that it calls. */
-    String queues = "";
+    final List<String> queues = new ArrayList<>();
 
     private final long warmup;
     private final long end;
@@ -55,42 +57,42 @@ public final class ServiceCauses {
         this.end = window.endNanos();
     }
 
-    RequestBlame add(Object what, RequestBlame inner) {
-        blames.add(new RequestBlame(this, blames.size(), what, inner));
+    RequestBlame add(Blamed what) {
+        blames.add(new RequestBlame(this, blames.size(), what));
         return blames.getLast();
     }
 
-    private RequestBlame of(RequestBlame[] known, Enum<?> what) {
+    private <E extends Enum<E>> RequestBlame of(RequestBlame[] known, E what, Function<E, Blamed> blamed) {
         if (known[what.ordinal()] == null) {
-            known[what.ordinal()] = add(what, null);
+            known[what.ordinal()] = add(blamed.apply(what));
         }
         return known[what.ordinal()];
     }
 
     /** Returns the blame for a delay. */
     public RequestBlame of(TimeUse delay) {
-        return of(delays, delay);
+        return of(delays, delay, Blamed.Time::new);
     }
 
     /** Returns the blame for slow servers. */
     public RequestBlame of(Slowdown.Kind slowdown) {
-        return of(slowdowns, slowdown);
+        return of(slowdowns, slowdown, Blamed.Slow::new);
     }
 
     /** Returns the blame for a failure. */
     public RequestBlame of(Failure failure) {
-        return of(failures, failure);
+        return of(failures, failure, Blamed.Failed::new);
     }
 
-    /** Returns the blame for a cause that is in words already; it must be the same object each time. */
-    @SuppressWarnings("ReferenceEquality") // Comparing the words would take too long.
+    /** Returns the blame for a cause of the replicas; it must be the same object each time. */
+    @SuppressWarnings("ReferenceEquality") // Comparing the values would take too long.
     public RequestBlame of(Cause cause) {
         for (int i = 0; i < blames.size(); i++) {
-            if (blames.get(i).what == cause) {
+            if (blames.get(i).what instanceof Blamed.OfReplicas known && known.cause() == cause) {
                 return blames.get(i);
             }
         }
-        return add(cause, null);
+        return add(new Blamed.OfReplicas(cause));
     }
 
     /** Returns the blame of this {@linkplain RequestBlame#number number}. */
@@ -101,7 +103,7 @@ public final class ServiceCauses {
     /** Returns a blame of any service as one of this service, which has called that one, or is it. */
     @SuppressWarnings("ReferenceEquality") // There is one object for each service.
     public RequestBlame own(RequestBlame blame) {
-        RequestBlame root = blame.what == null ? blame.inner : blame;
+        RequestBlame root = blame.what instanceof Blamed.Called called ? called.blame() : blame;
         return root.owner == this ? root : root.derive(this, null);
     }
 
@@ -111,7 +113,7 @@ public final class ServiceCauses {
      * @param afterNanos the time that the limit allowed
      */
     public RequestBlame limited(RequestBlame blame, Limit limit, long afterNanos) {
-        if (!(blame.what instanceof TimeUse || blame.what instanceof Slowdown.Kind)) {
+        if (!(blame.what instanceof Blamed.Time || blame.what instanceof Blamed.Slow)) {
             return own(blame);
         }
         RequestBlame limited = blame.derive(this, limit);
@@ -136,7 +138,7 @@ public final class ServiceCauses {
 
     /** Notes a queue that the service calls. */
     public void publishesTo(String queue) {
-        queues = queues.isEmpty() ? queue : queues + " or " + queue;
+        queues.add(queue);
     }
 
     private boolean isMeasured(long arrived) {
@@ -195,6 +197,11 @@ public final class ServiceCauses {
         behind = Optional.of(callee);
     }
 
+    /** Notes whether the traffic asks more of the service than it can serve. */
+    public void beyondCapacity(boolean beyond) {
+        beyondCapacity = beyond;
+    }
+
     /** Notes the faults of the services that it waits for. */
     public void exposedTo(List<CalleeFault> faults) {
         calleeFaults = faults;
@@ -219,15 +226,13 @@ public final class ServiceCauses {
      */
     public void record(String prefix, long requests, long calls, Recording recording) {
         Population of = new Population(spec.name(), "request");
-        failed.record(of, prefix + Measures.ERRORS, requests, blame -> words(blame, Fate.FAILED), recording);
-        unanswered.record(
-                of, prefix + Measures.UNFINISHED, requests, blame -> words(blame, Fate.UNANSWERED), recording);
-        repeated.record(of, prefix + Measures.EXTRA_ATTEMPTS, calls, blame -> words(blame, Fate.REPEATED), recording);
-        split.record(
-                of, prefix + Measures.SOJOURN, blame -> DelayWords.of(at(blame)).part(), recording);
+        failed.record(of, prefix + Measures.ERRORS, requests, blame -> loss(blame, Fate.FAILED), recording);
+        unanswered.record(of, prefix + Measures.UNFINISHED, requests, blame -> loss(blame, Fate.UNANSWERED), recording);
+        repeated.record(of, prefix + Measures.EXTRA_ATTEMPTS, calls, blame -> loss(blame, Fate.REPEATED), recording);
+        split.record(of, prefix + Measures.SOJOURN, blame -> Cause.of(DelayRules.of(at(blame))), recording);
     }
 
-    private Cause words(int blame, Fate fate) {
-        return LossWords.of(at(blame), fate);
+    private Cause loss(int blame, Fate fate) {
+        return Cause.of(LossRules.of(at(blame), fate));
     }
 }

@@ -2,7 +2,7 @@ package dev.drydock.sim.service.queue;
 
 import dev.drydock.engine.balance.QueueWitness.Notice;
 import dev.drydock.sim.service.queue.cause.MessageCauses;
-import dev.drydock.sim.service.queue.cause.QueueWords;
+import dev.drydock.sim.service.queue.cause.QueueRules;
 import dev.drydock.sim.service.queue.cause.Reason;
 import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.traffic.RequestDraw;
@@ -55,8 +55,8 @@ public abstract class Broker implements RequestTarget {
     }
 
     /** Returns the words for its causes. Unless this is overridden, they name none of its settings. */
-    public QueueWords words(QueueWords.Trial trial) {
-        return new QueueWords(trial);
+    public QueueRules rules(QueueRules.Trial trial) {
+        return new QueueRules(trial);
     }
 
     @Override

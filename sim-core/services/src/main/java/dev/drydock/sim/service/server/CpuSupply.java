@@ -1,11 +1,10 @@
 package dev.drydock.sim.service.server;
 
+import dev.drydock.record.cause.Term;
 import java.util.Optional;
 
 /** Knows the limits and the neighbours of servers that run in containers, and so why they lack processor time. */
 public interface CpuSupply {
-    /** A clause with the facts and the keys, and the key that helps most. */
-    record Why(String clause, String key) {}
 
     /**
      * The most processor time that the replicas can get where they run.
@@ -18,13 +17,13 @@ public interface CpuSupply {
     void lost(int server, long throttled, long starved);
 
     /** Returns why servers were throttled. */
-    Why throttled();
+    Term throttled();
 
     /** Returns why servers waited for the cores of their machines. */
-    Why coresShared();
+    Term coresShared();
 
     /** Returns the larger of these two reasons if jobs have lost more time than they have computed; otherwise nothing. */
-    Optional<Why> severeShortage();
+    Optional<Term> severeShortage();
 
     /** Returns the largest number of replicas that have run at the same time. */
     int mostAtOnce();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.record.course.Recording;
 import dev.drydock.sim.service.queue.cause.MessageCauses;
-import dev.drydock.sim.service.queue.cause.QueueWords;
+import dev.drydock.sim.service.queue.cause.QueueRules;
 import dev.drydock.sim.service.queue.rabbitmq.RabbitMqSpec;
 import dev.drydock.sim.service.server.SimServer;
 import java.util.ArrayDeque;
@@ -101,7 +101,7 @@ class OtherBrokerTest {
         MessageCauses causes = broker.queue.ledger().causes();
         Recording recording = new Recording();
 
-        causes.record("", true, broker.words(new QueueWords.Trial(broker.queue.spec(), causes, 1)), recording);
+        causes.record("", true, broker.rules(new QueueRules.Trial(broker.queue.spec(), causes, 1, null)), recording);
 
         assertThat(recording.causes())
                 .extracting(count -> count.measure() + " " + count.cause().name() + " " + (count.count() + 150) / 300)

@@ -1,6 +1,6 @@
 package dev.drydock.sim.service.queue.cause;
 
-/** Times of one trial that the words of its causes quote, in nanoseconds. */
+/** Times of one trial that its causes quote, in nanoseconds. */
 public final class Durations {
     private long handled;
     private double handlers;
@@ -45,10 +45,6 @@ public final class Durations {
 
     public long longestHandler() {
         return longestHandler;
-    }
-
-    public long longestPoll() {
-        return longestPoll;
     }
 
     /** Returns the number of messages of the longest poll. */

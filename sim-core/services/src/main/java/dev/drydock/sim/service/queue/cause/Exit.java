@@ -1,7 +1,8 @@
 package dev.drydock.sim.service.queue.cause;
 
 import dev.drydock.protocol.text.CountText;
-import dev.drydock.record.Cause;
+import dev.drydock.record.cause.MessageKind;
+import dev.drydock.record.cause.Term;
 
 /**
  * Why no other queue saves a message.
@@ -35,37 +36,22 @@ public record Exit(Kind kind, String queue, int attempts) {
         };
     }
 
-    Cause failed(QueueWords words, Loss loss, Reason reason) {
-        String parked = queue.isEmpty() ? "" : "; parked in " + queue;
+    Term failed(QueueRules rules, Loss loss, Reason reason) {
+        Term parked = queue.isEmpty() ? Term.NOTHING : MessageKind.PARKED.of(queue);
         return switch (kind) {
-            case CYCLE ->
-                new Cause(
-                        "dead-letter-cycle",
-                        "cycles of dead letters",
-                        "the broker dropped them on their way back to " + queue
-                                + ": a cycle of dead letters needs a rejection (requeue: false, or retry)",
-                        "dead-letter-exchange");
-            case EXHAUSTED ->
-                new Cause(
-                        loss.id + "-" + reason.id,
-                        loss.things + " due to " + reason.subject,
-                        words.event(reason) + ", and " + why() + parked,
-                        reason == Reason.POISON ? "poison" : "retry.maxAttempts");
-            case PLAIN, ENDLESS -> {
-                Cause plain = words.failed(loss, reason);
-                yield new Cause(plain.name(), plain.title(), plain.reason() + parked, plain.key())
-                        .withKeyOwner(plain.keyOwner());
+            case CYCLE -> MessageKind.CYCLE.of(queue);
+            case EXHAUSTED -> {
+                Term rule =
+                        MessageKind.EXHAUSTED.of(attempts, reason == Reason.POISON ? "poison" : "retry.maxAttempts");
+                yield loss.kind
+                        .of(reason.term(), rules.event(reason).with(rule))
+                        .with(parked);
             }
+            case PLAIN, ENDLESS -> rules.failed(loss, reason).with(parked);
         };
     }
 
-    Cause left(QueueWords words, Reason reason) {
-        return kind == Kind.ENDLESS
-                ? new Cause(
-                        "endless-retries-" + reason.id,
-                        "endless retries due to " + reason.subject,
-                        words.event(reason) + ", and retries go on for ever (retry.maxAttempts is not set)",
-                        "retry.maxAttempts")
-                : words.left(reason);
+    Term left(QueueRules rules, Reason reason) {
+        return kind == Kind.ENDLESS ? MessageKind.ENDLESS.of(reason.term(), rules.event(reason)) : rules.left(reason);
     }
 }

@@ -1,6 +1,8 @@
 package dev.drydock.sim.service.queue.cause;
 
-import dev.drydock.sim.service.queue.cause.QueueWords.Why;
+import dev.drydock.record.cause.CommonKind;
+import dev.drydock.record.cause.MessageKind;
+import dev.drydock.record.cause.Term;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,11 +29,9 @@ public final class FailedCalls {
         }
 
         /** Replicas can be gone for many reasons, which the causes of that service name. */
-        Why why() {
-            String clause = name + " was down, so the handlers failed";
-            return inContainers
-                    ? new Why(clause + ": none of its replicas answered", "")
-                    : new Why(clause + " (servers.faults of " + name + ")", "servers.faults");
+        Term why() {
+            Term down = MessageKind.CALLEE_DOWN.of(name);
+            return inContainers ? down : CommonKind.OWNED.of(down, "servers.faults", name);
         }
     }
 
@@ -52,23 +52,16 @@ public final class FailedCalls {
         }
     }
 
-    /** Returns the service that was down during most failures. */
-    Optional<String> down() {
-        return down(false).map(callee -> callee.name);
-    }
-
     /**
      * Blames the service that was down during most failures.
      *
      * @param lasting true if it must also have outlasted the pauses between the attempts at a message
      */
-    public Optional<Why> outage(boolean lasting) {
-        return down(lasting).map(Callee::why);
-    }
+    public Optional<Term> outage(boolean lasting) {
 
-    private Optional<Callee> down(boolean lasting) {
         return callees.stream()
                 .filter(callee -> 2 * (lasting ? callee.futile : callee.failures) > failures)
-                .findFirst();
+                .findFirst()
+                .map(Callee::why);
     }
 }

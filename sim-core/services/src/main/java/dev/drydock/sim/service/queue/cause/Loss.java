@@ -1,25 +1,24 @@
 package dev.drydock.sim.service.queue.cause;
 
+import dev.drydock.record.cause.MessageKind;
+
 /** The ways in which a message ends without success. Behind each is a {@link Reason}. */
 public enum Loss {
     /** Its time to live was over. */
-    EXPIRED("expired", "expiries"),
+    EXPIRED(MessageKind.EXPIRED),
     /** It was dropped or refused because the queue was full. */
-    OVERFLOW("overflow", "overflows"),
+    OVERFLOW(MessageKind.OVERFLOW),
     /** It reached a limit of deliveries or attempts. The measure of dead letters also counts those handled later. */
-    GIVEN_UP("given-up", "messages given up"),
+    GIVEN_UP(MessageKind.GIVEN_UP),
     /** It was published while the broker was down. */
-    REFUSED("refused", "refusals"),
+    REFUSED(MessageKind.REFUSED),
     /** The broker had confirmed it, and kept no copy. */
-    VANISHED("vanished", "losses");
+    VANISHED(MessageKind.VANISHED);
 
-    final String id;
-    /** A plural noun for titles. */
-    final String things;
+    final MessageKind kind;
 
-    Loss(String id, String things) {
-        this.id = id;
-        this.things = things;
+    Loss(MessageKind kind) {
+        this.kind = kind;
     }
 
     /** Returns true if it happens to messages that wait, so that its root is whatever made them wait. */

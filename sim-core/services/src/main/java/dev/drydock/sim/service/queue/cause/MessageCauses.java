@@ -55,7 +55,7 @@ public final class MessageCauses {
     private final LossTimes longPolls;
     private final Places places = new Places(this);
     private final TimeParts.Sink ownTime = split::add;
-    private Supplier<QueueWords> words;
+    private Supplier<QueueRules> rules;
 
     Optional<OverloadedCallee> behind = Optional.empty();
     private List<CalleeFault> calleeFaults = List.of();
@@ -100,9 +100,9 @@ public final class MessageCauses {
         return spec.name();
     }
 
-    /** Sets where other queues get the words for what has happened to their messages here. */
-    public void wordedBy(Supplier<QueueWords> source) {
-        words = source;
+    /** Sets where other queues get the causes of what has happened to their messages here. */
+    public void explainedBy(Supplier<QueueRules> source) {
+        rules = source;
     }
 
     /** Notes that the handlers wait for a service that cannot serve more. */
@@ -120,8 +120,8 @@ public final class MessageCauses {
         return CalleeFault.explaining(calleeFaults, why == Reason.LONG_POLL ? longPolls : lostWaiting);
     }
 
-    QueueWords words() {
-        return words.get();
+    QueueRules rules() {
+        return rules.get();
     }
 
     /** Notes that its messages are followed to or from other queues. */
@@ -150,7 +150,7 @@ public final class MessageCauses {
         return shared;
     }
 
-    /** Returns the times that the words of causes quote. */
+    /** Returns the times that causes quote. */
     public Durations durations() {
         return durations;
     }
@@ -374,7 +374,7 @@ public final class MessageCauses {
      * @param prefix of the names of the queue's measures
      * @param handled false if the messages are meant to stay in the queue
      */
-    public void record(String prefix, boolean handled, QueueWords own, Recording recording) {
+    public void record(String prefix, boolean handled, QueueRules own, Recording recording) {
         Population all = new Population(spec.name(), own.noun());
         if (handled) {
             failed.record(
@@ -399,13 +399,13 @@ public final class MessageCauses {
                 all,
                 prefix + QueueMeasures.REDELIVERED,
                 measured,
-                number -> own.repeated("redeliveries", Reason.of(number)),
+                number -> own.repetition("redeliveries", Reason.of(number)),
                 recording);
         duplicates.record(
                 all,
                 prefix + QueueMeasures.DUPLICATES,
                 measured,
-                number -> own.repeated("duplicates", Reason.of(number)),
+                number -> own.repetition("duplicates", Reason.of(number)),
                 recording);
         rebalances.record(
                 new Population(spec.name(), "rebalance"),

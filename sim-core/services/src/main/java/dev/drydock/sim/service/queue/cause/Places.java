@@ -1,8 +1,11 @@
 package dev.drydock.sim.service.queue.cause;
 
 import dev.drydock.record.Cause;
+import dev.drydock.record.cause.MessageKind;
+import dev.drydock.record.cause.Term;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 
 /** Numbers the queues and exits at which the messages of one queue spend time or end. Its own plain end is number 0. */
 final class Places {
@@ -24,24 +27,12 @@ final class Places {
         return all.size() - 1;
     }
 
-    /** Puts a cause at a place into words. */
-    interface Wording {
-        Cause of(QueueWords words, Exit exit);
-    }
-
-    /** Returns a cause in the words of the queue at a place, whose name it has if that is another queue. */
-    Cause cause(int number, QueueWords own, Wording wording) {
+    /** Returns a cause by the rules of the queue at a place, whose name it has if that is another queue. */
+    Cause cause(int number, QueueRules own, BiFunction<QueueRules, Exit, Term> choice) {
         Place place = all.get(number);
-        if (place.queue.equals(all.getFirst().queue)) {
-            return wording.of(own, place.exit);
-        }
-        Cause there = wording.of(place.queue.words(), place.exit);
-        String name = place.queue.name();
-        return new Cause(
-                        there.name() + "-in-" + name,
-                        there.title() + " in " + name,
-                        "in " + name + ", " + there.reason(),
-                        there.key())
-                .withKeyOwner(there.keyOwner());
+        return Cause.of(
+                place.queue.equals(all.getFirst().queue)
+                        ? choice.apply(own, place.exit)
+                        : MessageKind.ELSEWHERE.of(choice.apply(place.queue.rules(), place.exit), place.queue.name()));
     }
 }

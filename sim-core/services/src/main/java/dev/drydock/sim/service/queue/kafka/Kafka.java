@@ -9,7 +9,7 @@ import dev.drydock.sim.service.queue.Ledger;
 import dev.drydock.sim.service.queue.Offsets;
 import dev.drydock.sim.service.queue.QueueParts;
 import dev.drydock.sim.service.queue.cause.MessageCauses;
-import dev.drydock.sim.service.queue.cause.QueueWords;
+import dev.drydock.sim.service.queue.cause.QueueRules;
 import dev.drydock.sim.service.queue.cause.Reason;
 import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.traffic.KeySource;
@@ -163,8 +163,8 @@ public final class Kafka extends Broker {
     }
 
     @Override
-    public QueueWords words(QueueWords.Trial trial) {
-        return new KafkaWords(trial, spec, group.missedStopped, group.restarts, group.expiries);
+    public QueueRules rules(QueueRules.Trial trial) {
+        return new KafkaRules(trial, spec, group.missedStopped, group.restarts, group.expiries);
     }
 
     @Override

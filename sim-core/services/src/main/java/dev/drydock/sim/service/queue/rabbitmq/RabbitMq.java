@@ -9,7 +9,7 @@ import dev.drydock.sim.service.queue.Messages;
 import dev.drydock.sim.service.queue.Messages.Extra;
 import dev.drydock.sim.service.queue.QueueParts;
 import dev.drydock.sim.service.queue.cause.MessageCauses;
-import dev.drydock.sim.service.queue.cause.QueueWords;
+import dev.drydock.sim.service.queue.cause.QueueRules;
 import dev.drydock.sim.service.queue.cause.Reason;
 import dev.drydock.sim.service.server.SimServer;
 import java.util.ArrayDeque;
@@ -293,8 +293,8 @@ public final class RabbitMq extends Broker {
     }
 
     @Override
-    public QueueWords words(QueueWords.Trial trial) {
-        return new RabbitMqWords(trial, spec);
+    public QueueRules rules(QueueRules.Trial trial) {
+        return new RabbitMqRules(trial, spec);
     }
 
     @Override

@@ -2,8 +2,10 @@ package dev.drydock.orchestrator.deployment;
 
 import dev.drydock.engine.server.Condition;
 import dev.drydock.engine.server.Trouble;
-import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.Cause;
+import dev.drydock.record.cause.RegistryKind;
+import dev.drydock.record.cause.ReplicaKind;
+import dev.drydock.record.cause.Term;
 import dev.drydock.sim.container.ContainerSpec;
 import dev.drydock.sim.registry.DiscoverySpec;
 import dev.drydock.sim.registry.DiscoverySpec.Expiry;
@@ -14,21 +16,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Puts into words why a registry lists replicas that do not answer, or does not list those that do. Each cause is worded once. */
-final class RegistryWords {
+/** Finds out why a registry lists replicas that do not answer, or does not list those that do. Each cause is made once. */
+final class RegistryRules {
     /** Allows for a write to the registry, and for the way to the balancers. */
     private static final long SLACK_NANOS = 1_000_000_000L;
 
     private final DiscoverySpec registry;
-    private final OutageWords words;
+    private final OutageRules rules;
     private final long listingNanos;
     private final Map<Outage, Optional<Expiry>> expiries = new EnumMap<>(Outage.class);
     private Cause replaced;
     private Cause started;
 
-    RegistryWords(DiscoverySpec registry, OutageWords words) {
+    RegistryRules(DiscoverySpec registry, OutageRules rules) {
         this.registry = registry;
-        this.words = words;
+        this.rules = rules;
         this.listingNanos = registry.listingLag().map(Lag::longestNanos).orElse(0L) + SLACK_NANOS;
     }
 
@@ -49,14 +51,13 @@ final class RegistryWords {
 
     private Expiry deregistration(ContainerSpec container) {
         long delay = container.behaviour().shutdownDelayNanos();
-        boolean cutShort = delay > container.stopGraceNanos();
-        String rule = cutShort
-                ? "grace (" + TimeText.seconds(container.stopGraceNanos()) + ") cuts shutdownDelay short"
-                : value("shutdownDelay", delay);
+        long grace = container.stopGraceNanos();
         Optional<Lag> lag = registry.readingLag();
+        Term until = lag.map(Lag::rule).orElse(RegistryKind.MOMENT.of());
         return new Expiry(
-                rule + ", and " + lag.map(Lag::rule).orElse("deregistering takes a moment"),
-                cutShort ? "grace" : "shutdownDelay",
+                delay > grace
+                        ? until.with(ReplicaKind.CUT_SHORT.of("shutdownDelay", Term.time(grace)))
+                        : until.keyed("shutdownDelay", Term.time(delay)),
                 lag.map(Lag::longestNanos).orElse(0L) + SLACK_NANOS,
                 false);
     }
@@ -77,33 +78,23 @@ final class RegistryWords {
             return replaced;
         }
         if (started == null) {
-            Lag lag = lag();
-            started = new Cause(
-                    "not-listed-yet",
-                    "requests before " + words.replicas() + " were listed",
-                    words.replicas() + " answered, but " + registry.system() + " had not listed them yet: "
-                            + lag.rule(),
-                    lag.key());
+            started = Cause.of(ReplicaKind.NOT_LISTED_YET.of(rules.noun, rules.workload, registry.system(), lag()));
         }
         return started;
     }
 
     private Cause replaced(ContainerSpec revision) {
-        Lag lag = lag();
-        OptionalLong minReady = words.minReady(revision);
-        return new Cause(
-                "replaced-before-listed",
-                "requests before new " + words.replicas() + " were listed",
-                "old " + words.replicas() + " left before " + registry.system() + " listed the new ones: "
-                        + (minReady.isPresent() ? value("minReady", minReady.getAsLong()) + ", and " : "") + lag.rule(),
-                minReady.isPresent() ? "minReady" : lag.key());
+        OptionalLong minReady = rules.minReady(revision);
+        Term cause = ReplicaKind.REPLACED.of(rules.noun, rules.workload, registry.system());
+        return Cause.of(
+                minReady.isPresent()
+                        ? cause.keyed("minReady", Term.time(minReady.getAsLong()))
+                        : cause.keyed(lag().key()));
     }
 
-    private Lag lag() {
-        return registry.listingLag().orElse(new Lag("registering takes a moment", "replicas", 0));
-    }
-
-    private static String value(String key, long nanos) {
-        return nanos == 0 ? "there is no " + key : key + " is " + TimeText.seconds(nanos);
+    private Term lag() {
+        return registry.listingLag()
+                .map(Lag::rule)
+                .orElse(RegistryKind.MOMENT.of().keyed("replicas"));
     }
 }

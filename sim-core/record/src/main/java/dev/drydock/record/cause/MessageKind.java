@@ -1,0 +1,161 @@
+package dev.drydock.record.cause;
+
+import java.util.List;
+
+/** The causes of a queue's messages. */
+@SuppressWarnings("ImmutableEnumChecker") // The list in a row cannot be modified.
+public enum MessageKind implements CauseKind {
+    // Root causes, and the other things on which messages spend time.
+    TAKEN_BACK("taken-back", "returned messages", "the broker took messages back before they were acknowledged", ""),
+    LOAD("busy-consumers", "busy consumers", "the consumers were busy", ""),
+    BACKLOG("initial-backlog", "the initial backlog", "the consumers began with a backlog", ""),
+    NO_CONSUMERS("no-consumers", "absent consumers", "no consumer was running", ""),
+    PREFETCH("prefetch", "the prefetch", "one consumer held messages that others could have handled", ""),
+    SINGLE_ACTIVE(
+            "single-active-consumer",
+            "the single consumer",
+            "only one consumer gets messages",
+            "single-active-consumer"),
+    ASSIGNOR("uneven-assignment", "the assignor", "some consumers have more partitions than others", ""),
+    PARTITIONS("too-few-partitions", "too few partitions", "the partitions do not go round", ""),
+    HOT_PARTITION("hot-partition", "hot partitions", "popular keys send more messages to some partitions", "keys"),
+    SLOWER("slower-consumer", "slower consumers", "some partitions have a slower consumer than others", ""),
+    BURSTS("producer-batches", "producer batches", "the producer fills one partition at a time", "ignoreKeys"),
+    OUTAGE("broker-down", "broker outages", "the broker was down", "outages"),
+    REBALANCE("rebalance", "rebalances", "consumers joined or left", "", CauseTrait.PAUSE),
+    LONG_POLL("poll-too-long", "overlong polls", "a poll took too long", ""),
+    BACK_OFF("back-off-too-long", "overlong back-offs", "a back-off took too long", ""),
+    ACK_TIMEOUT("consumer-timeout", "consumer_timeout", "a message was not acknowledged in time", ""),
+    POISON("poison", "poison messages", "a poison message kept failing", "poison"),
+    POISON_CRASH("poison-crash", "crashes on poison", "a poison message crashed its consumer", "poison"),
+    FAILURE("handler-failed", "failing handlers", "a handler failed", ""),
+    CALL_FAILURE("call-failed", "failing calls", "a handler's call failed", ""),
+    UNACKNOWLEDGED("not-acknowledged", "lost acknowledgements", "a consumer did not acknowledge its message", ""),
+    HUNG("consumer-hung", "hung consumers", "a handler hung", ""),
+    FROZEN("consumer-frozen", "frozen consumers", "a consumer froze or was cut off", "", CauseTrait.PAUSE),
+    CRASH("consumer-crashed", "crashed consumers", "a consumer crashed", "", CauseTrait.PAUSE),
+    MACHINE("machine-died", "dead machines", "a consumer's machine died", "", CauseTrait.PAUSE),
+    MEMORY("out-of-memory", "the memory limit", "a consumer ran out of memory", "memoryLimit"),
+    STOPPED("consumer-stopped", "stopped consumers", "a consumer was stopped", "", CauseTrait.PAUSE),
+    KILLED(
+            "killed-after-grace",
+            "killed consumers",
+            "stopping consumers were killed before they had finished",
+            "",
+            CauseTrait.PAUSE),
+    SLOW("slow-consumer", "slowed consumers", "a consumer ran below its usual speed", ""),
+    LATENCY("broker-latency", "the broker's latency", "consumers waited for the broker", ""),
+    WORK("work", "the handler", "the handler worked", "", CauseTrait.WORK),
+    CALLS("calls", "the handler's calls", "the handler waited for its calls", ""),
+    THROTTLED("throttled", "CPU throttling", "consumers were throttled", "", CauseTrait.LACK_OF_CPU),
+    CORES_SHARED("cores-shared", "shared cores", "consumers waited for a core", "", CauseTrait.LACK_OF_CPU),
+    FETCH("parked-fetch", "parked fetches", "each retry waited for a fetch that the broker held", ""),
+    DELAY("delay", "the delay", "messages wait out a delay", ""),
+
+    // What a root cause did to the messages.
+    EXPIRED("expired-{root}", "expiries due to {root}", "they expired while {why}", ""),
+    OVERFLOW("overflow-{root}", "overflows due to {root}", "the queue overflowed while {why}", ""),
+    GIVEN_UP("given-up-{root}", "messages given up due to {root}", "{why}", ""),
+    REFUSED("refused-{root}", "refusals due to {root}", "{why}", ""),
+    VANISHED("vanished-{root}", "losses due to {root}", "{why}", ""),
+    CYCLE(
+            "dead-letter-cycle",
+            "cycles of dead letters",
+            "the broker drops dead letters that return to {queue} without a rejection",
+            "dead-letter-exchange"),
+    ENDLESS(
+            "endless-retries-{root}",
+            "endless retries due to {root}",
+            "{why}, and retries go on for ever",
+            "retry.maxAttempts: not set"),
+    ELSEWHERE("{cause}-in-{queue:exact}", "{cause} in {queue}", "{cause}, in {queue}", ""),
+    LEFT("{root}", "{message}s held up by {root}", "{why}", ""),
+    REPEATED("{root}", "{things} due to {root}", "{why}", ""),
+    JOINS("rebalance", "rebalances for joins and leaves", "{why}", ""),
+    WAITING("{root}", "{root}", "waiting because {why}", ""),
+    SPENT("{root}", "{root}", "{where}", ""),
+
+    // Details of any broker.
+    IN_HANDLER("in the handler", "work"),
+    IN_CALLS("in calls to {callees:service}", ""),
+    IN_DELAY("waiting out a delay", ""),
+    STILL_DELAYED("they were still waiting out a delay at the end", ""),
+    HELD("the consumers were held by calls to {callee}", ""),
+    STUCK("handlers were stuck in calls to {callees:service}", "calls"),
+    SATURATED("the consumers were {share} busy, at {time} a {message}", ""),
+    BEHIND("the consumers, {share} busy on average, fell behind at times", ""),
+    PRELOADED("the consumers began with a backlog of {count}, at {time} each", ""),
+    MOSTLY_CALLS(", mostly in calls to {callees:service}", "calls"),
+    UNCONSUMED("the queue has no consumers", "consumers"),
+    SPEEDS("; the slowest consumer is {factor} times slower", ""),
+    CALLS_FAILED("calls to {callees:service} failed", "calls"),
+    CALLEE_DOWN("{callee} was down", ""),
+    NO_HANDOVER("consumers were stopped before others took over", "{key}"),
+    ALL_STOPPED("all consumers were stopped before a new one had subscribed", "{key}"),
+    READY_TOO_SOON("new consumers counted as ready before they had subscribed", "{key}"),
+    DEAD_LETTERS(", and they became dead letters", ""),
+    NOT_PUBLISHED(", and publishing failed", "outages"),
+    NO_COPY(", and the broker had no copy", ""),
+    EXHAUSTED(", and they were given up after {attempts:attempt}", "{key}"),
+    PARKED("; parked in {queue}", ""),
+
+    // Details of Kafka.
+    ONE_EACH(", with no partition to spare", ""),
+    REFUSED_SETTING("the broker lets no consumer join: its {bound} is {limit}", "{key}: {time}"),
+    LONG_BACK_OFF("back-offs outlast the maxPollInterval of {interval}, so attempts count anew", "backOff: {time}"),
+    LONG_BATCH("a poll of {messages} outlasts the maxPollInterval of {interval}", "maxPollRecords"),
+    LONG_HANDLER("polls took too long, so consumers kept rejoining", "maxPollInterval: {interval}"),
+    POLLS_HELD("polls outlasted maxPollInterval, waiting for {callee}", ""),
+    UNEVEN("one consumer has {most} of {all} partitions; {other} would spread them", "assignor: {name}"),
+    NO_PARTITION("{idle} of {all} consumers had no partition", ""),
+    BLOCKS("a poison message blocks its partition for ever", "maxAttempts: not set"),
+    RETRIES_BLOCK(", and retries blocked the partition", ""),
+    CRASHES_EACH("a poison message crashes each consumer that gets its partition", "poison"),
+    KEEPS_PARTITIONS(", and its consumer kept its partitions", "maxPollInterval: {interval}"),
+    STATIC_MISSED("stopped static members kept their partitions until their sessions expired", "groupInstanceId"),
+    STATIC_BACK("stopped static members kept their partitions until they were back", "groupInstanceId"),
+    NOT_LEAVING("consumers stopped without leaving the group", "leaveGroupOnClose: false"),
+    REJOINING("restarting consumers left the group and joined it again", "groupInstanceId: false"),
+    WITH_HEARTBEATS(", and partitions move only with heartbeats", "heartbeatInterval: {time}"),
+    TWO_ROUNDS(", and a partition needs two rebalances to move", "groupProtocol: classic"),
+    STOPS_ALL(", and each rebalance stops all partitions", "assignor: {name}"),
+    LONGEST_JOB(", and the rebalance waited for the longest job", "{key}: {value}"),
+    SESSION(", and its session had to expire", "sessionTimeout: {time}"),
+    STATIC_SESSION(", and its partitions waited for its return or expiry", "sessionTimeout: {time}"),
+    UNCOMMITTED(" before offsets were committed", "{key}: {value}"),
+    PRODUCER_GAVE_UP(", and the producer gave up", "deliveryTimeout: {time}"),
+
+    // Details of RabbitMQ.
+    HEARTBEATS(", unnoticed until heartbeats were missed", "heartbeat: {time}"),
+    AWAITS_ACK(", and the broker kept waiting", "consumer_timeout: {time}"),
+    NO_ACK_TIMEOUT(", and in RabbitMQ 4.3 only quorum queues have a consumer_timeout", "type: classic"),
+    DELAYED_RETRY(", and each retry is delayed", "delayed-retry-min: {time}"),
+    AT_HEAD(", which ends only at the head of the queue", "expiration"),
+    PREFETCHED_TOO_LONG("messages waited at their consumer beyond the consumer_timeout of {time}", ""),
+    RUNS_AGAIN("messages that take up to {longest} ran again{how often}", "consumer_timeout: {time}"),
+    UP_TO_LIMIT(" and again, up to the delivery-limit", ""),
+    FOR_EVER(" and again, for ever", ""),
+    NACK_UNCOUNTED(", and in RabbitMQ 4.3 a nack does not count towards delivery-limit", "nack: true"),
+    RETURNS(", and returns for ever to a {type} queue", "delivery-limit: not set"),
+    WHILE_UNACKNOWLEDGED(" while messages were unacknowledged", ""),
+    PREFETCHED_TOO(", and all prefetched messages reached the delivery-limit", ""),
+    REJECTED(", and they were rejected", "requeue: false"),
+    TOO_OFTEN(", and they were delivered too often", "delivery-limit: {limit}"),
+    BY_DEFAULT("{limit} by default", ""),
+    NOT_DURABLE(", and the queue was lost with it", "durable: false");
+
+    private final Row row;
+
+    MessageKind(String reason, String key, CauseTrait... traits) {
+        this("", "", reason, key, traits);
+    }
+
+    MessageKind(String name, String title, String reason, String key, CauseTrait... traits) {
+        row = new Row("message", name, title, reason, key, List.of(traits));
+    }
+
+    @Override
+    public Row row() {
+        return row;
+    }
+}

@@ -1,0 +1,102 @@
+package dev.drydock.record.cause;
+
+import java.util.List;
+
+/** The causes of requests to servers that run in containers. */
+@SuppressWarnings("ImmutableEnumChecker") // The list in a row cannot be modified.
+public enum ReplicaKind implements CauseKind {
+    // What became of the requests.
+    ARRIVING("{state}", "requests to {state} {pod}s", "they went to {pod}s of {workload} that {state}", ""),
+    ACCEPTED(
+            "in-progress-{state}",
+            "requests lost in {state} {pod}s",
+            "they were at {pod}s of {workload} that {state}",
+            ""),
+    AFTER_GRACE(
+            "killed-after-grace",
+            "requests lost in killed {pod}s",
+            "{pod}s of {workload} were killed before finishing them",
+            "grace: {time}"),
+    ABSENT("none-ready-{state}", "requests while all {pod}s were {state}", "all {pod}s of {workload} {state}", ""),
+    UNSCHEDULED(
+            "none-ready-unscheduled",
+            "requests while all {pod}s were pending",
+            "no {pod} of {workload} could be scheduled",
+            "machines"),
+    NOT_LISTED_YET(
+            "not-listed-yet",
+            "requests before {pod}s of {workload} were listed",
+            "{registry} did not list working {pod}s of {workload} {until}",
+            ""),
+    REPLACED(
+            "replaced-before-listed",
+            "requests before new {pod}s of {workload} were listed",
+            "old {pod}s of {workload} left before {registry} listed the new ones",
+            ""),
+
+    // The state of the replicas. Its title is an adjective.
+    NOT_LISTENING("not-listening", "starting", "were not listening yet", ""),
+    NOT_STARTED("not-started", "unstarted", "had not started yet", "replicas"),
+    NEVER_STARTING("{state}", "starting", "need {ready} to start, but {check} allows {allowed}", "{key}"),
+    STOPPED("stopped", "stopped", "had stopped", ""),
+    KILLED("killed", "killed", "were killed", "caller.retries"),
+    RESTARTED(
+            "restarted-by-probe",
+            "restarted",
+            "were restarted as their checks waited behind requests",
+            "{check}.queued"),
+    RESTARTED_THROTTLED(
+            "throttled-restarted-by-probe",
+            "throttled",
+            "were restarted for late checks while throttled",
+            "cpuLimit: {limit}",
+            CauseTrait.NEEDS_REPLICAS),
+    RESTARTED_STARVED(
+            "cores-shared-restarted-by-probe",
+            "starved",
+            "were restarted for late checks while waiting for a core",
+            "machines.cpu"),
+    PROBES_QUEUED(
+            "probes-queued",
+            "overloaded",
+            "were overloaded, and their checks waited behind requests",
+            "{check}.queued"),
+    PROBES_THROTTLED(
+            "probes-throttled",
+            "throttled",
+            "failed their checks while throttled",
+            "cpuLimit: {limit}",
+            CauseTrait.NEEDS_REPLICAS),
+    PROBES_STARVED("probes-cores-shared", "starved", "failed their checks while waiting for a core", "machines.cpu"),
+    NEED_UNMET("need-unmet", "waiting", "failed their checks without {needs:workload}", "ready.needs"),
+    OUT_OF_MEMORY("out-of-memory", "OOM-killed", "ran out of memory", "memoryLimit"),
+    EXITED("exited", "crashed", "had exited", "exits"),
+    HANGS("hangs", "hanging", "had stopped answering", ""),
+    MACHINE_DOWN("machine-down", "dead", "were on a dead machine", ""),
+    CUT_OFF("cut-off", "unreachable", "were on a cut-off machine", ""),
+
+    // Details.
+    UNFINISHED(" without finishing them", "stop"),
+    TOO_SOON(" before others had started", "{key}"),
+    STILL_ROUTED(", as routes lag by {proxySync}", "preStop: {time}"),
+    NO_OTHER(", while no other was ready", "replicas"),
+    CUT_SHORT(", with {delay} cut short", "grace: {time}"),
+    TOO_LARGE(": each requests {request}{limit}, but machines have {largest}", "{resource}"),
+    CORES("{cores:core}", ""),
+    AS_LIMIT(", its {resource}Limit", "");
+
+    private final Row row;
+
+    ReplicaKind(String reason, String key, CauseTrait... traits) {
+        this("", "", reason, key, traits);
+    }
+
+    ReplicaKind(String name, String title, String reason, String key, CauseTrait... traits) {
+        row = new Row("replica", name, title, reason, key, List.of(traits));
+    }
+
+    @Override
+    public Row row() {
+        return row;
+    }
+}
