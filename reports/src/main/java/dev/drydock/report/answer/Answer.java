@@ -37,7 +37,7 @@ public record Answer(String text, List<String> notices, List<String> rest) {
         return Selection.of(Questions.of(Variants.begun(whole), Optional.empty()));
     }
 
-    /** Returns the measures that the answer states unless something fails, of a run whose variants have all begun. */
+    /** Returns the measures that a run is about; its variants must all have begun. */
     public static List<Measure> stated(RunRecord run) {
         return Questions.measures(run);
     }
@@ -52,19 +52,11 @@ public record Answer(String text, List<String> notices, List<String> rest) {
         Question question = Questions.of(run, beside);
         Selection chosen = Selection.of(question);
         FindingWords words = new FindingWords(question, chosen, beside);
-        List<Finding> told = new ArrayList<>(chosen.results());
-        chosen.cause()
-                .ifPresent(cause -> told.add(
-                        words.explained()
-                                .map(result -> told.indexOf(result) + 1)
-                                .orElse(told.size()),
-                        cause));
-        told.addAll(chosen.caveats());
 
         List<String> sentences = new ArrayList<>();
         List<String> notices = new ArrayList<>();
         List<String> details = new ArrayList<>();
-        for (Finding finding : told) {
+        for (Finding finding : words.told()) {
             List<String> all = words.of(finding);
             (finding.kind() == Kind.WARNING || finding.kind() == Kind.MODEL_LIMIT ? notices : sentences)
                     .add(all.getFirst());

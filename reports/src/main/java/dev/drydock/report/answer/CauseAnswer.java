@@ -23,9 +23,10 @@ import java.util.stream.Stream;
 /**
  * Says why requests were lost or repeated, or where their time went.
  *
+ * @param where names its variants
  * @param after the result that it follows, and whose value it explains; empty if it must make sense alone
  */
-record CauseAnswer(RunRecord run, Finding finding, Optional<Finding> after) {
+record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Finding> after) {
     /** A cause with at least this part is the only one worth a word. */
     private static final double NEARLY_ALL = 0.95;
 
@@ -43,10 +44,6 @@ record CauseAnswer(RunRecord run, Finding finding, Optional<Finding> after) {
                 .isPresent();
     }
 
-    private String where() {
-        return followsItsVariants() ? "" : new SettingWords(run).with(finding.variants());
-    }
-
     private Stream<String> clauses(Blame blame) {
         CauseSummary cause = blame.cause();
         String opening = cause.fate() == Fate.HAPPENED
@@ -61,7 +58,9 @@ record CauseAnswer(RunRecord run, Finding finding, Optional<Finding> after) {
                         + amount(cause.amount(), cause) + " to " + amount(other.amount(), cause));
         // Too few replicas are only a symptom if something kept the autoscaler from adding more.
         return Stream.of(
-                        Stream.of(where() + opening + held.orElse(cause.cause().reason())),
+                        Stream.of((followsItsVariants() ? "" : where)
+                                + opening
+                                + held.orElse(cause.cause().reason())),
                         held
                                 .map(any -> "with too few replicas, " + opening
                                         + cause.cause().reason())
@@ -114,7 +113,7 @@ record CauseAnswer(RunRecord run, Finding finding, Optional<Finding> after) {
         String spent =
                 after.isPresent() ? share + " of it was spent " : who(delay) + " spent " + share + " of their time ";
         return Stream.concat(
-                Stream.of(where()
+                Stream.of((followsItsVariants() ? "" : where)
                         + spent
                         + cause.reason()
                         + HeldAutoscaler.beside(cause, delay.variant())

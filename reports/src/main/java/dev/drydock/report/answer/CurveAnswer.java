@@ -44,14 +44,14 @@ final class CurveAnswer {
         this.curves = Curve.of(axis, measure);
     }
 
-    /** Returns the statement, and then clauses with details; empty if no curve shows a change. */
-    static Optional<List<String>> of(RunRecord run, Measure measure) {
+    /** Returns empty if no curve shows a change. */
+    static Optional<Statement> of(RunRecord run, Measure measure) {
         return SweptAxis.main(run)
                 .filter(axis -> !measure.is(Traits.Kind.INDICATOR))
-                .flatMap(axis -> new CurveAnswer(run, axis, measure).clauses());
+                .flatMap(axis -> new CurveAnswer(run, axis, measure).statement());
     }
 
-    private Optional<List<String>> clauses() {
+    private Optional<Statement> statement() {
         Optional<Double> common = curves.stream()
                 .limit(1)
                 .flatMap(curve -> curve.points().reversed().stream())
@@ -84,8 +84,14 @@ final class CurveAnswer {
         details.addAll(KeyEffects.clauses(run, measure, axis.rest()));
         clauses.addAll(new SweepAnswer(run, measure).gaps(true));
         boolean single = run.variants().stream().allMatch(variant -> variant.trialsDone() == 1);
-        details.addFirst((single ? "in single trials, " : "") + String.join("; ", clauses));
-        return Optional.of(details);
+        Curve last = flatLast(described).getLast();
+        boolean endsAtAPoint = clauses.size() == described.size()
+                && last.plateau().isEmpty()
+                && (curves.size() > 1 || last.steepest().isEmpty());
+        return Optional.of(new Statement(
+                (single ? "in single trials, " : "") + String.join("; ", clauses),
+                details,
+                endsAtAPoint ? List.of(last.points().getLast().variant()) : List.of()));
     }
 
     /** Puts the curves that do not change, or far less than another, behind the rest. */

@@ -10,6 +10,7 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Traits;
 import dev.drydock.record.TrialRecord;
+import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.DiskLoss;
 import dev.drydock.report.comparison.RankingAnswer;
@@ -29,10 +30,10 @@ import dev.drydock.verdict.PooledPercentile;
 import dev.drydock.verdict.Question;
 import dev.drydock.verdict.Selection;
 import dev.drydock.verdict.Variants;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Puts each kind of finding into words. */
 record FindingWords(Question question, Selection chosen, Optional<LiveComparison> beside) {
@@ -47,13 +48,13 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
             case LIVE -> List.of(LiveAnswer.of(run, beside.orElseThrow()).orElseThrow());
             case LIVENESS -> List.of(LivenessAnswer.of(run).orElseThrow());
             case VALUE -> value(finding);
-            case CHECKS -> said(finding, CheckAnswer.of(run, Questions.checks(run), isFirst(finding)));
+            case CHECKS ->
+                said(
+                        finding,
+                        CheckAnswer.of(
+                                run, Questions.checks(run), chosen.results().size() == 1));
             case CAUSE ->
-                new CauseAnswer(
-                                run,
-                                finding,
-                                explained().filter(any -> chosen.cause().equals(Optional.of(finding))))
-                        .sentences();
+                new CauseAnswer(run, finding, where(finding), explained().filter(any -> isMain(finding))).sentences();
             case BOTTLENECK -> bottleneck(finding);
             case DISK_LOSS ->
                 said(
@@ -61,9 +62,12 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
                         diskLoss(ForgetfulDisks.excused(finding.variant()).orElseThrow())
                                 + " before the failure, which is therefore no evidence of a bug in the protocol");
             case NO_STEADY_STATE ->
-                List.of(Words.sentence(CurveAnswer.overloadedEnds(run, finding.variants())
-                                .orElseGet(() -> new SettingWords(run).with(finding.variants()))
-                        + "there is no steady state: the backlog kept growing"));
+                List.of(
+                        continues(finding)
+                                ? "That case has no steady state."
+                                : Words.sentence(CurveAnswer.overloadedEnds(run, finding.variants())
+                                                .orElseGet(() -> where(finding))
+                                        + "there is no steady state"));
             case LEFT_OUT, OTHER_LOSSES -> losses(finding);
             case NO_VALUE -> said(finding, "no trial has a value for " + subject);
             case NOT_CHECKED ->
@@ -123,7 +127,7 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
     }
 
     /** Returns the result that states the value which the main cause explains, so that the cause can refer to it. */
-    Optional<Finding> explained() {
+    private Optional<Finding> explained() {
         return chosen.cause()
                 .flatMap(Finding::explanation)
                 .flatMap(cause -> chosen.results().stream()
@@ -147,27 +151,67 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
         return chosen.results().getFirst().equals(result);
     }
 
+    private boolean isMain(Finding cause) {
+        return chosen.cause().equals(Optional.of(cause));
+    }
+
+    /** Returns the findings of the answer in their order: a cause follows the result that it explains. */
+    List<Finding> told() {
+        List<Finding> told = new ArrayList<>(chosen.results());
+        chosen.cause()
+                .ifPresent(cause -> told.add(
+                        explained().map(result -> told.indexOf(result) + 1).orElse(told.size()), cause));
+        told.addAll(chosen.caveats());
+        return told;
+    }
+
+    /** Returns true if a finding is about those variants of a sweep with which the one before it ends. */
+    private boolean continues(Finding finding) {
+        List<Finding> told = told();
+        int place = told.indexOf(finding);
+        if (place < 1 || finding.variants().size() == question.run().variants().size()) {
+            return false;
+        }
+        Finding before = told.get(place - 1);
+        return finding.variants()
+                .equals(
+                        switch (before.kind()) {
+                            case VALUE -> statement(before).last();
+                            case CAUSE, BOTTLENECK -> before.variants();
+                            default -> List.<VariantRecord>of();
+                        });
+    }
+
+    private String where(Finding finding) {
+        return continues(finding) ? "there, " : new SettingWords(question.run()).with(finding.variants());
+    }
+
     private List<String> said(Finding finding, String clause) {
-        return List.of(Words.sentence(new SettingWords(question.run()).with(finding.variants()) + clause));
+        return List.of(Words.sentence(where(finding) + clause));
+    }
+
+    private Statement statement(Finding value) {
+        RunRecord run = question.run();
+        Measure measure = measure(value).orElseThrow();
+        return run.variants().size() > 1
+                ? CurveAnswer.of(run, measure).orElseGet(() -> new SweepAnswer(run, measure).statement())
+                : new Statement(
+                        MeasureWords.clause(value.variant(), value.summary(), isFirst(value)),
+                        MeasureWords.worst(value.summary()).stream().toList(),
+                        List.of());
     }
 
     private List<String> value(Finding finding) {
         RunRecord run = question.run();
         Measure measure = measure(finding).orElseThrow();
-        List<String> clauses = run.variants().size() > 1
-                ? CurveAnswer.of(run, measure).orElseGet(() -> new SweepAnswer(run, measure).clauses())
-                : Stream.concat(
-                                Stream.of(MeasureWords.clause(finding.variant(), finding.summary(), isFirst(finding))),
-                                MeasureWords.worst(finding.summary()).stream())
-                        .toList();
+        Statement values = statement(finding);
         boolean partial = measure.is(Traits.Kind.LATENCY)
-                && isFirst(finding)
                 && run.variants().stream()
                         .anyMatch(variant -> LeftOut.of(measure, variant).isPresent());
-        String first = Words.sentence((partial ? "counting successes only, " : "") + clauses.getFirst());
-        return clauses.size() == 1
+        String first = Words.sentence((partial ? "counting successes only, " : "") + values.clause());
+        return values.details().isEmpty()
                 ? List.of(first)
-                : List.of(first, measure.title() + ": " + String.join("; ", clauses.subList(1, clauses.size())) + ".");
+                : List.of(first, measure.title() + ": " + String.join("; ", values.details()) + ".");
     }
 
     private List<String> bottleneck(Finding finding) {
@@ -186,8 +230,8 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
                 .flatMap(variant -> Variants.summary(variant, finding.subject()).stream())
                 .filter(lost -> lost.max() > 0)
                 .count();
-        return List.of(Words.sentence((losing > finding.variants().size() ? "at worst, " : "")
-                + new SettingWords(question.run()).with(finding.variants())
+        return List.of(Words.sentence((losing > finding.variants().size() && !continues(finding) ? "at worst, " : "")
+                + where(finding)
                 + LeftOutWords.clause(new LeftOut(finding.summary()))));
     }
 

@@ -11,6 +11,7 @@ import dev.drydock.verdict.Effect;
 import dev.drydock.verdict.Losses;
 import dev.drydock.verdict.Margin;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,12 +83,15 @@ final class KeyEffects {
         return clauses;
     }
 
-    /** Returns true if some key has a proven effect, so that the values can be stated without these clauses. */
-    static boolean anyMatters(RunRecord run, Measure measure) {
+    /** Returns the clearest effect of any key. That of keys which only change together cannot be tested. */
+    static Effect.Kind strongest(RunRecord run, Measure measure) {
         return VariantNames.keys(run).stream()
                 .map(key -> groups(run, key))
-                .anyMatch(
-                        groups -> groups.isEmpty() || Effect.of(groups, measure).kind() == Effect.Kind.CHANGES);
+                .map(groups -> groups.isEmpty()
+                        ? Effect.Kind.CHANGES
+                        : Effect.of(groups, measure).kind())
+                .max(Comparator.naturalOrder())
+                .orElse(Effect.Kind.CHANGES);
     }
 
     /** Names the two values that need the most trials, if the key has others too. */

@@ -17,6 +17,7 @@ import dev.drydock.verdict.Bound;
 import dev.drydock.verdict.Delay;
 import dev.drydock.verdict.Finding;
 import dev.drydock.verdict.Finding.Kind;
+import dev.drydock.verdict.LeftOut;
 import dev.drydock.verdict.Question;
 import dev.drydock.verdict.Ranking;
 import dev.drydock.verdict.Variants;
@@ -76,8 +77,19 @@ final class Questions {
                     all,
                     all);
         }
-        List<Measure> measures = measures(run);
+        List<Measure> measures = isChosen(run) ? measures(run) : mostTelling(run);
         return new Question(run, values(run, measures), measures, isChosen(run), all, all);
+    }
+
+    /** Returns the losses of a single variant if they are many, or else the first of the usual measures. */
+    private static List<Measure> mostTelling(RunRecord run) {
+        Optional<Measure> lost = LeftOut.lost(run.variants().getFirst())
+                .filter(out -> run.variants().size() == 1 && out.share() > LeftOut.MANY)
+                .map(out -> out.summary().measure());
+        // The outage of a group says more, and its cause has the losses.
+        return Stream.concat(lost.filter(any -> Variants.isOfServices(run)).stream(), measures(run).stream())
+                .limit(1)
+                .toList();
     }
 
     private static boolean isChosen(RunRecord run) {

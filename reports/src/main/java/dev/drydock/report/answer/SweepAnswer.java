@@ -7,8 +7,10 @@ import dev.drydock.record.Traits;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.wording.SettingWords;
+import dev.drydock.report.wording.Titles;
 import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.Bottlenecks;
+import dev.drydock.verdict.Effect;
 import dev.drydock.verdict.Overload;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
@@ -41,11 +43,11 @@ final class SweepAnswer {
         this.words = new SettingWords(run);
     }
 
-    /** Returns the statement, and then clauses with details. */
-    List<String> clauses() {
+    Statement statement() {
         List<String> clauses = new ArrayList<>();
         List<String> details = new ArrayList<>();
         List<Result> results = results();
+        List<VariantRecord> last = List.of();
         if (measure.is(Traits.Kind.INDICATOR) && !measure.traits().ifOne().isEmpty()) {
             clauses.add(indicator(details));
         } else if (results.size() == 1
@@ -55,12 +57,16 @@ final class SweepAnswer {
                     "in every variant, " + MeasureWords.clause(only.variants().getFirst(), only.summary(), false));
         } else if (!results.isEmpty()) {
             clauses.add(values(results));
-            (KeyEffects.anyMatters(run, measure) ? details : clauses)
-                    .addAll(KeyEffects.clauses(run, measure, VariantNames.keys(run)));
+            List<String> effects = KeyEffects.clauses(run, measure, VariantNames.keys(run));
+            Effect.Kind strongest = KeyEffects.strongest(run, measure);
+            (strongest.compareTo(Effect.Kind.UNDECIDED) < 0 ? clauses : details).addAll(effects);
+            if (strongest == Effect.Kind.UNDECIDED) {
+                clauses.add("the trials are too few to be sure");
+            }
+            last = results.getLast().variants();
         }
         clauses.addAll(gaps(false));
-        details.addFirst(String.join("; ", clauses));
-        return details;
+        return new Statement(String.join("; ", clauses), details, clauses.size() == 1 ? last : List.of());
     }
 
     /**
@@ -138,6 +144,14 @@ final class SweepAnswer {
         String subject = "the " + measure.phrase();
         if (results.size() <= (VariantNames.keys(run).size() == 1 ? MOST_LISTED : 2)) {
             return subject + " was " + Words.listed(stated(results), "and");
+        }
+        // "The power of two choices" asks for that variant, wherever it ranks.
+        List<Result> titled = results.subList(1, results.size() - 1).stream()
+                .filter(result -> Titles.names(run.title(), words.of(result.variants())))
+                .toList();
+        if (titled.size() == 1) {
+            return subject + " was "
+                    + Words.listed(stated(List.of(results.getFirst(), titled.getFirst(), results.getLast())), "and");
         }
         return subject + " ranged from " + String.join(" to ", stated(List.of(results.getFirst(), results.getLast())));
     }

@@ -4,10 +4,10 @@ import dev.drydock.record.Measure;
 import dev.drydock.report.comparison.Contest.Drawback;
 import dev.drydock.report.comparison.Contest.Row;
 import dev.drydock.report.wording.Quantities;
+import dev.drydock.report.wording.Titles;
 import dev.drydock.stats.Comparison;
 import dev.drydock.stats.Comparison.Finding;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -26,7 +26,8 @@ final class TitleAnswer {
         List<Row> sound = contest.rows().stream()
                 .filter(row -> row.drawback() == Drawback.NONE)
                 .toList();
-        List<Row> named = sound.stream().filter(row -> names(title, row.name())).toList();
+        List<Row> named =
+                sound.stream().filter(row -> Titles.names(title, row.name())).toList();
         if (sound.size() < 3
                 || named.isEmpty()
                 || named.size() > 2
@@ -52,13 +53,5 @@ final class TitleAnswer {
 
     private static String value(Row row, Measure measure) {
         return Quantities.format(row.mean().value(), measure.unit()) + " with " + row.name();
-    }
-
-    private static boolean names(String title, String variant) {
-        return variant.matches("[A-Za-z].{2,}") && words(title).contains(words(variant));
-    }
-
-    private static String words(String text) {
-        return " " + text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", " ").strip() + " ";
     }
 }

@@ -20,4 +20,13 @@ public final class Titles {
                 .map(mean -> mean.title().replaceFirst(", mean$", ""))
                 .orElse(name);
     }
+
+    /** Returns true if the title of a scenario has the name of a variant. */
+    public static boolean names(String title, String variant) {
+        return variant.matches("[A-Za-z].{2,}") && words(title).contains(words(variant));
+    }
+
+    private static String words(String text) {
+        return " " + text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", " ").strip() + " ";
+    }
 }

@@ -12,7 +12,7 @@ public final class WrittenBound {
         Measure.Unit unit = bound.measure().unit();
         String limit = unit == Measure.Unit.NANOSECONDS
                 ? Quantities.plainTime(Math.round(bound.value()))
-                : Quantities.format(bound.value(), unit);
+                : Quantities.format(bound.value(), unit).replaceFirst("(\\.\\d*[1-9])0+\\b", "$1");
         return switch (bound.comparison()) {
             case LESS -> "less than " + limit;
             case AT_MOST -> "at most " + limit;

@@ -8,6 +8,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.course.QueueMeasures;
 import dev.drydock.verdict.Finding.Kind;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +33,8 @@ record CauseRules(Question question) {
 
     private Stream<Finding> direct(Measure measure) {
         List<VariantRecord> variants = question.explained();
-        Optional<Delay> delay = Delay.of(measure, variants);
+        Optional<Delay> delay =
+                Delay.of(measure, variants).filter(any -> !Delay.isOutage(measure) || !Harmless.isCalm(question.run()));
         // Without a steady state the time goes to a queue, and the question is why that grows.
         boolean overloaded = delay.map(found -> Overload.isAnywhere(found.variant()) && !found.explainsOverload())
                 .orElse(false);
@@ -53,15 +55,18 @@ record CauseRules(Question question) {
                 .anyMatch(grounds -> grounds != null
                         && grounds.measure().equals(measure.name())
                         && (grounds.cause() == Grounds.Cause.LOST || grounds.cause() == Grounds.Cause.UNANSWERED));
-        if (breakBound) {
+        if (breakBound || measure.plainName().equals(QueueMeasures.DEAD_LETTERS)) {
             return 0;
         }
         return !question.chosen() || Delay.isOutage(measure) || Losses.lower(measure) ? LeftOut.MANY : MOST;
     }
 
-    /** What interrupts a group also makes its clients give up or try again, and that has a recorded cause. */
+    /** What interrupts a group also makes its clients give up or try again. Their own settings explain only an outage. */
     private Stream<Finding> indirect(Measure measure) {
-        return measure.is(Traits.Kind.PERIOD) ? Stream.concat(losses(0), repetitions()) : Stream.empty();
+        return measure.is(Traits.Kind.PERIOD) && measure.owner().isEmpty()
+                ? Stream.concat(losses(0), repetitions())
+                        .filter(cause -> Delay.isOutage(measure) || !cause.key().startsWith("workload."))
+                : Stream.empty();
     }
 
     private Stream<Finding> losses(double above) {

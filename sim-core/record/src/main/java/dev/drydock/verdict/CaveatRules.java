@@ -75,7 +75,10 @@ record CaveatRules(Question question, VariantRecord variant) {
                         .anyMatch(measure -> Overload.share(measure, name -> Variants.summary(variant, name))
                                 .filter(Overload::isMost)
                                 .isPresent())) {
-            return Stream.of(found(Kind.NO_STEADY_STATE, ""));
+            // That a service did not recover says the same.
+            boolean known = stated().limit(1)
+                    .anyMatch(each -> each.measure().name().equals(Measures.RECOVERED) && each.min() == 0);
+            return known ? Stream.empty() : Stream.of(found(Kind.NO_STEADY_STATE, ""));
         }
         return variant.summary().stream()
                 .filter(each -> Overload.isMeasure(each.measure()) && Overload.isMost(each))
@@ -90,6 +93,7 @@ record CaveatRules(Question question, VariantRecord variant) {
                         ofClients
                                 .filter(lost -> lost.share() > LeftOut.MANY
                                         && question.measures().stream()
+                                                .limit(1)
                                                 .noneMatch(measure ->
                                                         Losses.lower(measure) || Losses.areCountedBy(measure, "")))
                                 .stream())
@@ -108,9 +112,10 @@ record CaveatRules(Question question, VariantRecord variant) {
         return Stream.concat(
                         own.stream().filter(lost -> !ranked).map(lost -> found(Kind.LEFT_OUT, lost.summary())),
                         others.map(lost -> found(Kind.OTHER_LOSSES, lost.summary())))
-                .filter(lost -> stated().noneMatch(each -> Losses.areCountedBy(
-                                each.measure(), lost.summary().measure().owner())
-                        && each.samples().equals(lost.summary().samples())));
+                .filter(lost -> stated().limit(question.variants().size() > 1 ? 1 : 2)
+                        .noneMatch(each -> Losses.areCountedBy(
+                                        each.measure(), lost.summary().measure().owner())
+                                && each.samples().equals(lost.summary().samples())));
     }
 
     private Stream<MeasureSummary> stated() {

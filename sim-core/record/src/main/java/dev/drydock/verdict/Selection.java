@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param rest what is true too, and is shown apart from the answer
  */
 public record Selection(List<Finding> results, Optional<Finding> cause, List<Finding> caveats, List<Finding> rest) {
-    /** Results in an answer; further measures are among the rest. */
+    /** Results in an answer; further measures are among the rest. A sweep has room for only one. */
     private static final int MOST_RESULTS = 2;
 
     /** A share of lost requests stands for another if it is at least this part of it. */
@@ -36,11 +36,13 @@ public record Selection(List<Finding> results, Optional<Finding> cause, List<Fin
         List<Finding> all = merged(findings);
         List<Finding> results = new ArrayList<>(having(all, Role.RESULT));
         List<Finding> rest = new ArrayList<>();
-        for (int i = results.size() - 1; i > 0 && results.size() > MOST_RESULTS; i--) {
-            if (results.get(i).kind() == Kind.VALUE) {
-                rest.addFirst(results.remove(i));
-            }
-        }
+        List<Finding> values =
+                results.stream().filter(each -> each.kind() == Kind.VALUE).toList();
+        int room = values.stream().anyMatch(each -> each.variants().size() > 1)
+                ? 1
+                : MOST_RESULTS - (results.size() - values.size());
+        values.stream().skip(room).forEach(rest::add);
+        results.removeAll(rest);
         List<Finding> causes = having(all, Role.CAUSE);
         Optional<Finding> cause = causes.stream().findFirst();
         List<Finding> others = all.stream()
@@ -63,10 +65,13 @@ public record Selection(List<Finding> results, Optional<Finding> cause, List<Fin
         return findings.stream().filter(each -> each.kind().role() == role).toList();
     }
 
-    /** Of findings with the same kind and subject, keeps the heaviest, with all variants in which it is that heavy. */
+    /** Of findings of one kind about the same thing, keeps the heaviest, with all variants in which it is that heavy. */
     private static List<Finding> merged(List<Finding> findings) {
         Map<List<Object>, Finding> bySubject = new LinkedHashMap<>();
-        findings.forEach(each -> bySubject.merge(List.of(each.kind(), each.subject()), each, Selection::merged));
+        findings.forEach(each -> bySubject.merge(
+                List.of(each.kind(), isOfLosses(each) ? each.summary().measure().owner() : each.subject()),
+                each,
+                Selection::merged));
         return List.copyOf(bySubject.values());
     }
 
@@ -83,7 +88,7 @@ public record Selection(List<Finding> results, Optional<Finding> cause, List<Fin
 
     /** Returns true if a cause makes another finding needless: it names the same key, or states the same losses. */
     private static boolean covers(Finding cause, Finding other) {
-        if (other.kind() != Kind.LEFT_OUT && other.kind() != Kind.OTHER_LOSSES) {
+        if (!isOfLosses(other)) {
             return !cause.key().isEmpty() && cause.key().equals(other.key());
         }
         return cause.explanation().orElse(null) instanceof Blame blame
@@ -91,5 +96,9 @@ public record Selection(List<Finding> results, Optional<Finding> cause, List<Fin
                         .filter(lost -> lost.summary().measure().name().equals(other.subject())
                                 && lost.share() >= ALIKE * other.weight())
                         .isPresent();
+    }
+
+    private static boolean isOfLosses(Finding finding) {
+        return finding.kind() == Kind.LEFT_OUT || finding.kind() == Kind.OTHER_LOSSES;
     }
 }
