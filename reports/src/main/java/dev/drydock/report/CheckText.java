@@ -1,5 +1,6 @@
 package dev.drydock.report;
 
+import dev.drydock.record.Checks;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
@@ -175,7 +176,8 @@ final class CheckText {
         for (Expectation expectation : variant.expectations()) {
             boolean isRepeated = verdicts.stream()
                     .anyMatch(law -> law.status() == Verdict.Status.BROKEN
-                            && expectation.detail().equals(law.name() + ": " + law.detail()));
+                            && expectation.status() == Verdict.Status.BROKEN
+                            && Checks.covers(expectation.text(), law.name()));
 
             String detail = isRepeated ? "see below" : detail(index, expectation);
             String padding = " ".repeat(longest - expectation.text().length() + 3);

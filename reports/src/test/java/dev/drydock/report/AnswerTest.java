@@ -2,32 +2,33 @@ package dev.drydock.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.record.ModelLimit;
+import dev.drydock.record.RunRecord;
 import dev.drydock.report.answer.Answer;
+import dev.drydock.report.text.TextStyle;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class AnswerTest {
     private static final String ANSWERS = """
-        compared: jsq has the lowest 99th percentile of the sojourn time: 49.4 ms \
-        (95 % interval 47.1 to 51.7 ms). All others are significantly worse.
-        elections: On average over 2,000 trials, the time until the first leader was 373 ms \
-        with electionTimeout = 150ms..155ms, 272 ms with 150ms..300ms and 291 ms with 150ms..450ms.
-        hostile: Failed: with variant 2, the 99th percentile of the write latency was 245.4 ms on average \
-        (95 % interval 243.3 to 247.5 ms) instead of less than 200 ms.
-        interrupted: Failed: with heartbeat = 50ms, preVote = true, the 99th percentile of the write latency \
-        was 245.4 ms on average (95 % interval 243.3 to 247.5 ms) instead of less than 200 ms, \
-        and the same with 1 other variant.
-        leader-crash: Failed: the 99th percentile of the write latency was 245.4 ms on average \
-        (95 % interval 243.3 to 247.5 ms) instead of less than 200 ms.
-        nothing-done: none
-        one-trial: Failed: the 99th percentile of the write latency was 248 ms instead of less than 200 ms.
-        services: The 99th percentile of the sojourn time was 89.4 ms (95 % interval 85.6 to 93.4 ms); \
-        the mean sojourn time was 19.4 ms.
-        swept: Failed: with heartbeat = 50ms, preVote = false, the history is not linearizable in 1 of 20 trials. \
-        Also failed: p99(write) < 200ms.
-        two-leaders: Failed: the history is not linearizable in 1 of 20 trials. \
-        Also failed: Election Safety, p99(write) < 200ms.
-        """;
+        compared: jsq has the lowest 99th percentile of the sojourn time: 49.4 ms (95 % interval 47.1 to 51.7 \
+            ms).
+            elections: The time until the first leader was 272 ms with electionTimeout = 150ms..300ms, 291 ms with \
+            150ms..450ms and 373 ms with 150ms..155ms.
+            hostile: With variant 2, the 99th percentile of the write latency was 245 ms (expected: less than 200 \
+            ms).
+            interrupted: With heartbeat = 50ms, preVote = true, the 99th percentile of the write latency was 245 ms \
+            (expected: less than 200 ms), and likewise in 1 other variant.
+            leader-crash: The 99th percentile of the write latency was 245 ms (expected: less than 200 ms).
+            nothing-done: none
+            one-trial: The 99th percentile of the write latency was 248 ms (expected: less than 200 ms).
+            services: The 99th percentile of the sojourn time was 89.4 ms (95 % interval 85.6 to 93.4 ms).
+            swept: With heartbeat = 50ms, preVote = false, the history is not linearizable in 1 of 20 trials.
+            two-leaders: The history is not linearizable in 1 of 20 trials.
+            """;
 
     @Test
     void eachKindOfRunHasAnAnswer() {
@@ -37,5 +38,32 @@ class AnswerTest {
                 .collect(Collectors.joining());
 
         assertThat(answers).isEqualTo(ANSWERS);
+    }
+
+    @Test
+    void furtherFailuresGoUnderWhy() {
+        assertThat(Answer.to(SamplePages.all().get("two-leaders"), Optional.empty())
+                        .rest())
+                .contains("Also failed: Election Safety and p99(write) < 200ms.");
+    }
+
+    @Test
+    void everyKindOfRunKeepsTheGravestCaveatAndShowsTheNextUnderWhy() {
+        List<ModelLimit> limits =
+                List.of(new ModelLimit("a", "", "Grave.", ""), new ModelLimit("b", "", "Slight.", ""));
+        for (String kind : List.of("services", "leader-crash", "elections", "compared")) {
+            RunRecord run = SamplePages.all().get(kind).modelled(limits, new TreeMap<>());
+
+            assertThat(Answer.to(run, Optional.empty()).notices()).as(kind).containsExactly("Model limit: Grave.");
+            assertThat(TextReport.render(run, new TextStyle(false, true, 80)))
+                    .containsSubsequence("Grave.", "Why", "Slight.");
+            assertThat(HtmlReport.render(run)).containsSubsequence("Grave.", ">Why<", "Slight.");
+        }
+    }
+
+    @Test
+    void failedIsSaidOnce() {
+        assertThat(TextReport.render(SampleRuns.leaderCrash(), new TextStyle(false, true, 80)))
+                .containsOnlyOnce("Failed");
     }
 }

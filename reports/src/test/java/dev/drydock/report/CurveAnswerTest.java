@@ -11,6 +11,7 @@ import dev.drydock.report.answer.Answer;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.verdict.Variants;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -21,25 +22,38 @@ class CurveAnswerTest {
     }
 
     @Test
-    void aCurveIsStatedFromEndToEndWithIntervals() {
+    void aCurveIsStatedFromEndToEnd() {
         assertThat(answer(SampleSweep.overLoad(10, 11, 12, 13, 40)))
                 .isEqualTo(
-                        "On average over 5 trials, the 99th percentile of the sojourn time rose from 10.00 ms (95 % interval"
-                                + " 9.84 to 10.16 ms) at load = 10% to 40.0 ms (39.4 to 40.6 ms) at 50%, mostly between 40% and 50%.");
+                        "The 99th percentile of the sojourn time rose from 10.0 ms at load = 10% to 40.0 ms at 50%, mostly between 40% and 50%.");
         assertThat(answer(SampleSweep.overLoad(90, 30, 10, 10, 10)))
                 .contains("fell from 90.0 ms")
-                .endsWith("with little change from 30% on.");
+                .endsWith("to 10.0 ms at 30%, then levelled off.");
         assertThat(answer(SampleSweep.overLoad(10, 20, 30, 40, 50))).endsWith("at 50%.");
-        assertThat(answer(SampleSweep.overLoad(10, 20, 30, 40)))
-                .contains("through 20.0 ms at 20% and 30.0 ms at 30% to 40.0 ms");
+    }
+
+    @Test
+    void aPlateauIsNoPeakHoweverExactItsValuesAre() {
+        SampleSweep sweep = new SampleSweep();
+        List<Double> millis = List.of(900.0, 1985.0, 1984.0);
+        IntStream.range(0, 3)
+                .forEach(i -> sweep.at(LOAD, (i + 1) + "0%")
+                        .samples(
+                                P99,
+                                IntStream.range(0, 5)
+                                        .mapToObj(trial -> millis.get(i) * 1e6 + trial * i)
+                                        .toList(),
+                                List.of()));
+
+        assertThat(answer(sweep)).endsWith("at 20%, then levelled off.");
     }
 
     @Test
     void aTurnIsNamedOnlyIfItIsSignificant() {
         assertThat(answer(SampleSweep.overLoad(30, 10, 20, 30)))
-                .matches(".* fell from 30.0 .* to 10.00 .* at 20%, then rose to 30.0 .*");
+                .matches(".* fell from 30.0 .* to 10.0 .* at 20%, then rose to 30.0 .*");
         assertThat(answer(SampleSweep.overLoad(10, 9.95, 20, 30)))
-                .contains("rose from 10.00")
+                .contains("rose from 10.0")
                 .doesNotContain("fell");
     }
 
@@ -49,15 +63,15 @@ class CurveAnswerTest {
                 .contains("load has no significant effect")
                 .doesNotContain("rose", "fell");
         assertThat(answer(SampleSweep.overLoad().curve("a", 10, 20, 30).curve("b", 5, 5, 5.02)))
-                .contains("with b, it went from 5.00 ms", "which is no significant change");
+                .contains("with b, it went from 5.00 ms", "which is hardly a change");
     }
 
     @Test
     void aFlatCurveComesAfterOneThatRises() {
         assertThat(answer(new SampleSweep().curve("a", 4, 5, 6).curve("b", 4, 60, 1600)))
-                .containsSubsequence("with b, the 99th", "with a, it rose");
+                .containsSubsequence("With b, the 99th", "with a, it rose");
         assertThat(answer(new SampleSweep().curve("a", 5, 5, 5.02).curve("b", 10, 20, 30)))
-                .containsSubsequence("with b, the 99th", "with a, it went");
+                .containsSubsequence("With b, the 99th", "with a, it went");
     }
 
     @Test
@@ -87,7 +101,7 @@ class CurveAnswerTest {
         SampleSweep sweep =
                 new SampleSweep().curve("a", 10, 20, 30).curve("b", 15, 25, 20).with(Measures.LOST, 0.2);
 
-        assertThat(answer(sweep)).contains("at 30% (where 20").doesNotContain("cross");
+        assertThat(answer(sweep)).contains("at 30%. There, 20 %").doesNotContain("cross");
     }
 
     @Test
@@ -95,9 +109,9 @@ class CurveAnswerTest {
         SampleSweep sweep = new SampleSweep();
         IntStream.of(3, 1, 5, 2, 4).forEach(i -> sweep.curve("p" + i, i, 2 * i, 3 * i));
 
-        assertThat(answer(sweep))
-                .contains("with p1, ", "with p5, ", "of 5 curves, these two are the highest and lowest at load = 30%")
-                .doesNotContain("p3");
+        assertThat(answer(sweep)).contains("With p1, ", "with p5, ").doesNotContain("p3");
+        assertThat(Answer.to(sweep.run(), Optional.empty()).rest().getFirst())
+                .contains("of 5 curves, the answer has the highest and lowest at load = 30%");
     }
 
     @Test
@@ -108,9 +122,9 @@ class CurveAnswerTest {
         IntStream.of(1, 2, 3).forEach(i -> none.at(LOAD, i + "00%").p99(100 * i).overloaded());
 
         assertThat(answer(sweep))
-                .contains("at 30%. From load = 40% on, the backlog kept growing")
+                .contains("at 30%. From load = 40% on, there is no steady state")
                 .doesNotContain("900");
-        assertThat(answer(none)).contains("The backlog kept growing").doesNotContain("rose");
+        assertThat(answer(none)).contains("There is no steady state").doesNotContain("rose");
     }
 
     @Test
@@ -124,11 +138,7 @@ class CurveAnswerTest {
                 .overloaded();
 
         assertThat(answer(sweep))
-                .contains(
-                        "where there was a steady state",
-                        "ranged from 10.0 ms",
-                        "to 30.0 ms",
-                        "the backlog kept growing")
+                .contains("ranged from 10.0 ms", "to 30.0 ms", "there is no steady state")
                 .doesNotContain("900");
     }
 
@@ -158,7 +168,7 @@ class CurveAnswerTest {
         IntStream.of(500, 5_000, 0)
                 .forEach(i -> sweep.at("nodes.raft.snapshotEvery", "" + i).p99(10 + i));
 
-        assertThat(answer(sweep)).contains("was 510 ms with snapshotEvery = 500");
+        assertThat(answer(sweep)).contains("was 10.0 ms with snapshotEvery = 0, 510 ms with 500");
     }
 
     @Test
@@ -185,10 +195,7 @@ class CurveAnswerTest {
         RunRecord run = sweep.run();
 
         assertThat(TextReport.render(run, new TextStyle(false, true, 400)))
-                .contains(
-                        "On average over 5 to 15 trials",
-                        "3 variants, each 5 to 15 trials of 20 s",
-                        "load has no significant effect");
+                .contains("3 variants, each 5 to 15 trials of 20 s", "In every variant");
         assertThat(HtmlReport.render(run))
                 .contains("5 to 15 for each of 3 variants")
                 .doesNotContain("fewer than 15");

@@ -22,7 +22,7 @@ class FailureReportTest {
     void thePageBeginsWithTheCauseItsDrawingAndTheCommandThatRepeatsIt() {
         assertThat(PAGE.substring(PAGE.indexOf("</h1>"), PAGE.indexOf("<nav")))
                 .containsSubsequence(
-                        "Failed: the history is not linearizable in 1 of 20 trials.",
+                        "The history is not linearizable in 1 of 20 trials.",
                         "Stale read on key k1: client 78 read 57:42",
                         "<canvas id=\"chart\"",
                         "Repeat trial 2: ",
@@ -74,7 +74,7 @@ class FailureReportTest {
     void anUnmetBoundIsDrawnBesideTheMeasuredValue() {
         assertThat(PAGE)
                 .contains("aria-label=\"Expected less than 200 ms, measured 245.4 ms\"")
-                .contains("99th percentile of the write latency was 245.4 ms on average");
+                .contains("99th percentile of the write latency was 245 ms (expected");
     }
 
     @Test
@@ -91,7 +91,7 @@ class FailureReportTest {
 
         assertThat(narrow).startsWith("""
             Two leaders of one term
-            Failed: the history is not linearizable in 1 of 20 trials.
+            The history is not linearizable in 1 of 20 trials.
             Also failed: Election Safety, p99(write) < 200ms.
             20 trials of 60 s, warm-up 5 s, seed 42
 

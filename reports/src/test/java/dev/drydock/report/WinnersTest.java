@@ -69,7 +69,11 @@ class WinnersTest {
                     .containsExactly("right", "wrong");
             assertThat(List.of(text(run), HtmlReport.render(run)))
                     .allSatisfy(shown -> assertThat(shown)
-                            .contains("wrong failed a check (linearizable) and is ranked last")
+                            .contains(
+                                    "right ranks first",
+                                    failure.failedAsExpected()
+                                            ? "wrong failed a check (linearizable)"
+                                            : "With wrong, the history is not linearizable")
                             .doesNotContain("has the lowest", "★ wrong", "★ 10", ">★<"));
             assertThat(json(run))
                     .contains("winner=null", "drawback=failed a check")
@@ -96,7 +100,7 @@ class WinnersTest {
                 .checked(BROKEN.expected());
 
         assertThat(Answer.of(compared(P99)).orElseThrow())
-                .startsWith("Every variant failed a check (linearizable), so none is the best.");
+                .startsWith("No variant is the best. a and b failed a check (linearizable).");
     }
 
     @Test
@@ -141,7 +145,7 @@ class WinnersTest {
         String command = "drydock compare s.yaml --seed 2 --trials 12";
 
         assertThat(text(run))
-                .contains("The difference from twin is not significant, and within 10 %.")
+                .contains("The difference from twin is within 10 %.")
                 .contains("3 trials are too few to tell it from wild; try --trials 12.")
                 .contains("2 ≈ twin", "3 ? wild", "≈ best and twin", "? best and wild", "? twin and wild")
                 .contains("To decide: " + command);
@@ -194,8 +198,7 @@ class WinnersTest {
         variant("twin", 10, 30, 20);
         variant("b", 31, 10, 20);
 
-        assertThat(Answer.of(sweep.run()).orElseThrow())
-                .containsPattern("too few to rank them \\(try --trials \\d+ to tell a from b\\)");
+        assertThat(text(sweep.run())).containsPattern("too few to rank them \\(try --trials \\d+ to tell a from b\\)");
     }
 
     @Test
@@ -203,7 +206,7 @@ class WinnersTest {
         variant("a", 10, 30, 20).with(Measures.LOST, 0.001);
         variant("b", 31, 10, 20).with(Measures.LOST, 0.03);
 
-        assertThat(Answer.of(sweep.run()).orElseThrow())
+        assertThat(text(sweep.run()))
                 .contains("policy changes the losses, but its effect on this measure needs more trials (try --trials ");
     }
 
@@ -212,7 +215,7 @@ class WinnersTest {
         variant("a", 10, 30, 20);
         variant("b", 31, 10, 20);
 
-        assertThat(Answer.of(sweep.run()).orElseThrow())
+        assertThat(text(sweep.run()))
                 .containsPattern("too few to tell whether policy matters \\(try --trials \\d+\\)")
                 .doesNotContain("no significant");
     }
@@ -230,5 +233,16 @@ class WinnersTest {
             wrong += new Contrast(Measures.named(P99).orElseThrow(), all.get(i), all.get(i + 1)).differs(1) ? 1 : 0;
         }
         assertThat(wrong).isBetween(20, 80);
+    }
+
+    @Test
+    void aDifferenceThatNobodyCouldNoticeEarnsNoStar() {
+        variant("a", 16.1876, 16.1877, 16.1878);
+        variant("b", 16.2001, 16.2000, 16.2002);
+
+        assertThat(star(sweep.run(), P99)).isEmpty();
+        assertThat(json(compared(P99))).contains("winner=null", "equal=true");
+        assertThat(Answer.of(sweep.run()))
+                .contains("In every variant, the 99th percentile of the sojourn time was 16.2 ms.");
     }
 }

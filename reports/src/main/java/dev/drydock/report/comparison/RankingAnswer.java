@@ -4,6 +4,7 @@ import dev.drydock.record.Comparing;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.record.Verdict;
 import dev.drydock.report.comparison.Contest.Drawback;
 import dev.drydock.report.comparison.Contest.Row;
 import dev.drydock.report.wording.LeftOutWords;
@@ -59,7 +60,7 @@ public final class RankingAnswer {
      * Names the best variant, such as {@code jsq has the lowest mean sojourn time: 49.4 ms (95 % interval 47.1 to 51.7 ms).}, and
      * then those that are ranked last whatever their value.
      *
-     * @param alone false within an answer, whose caveat names the variants without a steady state
+     * @param alone false within an answer, where other findings name failures and the lack of a steady state
      */
     static String sentence(Contest contest, boolean alone) {
         List<Row> ranked = contest.rows().stream()
@@ -76,7 +77,11 @@ public final class RankingAnswer {
                         ? "No variant is the best."
                         : best(contest, competing, competing.size() == ranked.size()));
         for (Drawback drawback : Drawback.values()) {
-            List<Row> last = having(ranked, drawback);
+            List<Row> last = having(ranked, drawback).stream()
+                    .filter(row -> alone
+                            || contest.records().get(row.at()).verdicts().stream()
+                                    .noneMatch(check -> check.status() == Verdict.Status.BROKEN))
+                    .toList();
             if (!last.isEmpty() && drawback != Drawback.NONE && (alone || drawback != Drawback.NO_STEADY_STATE)) {
                 sentences.add(Words.few(names(last.stream())) + " " + drawback(contest, last) + ".");
             }

@@ -176,7 +176,7 @@ public final class Means {
                     .forEach(reason -> titles.computeIfAbsent(reason, some -> new ArrayList<>())
                             .add(
                                     summary.measure().is(Traits.Kind.LATENCY)
-                                                    && !reason.contains(" trials have a value")
+                                                    && summary.samples().size() == variant.trialsDone()
                                             ? "Latencies"
                                             : summary.measure().title()));
         }

@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
-import dev.drydock.record.Cause;
-import dev.drydock.record.CauseSummary;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.TimeSpent;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.answer.Answer;
@@ -22,12 +19,15 @@ import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.sim.cluster.Trial;
 import dev.drydock.trial.Trials;
+import dev.drydock.verdict.Finding;
+import dev.drydock.verdict.Selection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +38,9 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Every ready-made scenario is valid, matches the schema, can be printed and read back, and meets its expectations. */
 class LibraryTest {
+    /** The length of each answer. */
+    private static final List<Integer> WORDS = new CopyOnWriteArrayList<>();
+
     private static final Protocols PROTOCOLS = Protocols.builtIn();
     private static final ScenarioLoader LOADER = new ScenarioLoader(PROTOCOLS);
     private static final Schema SCHEMA = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
@@ -109,6 +112,14 @@ class LibraryTest {
                 .isNotEmpty();
     }
 
+    /** Most are sweeps, whose answers also have to name variants. */
+    @AfterAll
+    static void theMedianAnswerIsShort() throws IOException {
+        if (WORDS.size() == filesThatPass().count()) {
+            assertThat(WORDS.stream().sorted().toList().get(WORDS.size() / 2)).isLessThanOrEqualTo(36);
+        }
+    }
+
     static Stream<Path> filesThatPass() throws IOException {
         return files().filter(file -> !file.equals(LEASE_DRIFT));
     }
@@ -129,28 +140,16 @@ class LibraryTest {
         RunRecord run = ScenarioRun.of(ScenarioText.read(file), "measure.trials=" + trials)
                 .run();
 
-        List<String> reasons = run.variants().stream()
-                .flatMap(variant -> Stream.concat(
-                        variant.causes().stream().map(CauseSummary::cause),
-                        variant.times().stream()
-                                .flatMap(time -> time.parts().stream())
-                                .map(TimeSpent.Part::cause)))
-                .map(Cause::reason)
-                .toList();
-        String whole = Answer.of(run).orElseThrow();
-        String findings = Stream.of(whole.split("(?<=\\.) "))
-                .filter(sentence -> reasons.stream().noneMatch(sentence::contains))
-                .collect(Collectors.joining(" "));
-        assertThat(whole).as("ten lines of a terminal").hasSizeLessThan(780);
-        assertThat(findings)
-                .doesNotContain(
-                        "up to", "at most", "at least", "Not checked", "has a value for", "could not be decided")
-                .hasSizeLessThan(450)
-                .satisfies(answer -> assertThat(answer.split("\\. "))
-                        .as("sentences, apart from those about losses or a missing steady state")
-                        .filteredOn(sentence -> !sentence.contains("there is no steady state"))
-                        .filteredOn(sentence -> !sentence.matches(".* % of the (requests|operations) [a-z ]*\\.?"))
-                        .hasSizeLessThan(3));
+        String answer = Answer.of(run).orElseThrow();
+        int words = answer.split(" ", -1).length;
+        WORDS.add(words);
+        assertThat(words).as("words of: %s", answer).isLessThanOrEqualTo(60);
+        Selection findings = Answer.selection(run);
+        assertThat(findings.caveats())
+                .extracting(Finding::kind)
+                .doesNotContain(Finding.Kind.NOT_CHECKED, Finding.Kind.NO_VALUE);
+        assertThat(answer).doesNotContain("could not be decided");
+        assertThat(answer.split("\\. ", 2)[0]).doesNotContain("up to", "at most", "at least");
         for (VariantRecord variant : run.variants()) {
             assertThat(variant.verdicts())
                     .as(file + " " + variant.settings())

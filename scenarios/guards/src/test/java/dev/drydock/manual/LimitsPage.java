@@ -18,10 +18,9 @@ final class LimitsPage {
         Markdown page = new Markdown("Limits of the model");
         page.paragraph("""
             What does the model leave out, and could that change your answer? This page lists the known limits. A run names
-            those that could affect its answer: in the terminal, at the top of the report, and under `limits` in JSON. Which
+            those that could affect its answer: in the terminal, in the report's section Why, and under `limits` in JSON. Which
             ones it names depends on the scenario, on its results, and on the measures that the answer, the expectations or
-            the ranking use. Most runs have none. A result that is shortened to one screen shows at most the two that can
-            mislead most. A limit never changes the exit status.""");
+            the ranking use. Most runs have none. The one that can mislead most is beside the answer, unless that has a graver caveat. A limit never changes the exit status.""");
         page.paragraph("""
             Limits marked *only listed here* never appear in a run, because no scenario can ask for the feature or no run can
             detect the case. Settings that Drydock ignores in Compose files and manifests are [named in

@@ -8,11 +8,15 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.HtmlReport;
 import dev.drydock.report.TextReport;
+import dev.drydock.report.answer.Answer;
 import dev.drydock.report.text.TextStyle;
+import dev.drydock.verdict.Finding;
+import dev.drydock.verdict.Selection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -46,6 +50,20 @@ record Answered(int status, JsonNode json, RunRecord run, String junit) {
 
     String answer() {
         return json.path("answer").asString();
+    }
+
+    Selection findings() {
+        return Answer.selection(run);
+    }
+
+    /** Returns the main cause of the answer. */
+    Finding cause() {
+        return findings().cause().orElseThrow();
+    }
+
+    /** Returns the findings that go under Why. */
+    String why() {
+        return String.join(" ", Answer.to(run, Optional.empty()).rest());
     }
 
     String text() {
