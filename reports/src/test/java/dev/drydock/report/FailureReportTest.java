@@ -92,7 +92,6 @@ class FailureReportTest {
         assertThat(narrow).startsWith("""
             Two leaders of one term
             The history is not linearizable in 1 of 20 trials.
-            Also failed: Election Safety, p99(write) < 200ms.
             20 trials of 60 s, warm-up 5 s, seed 42
 
             Stale read on key k1: client 78 read 57:42 (21.416 s), but

@@ -10,13 +10,14 @@ import dev.drydock.record.SearchRecord.Result;
 import dev.drydock.record.SearchRecord.Series;
 import dev.drydock.record.SearchRecord.Side;
 import dev.drydock.record.VariantRecord;
-import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.SearchWords;
 import dev.drydock.report.wording.SettingWords;
 import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.Bottlenecks;
+import dev.drydock.verdict.Bound;
 import dev.drydock.verdict.LeftOut;
+import dev.drydock.verdict.Overload;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -167,8 +168,11 @@ final class SearchAnswer {
         Point broken = point(series, boundary.breaks());
         return range(boundary, key)
                 + guard(broken)
-                        .or(() -> search.measures().stream()
-                                .filter(List.of(broken.reason().split(", "))::contains)
+                        .or(() -> beyondBounds(broken)
+                                .filter(measure -> Bound.ofSearch(run).stream()
+                                        .noneMatch(
+                                                bound -> bound.measure().name().equals(measure.name())))
+                                .map(Measure::name)
                                 .findFirst())
                         .map(cause -> ", limited by " + cause)
                         .orElse("");
@@ -181,17 +185,32 @@ final class SearchAnswer {
                 .orElseThrow();
     }
 
-    /** Names what breaks a point, if that is not a bound but what makes a latency meaningless. */
+    /** Returns the measures whose means break a bound at a point, in any service that it covers. */
+    private Stream<Measure> beyondBounds(Point point) {
+        return words.variant(point).summary().stream()
+                .filter(summary -> search.measures().contains(summary.measure().name()))
+                .filter(summary -> Bound.ofSearch(run).stream()
+                        .anyMatch(bound -> List.of(
+                                                summary.measure().name(),
+                                                summary.measure().plainName())
+                                        .contains(bound.measure().name())
+                                && !bound.isMetBy(summary.mean().value())))
+                .map(MeasureSummary::measure);
+    }
+
+    /** Names what breaks a point, if that is neither a bound nor a check, but what makes a latency meaningless. */
     private Optional<String> guard(Point broken) {
-        String evidence = " (" + broken.reason() + " at " + broken.value().text() + ")";
-        if (broken.reason().endsWith(SearchWords.NO_STEADY_STATE)) {
-            return Optional.of("a growing backlog" + evidence);
+        VariantRecord variant = words.variant(broken);
+        if (beyondBounds(broken).findAny().isPresent()
+                || !Variants.failedChecks(variant).isEmpty()) {
+            return Optional.empty();
         }
-        return words.measures().stream()
-                .flatMap(measure -> LeftOut.of(measure, words.variant(broken)).stream())
-                .filter(out -> LeftOutWords.clause(out).equals(broken.reason()))
-                .findFirst()
-                .map(out -> "lost " + out.summary().measure().noun() + "s" + evidence);
+        return Overload.isAnywhere(variant)
+                ? Optional.of("a growing backlog")
+                : words.measures().stream()
+                        .filter(measure -> LeftOut.of(measure, variant).isPresent())
+                        .findFirst()
+                        .map(measure -> "lost " + measure.noun() + "s");
     }
 
     /** Gives an example of what breaks the points of a series, if no bound does. */

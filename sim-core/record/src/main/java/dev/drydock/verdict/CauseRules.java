@@ -55,6 +55,12 @@ record CauseRules(Question question) {
                 .anyMatch(grounds -> grounds != null
                         && grounds.measure().equals(measure.name())
                         && (grounds.cause() == Grounds.Cause.LOST || grounds.cause() == Grounds.Cause.UNANSWERED));
+        // The points of a search keep no expectations.
+        breakBound |= question.asks(Kind.BOUNDARY)
+                && question.explained().stream()
+                        .anyMatch(variant -> LeftOut.of(measure, variant)
+                                .filter(out -> out.share() > LateShare.allowed(measure) / 2)
+                                .isPresent());
         if (breakBound || measure.plainName().equals(QueueMeasures.DEAD_LETTERS)) {
             return 0;
         }
