@@ -2,17 +2,12 @@
 /** Faults at the same time stand in rows below each other. */
 function faultRows(faults) {
   const ends = [];
-  return faults.map(([what, from, until]) => {
+  return faults.map(([what, from, until, ofOperator]) => {
     let row = ends.findIndex(end => end <= from);
     row = row < 0 ? ends.length : row;
     ends[row] = until;
-    return { what, from, until, row };
+    return { what, from, until, ofOperator, row };
   });
-}
-
-/** Whether a band is not a fault but something that the operator asked for. */
-function isOperator(what) {
-  return what.startsWith('operator: ');
 }
 
 /** Who led, from when on. */
@@ -65,8 +60,8 @@ function laneItem(segment, row) {
 function faultItem(fault) {
   return {
     from: fault.from, until: fault.until, row: fault.row, text: fault.what, clip: true,
-    style: { fill: colour(isOperator(fault.what) ? '--operator' : '--fault'), opacity: 0.85 },
-    textColour: isOperator(fault.what) ? colour('--ink') : '#10181f',
+    style: { fill: colour(fault.ofOperator ? '--operator' : '--fault'), opacity: 0.85 },
+    textColour: fault.ofOperator ? colour('--ink') : '#10181f',
   };
 }
 
@@ -93,7 +88,7 @@ function backdrop(grid, trial, labelled) {
     type: 'line', xAxisIndex: grid, yAxisIndex: grid, data: [], silent: true,
     markArea: {
       silent: true, itemStyle: { color: colour('--fault-band') },
-      data: trial.faults.filter(([what]) => !isOperator(what)).map(([, from, until]) => [{ xAxis: from }, { xAxis: until }]),
+      data: trial.faults.filter(([, , , ofOperator]) => !ofOperator).map(([, from, until]) => [{ xAxis: from }, { xAxis: until }]),
     },
     markLine: {
       silent: true, symbol: 'none', animation: false,
@@ -185,9 +180,9 @@ function nearest(trial, at) {
 
 function courseTip(trial, at) {
   const lines = ['<b>' + time(at) + '</b>'];
-  for (const [what, from, until] of trial.faults) {
+  for (const [what, from, until, ofOperator] of trial.faults) {
     if (at >= from && at <= until) {
-      const name = isOperator(what) ? '--operator' : '--fault';
+      const name = ofOperator ? '--operator' : '--fault';
       lines.push('<span class="dot" style="background:' + colour(name) + '"></span>' + escaped(what));
     }
   }

@@ -36,7 +36,7 @@ function courseOption(trial) {
   const right = narrow ? 14 : 26;
   const names = [...Array(rows).fill(''), ...trial.lanes.map(lane => (narrow && data.places[lane.node]) || named(lane.node))];
   if (rows > 0) {
-    names[0] = faults.some(fault => !isOperator(fault.what)) ? 'faults' : 'operator';
+    names[0] = faults.some(fault => !fault.ofOperator) ? 'faults' : 'operator';
   }
   const xAxes = grids.map(grid => axis({
     gridIndex: grid, min: 0, max: hasClients ? trial.endNanos : 1.03 * trial.endNanos,

@@ -1,7 +1,5 @@
 package dev.drydock.report;
 
-import dev.drydock.record.Expectation;
-import dev.drydock.record.Grounds;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
@@ -26,7 +24,7 @@ final class SampleSweep {
     private final List<SortedMap<String, String>> settings = new ArrayList<>();
     private final List<List<MeasureSummary>> summaries = new ArrayList<>();
     private final List<Integer> trials = new ArrayList<>();
-    private final List<Expectation> expectations = new ArrayList<>();
+
     private final List<List<Verdict>> verdicts = new ArrayList<>();
     private int nextTrials = 5;
 
@@ -87,12 +85,6 @@ final class SampleSweep {
         return this;
     }
 
-    /** Gives every variant a bound that holds. */
-    SampleSweep expecting(String text, Grounds bound) {
-        expectations.add(new Expectation(text, Verdict.Status.HELD, "", bound));
-        return this;
-    }
-
     SampleSweep checked(Verdict verdict) {
         verdicts.getLast().add(verdict);
         return this;
@@ -113,7 +105,7 @@ final class SampleSweep {
                                 trials.get(i),
                                 summaries.get(i),
                                 verdicts.get(i),
-                                expectations,
+                                List.of(),
                                 List.of(),
                                 new TreeMap<>()))
                         .toList());

@@ -1,8 +1,8 @@
 package dev.drydock.report.chart;
 
 import dev.drydock.record.TimelineEvent;
+import dev.drydock.record.TimelineEvent.Mark;
 import dev.drydock.record.TrialRecord;
-import dev.drydock.record.course.ListStats;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -43,8 +43,6 @@ public final class Lanes {
 
     private static final String WORLD = "-";
     private static final Pattern NODE = Pattern.compile("n\\d+");
-    private static final Map<String, State> LISTS =
-            Map.of(ListStats.STALE, State.STALE, ListStats.UNLISTED, State.UNLISTED);
 
     private Lanes() {}
 
@@ -111,10 +109,10 @@ public final class Lanes {
             if (event.kind() != TimelineEvent.Kind.REMARK) {
                 process = next(event.kind());
                 next = state == State.STALE || state == State.UNLISTED ? state : process;
-            } else if (event.text().equals(ListStats.RIGHT_AGAIN)) {
+            } else if (event.mark() == Mark.RIGHT_AGAIN) {
                 next = process == null ? State.UP : process;
-            } else if (LISTS.containsKey(event.text())) {
-                next = LISTS.get(event.text());
+            } else if (event.mark() == Mark.STALE || event.mark() == Mark.UNLISTED) {
+                next = event.mark() == Mark.STALE ? State.STALE : State.UNLISTED;
             } else {
                 remarks.add(new Remark(event.timeNanos(), event.text()));
                 return;

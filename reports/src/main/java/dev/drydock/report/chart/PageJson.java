@@ -98,7 +98,7 @@ final class PageJson {
     }
 
     private static List<Object> fault(FaultBand band) {
-        return List.of(band.what(), band.fromNanos(), band.untilNanos());
+        return List.of(band.what(), band.fromNanos(), band.untilNanos(), band.isOfOperator());
     }
 
     private static List<List<Object>> remarks(List<Lanes.Remark> remarks) {

@@ -23,7 +23,13 @@ public record TimelineEvent(long timeNanos, Kind kind, String node, long term, S
         /** The timeline has no room for more. */
         FULL("later events are not recorded"),
         /** From here on, the timeline lacks the crashes of the consumers of this server's queue. */
-        CRASHES_FULL("later crashes by poison are not listed");
+        CRASHES_FULL("later crashes by poison are not listed"),
+        /** A period begins in which a list has a dead server. */
+        STALE("is dead, but listed"),
+        /** A period begins in which a list lacks a server that answers. */
+        UNLISTED("answers, but is not listed"),
+        /** Either period ends. */
+        RIGHT_AGAIN("the lists are no longer wrong about it");
 
         private final String text;
 

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -49,7 +50,8 @@ class StoredSentencesTest {
     /** The keys whose texts are names or values although they have spaces. Every other such text counts as a sentence. */
     private static final Set<String> NAMES = Set.of("name", "kind", "symptom", "key", "command", "settings", "numbers");
 
-    private static final Pattern TIME_OF_EVENT = Pattern.compile("<t[dh][^>]*>(\\d+\\.\\d{3}.s)<");
+    /** In a page: the time of an event before a failure, the states of a lane, and whether a band is the operator's. */
+    private static final Pattern MARKED = Pattern.compile(">\\d+\\.\\d{3}.s<|\"states\":\"\\d+|,\\d+,(true|false)]");
 
     @TempDir
     Path folder;
@@ -69,6 +71,7 @@ class StoredSentencesTest {
         "servers, CAUSE",
         "overload, BOTTLENECK",
         "queue, CAUSE",
+        "listed, CAUSE",
         "update, FAILURE",
         "workloads, FAILURE"
     })
@@ -132,10 +135,9 @@ class StoredSentencesTest {
                 .forEach(failure -> all.add(List.of(original(failure.what()), failure.failed(), failure.moment())));
         all.add(ShownMeasures.headlines(run).stream().map(Measure::name).toList());
         all.add(List.of(Setup.of(run).subject(), Setup.of(run).network(), Places.of(run), PlayerCommand.of(run)));
-        all.add(TIME_OF_EVENT
-                .matcher(HtmlReport.render(run))
+        all.add(MARKED.matcher(HtmlReport.render(run))
                 .results()
-                .map(time -> time.group(1))
+                .map(MatchResult::group)
                 .toList());
         for (VariantRecord variant : run.variants()) {
             variant.verdicts()

@@ -2,6 +2,7 @@ package dev.drydock.record.course;
 
 import dev.drydock.record.Measure;
 import dev.drydock.record.TimelineEvent;
+import dev.drydock.record.TimelineEvent.Mark;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -39,15 +40,6 @@ public final class ListStats {
             this.title = title;
         }
     }
-
-    /** Text of the remark about a server with which a period in which it is dead and listed begins. */
-    public static final String STALE = "is dead, but listed";
-
-    /** Text of the remark with which a period in which it answers and is not listed begins. */
-    public static final String UNLISTED = "answers, but is not listed";
-
-    /** Text of the remark that ends either period. */
-    public static final String RIGHT_AGAIN = "the lists are no longer wrong about it";
 
     private static final String LONGEST = ".longest";
     private static final int MOST_SHOWN = 200;
@@ -289,10 +281,9 @@ public final class ListStats {
         List<TimelineEvent> events = new ArrayList<>();
         for (Period period : shown) {
             String name = names.apply(period.server());
-            String text = period.mistake() == Mistake.DEAD_LISTED ? STALE : UNLISTED;
-            events.add(new TimelineEvent(period.from(), TimelineEvent.Kind.REMARK, name, 0, text));
+            events.add((period.mistake() == Mistake.DEAD_LISTED ? Mark.STALE : Mark.UNLISTED).at(period.from(), name));
             if (period.until() < window.endNanos()) {
-                events.add(new TimelineEvent(period.until(), TimelineEvent.Kind.REMARK, name, 0, RIGHT_AGAIN));
+                events.add(Mark.RIGHT_AGAIN.at(period.until(), name));
             }
         }
         return events;

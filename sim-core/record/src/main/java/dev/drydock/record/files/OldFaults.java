@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads the descriptions of faults as versions up to 0.4.0 wrote them, for {@link OldRuns}. */
+/** Reads the descriptions of faults as versions up to 0.4.0 wrote them, for the upgrade of old runs. */
 public final class OldFaults {
     private static final Pattern OF_NODES = Pattern.compile("([a-z ]+) (n\\d[n\\d |>]*)( \\(.*)?");
     private static final Pattern OF_SERVERS = Pattern.compile("([a-z ]+) (\\S*?)(?:s\\d[s\\d ]*|\\d+ servers)");

@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Gives a run of a version up to 0.4.0 the facts that it has only as sentences. Nothing else reads a stored sentence. The
+ * Gives a run of a version up to 0.4.0 the facts that it has only as sentences.  The
  * patterns describe what those versions wrote, so they do not follow later wording.
  */
 final class OldRuns {
@@ -60,6 +60,9 @@ final class OldRuns {
                 case "lost writes that its lying disk had confirmed" -> set(event, "mark", Mark.LOST_WRITES);
                 case "later events are not recorded" -> set(event, "mark", Mark.FULL);
                 case "later crashes by poison are not listed" -> set(event, "mark", Mark.CRASHES_FULL);
+                case "is dead, but listed" -> set(event, "mark", Mark.STALE);
+                case "answers, but is not listed" -> set(event, "mark", Mark.UNLISTED);
+                case "the lists are no longer wrong about it" -> set(event, "mark", Mark.RIGHT_AGAIN);
                 default -> {}
             }
         }
