@@ -21,7 +21,8 @@ public record RunSetup(
         List<NumericKey> numbers,
         Map<Circumstance, String> circumstances) {
     /** That of a record which says nothing about it. */
-    public static final RunSetup UNKNOWN = new RunSetup(null, Map.of(), Map.of(), List.of(), Map.of());
+    public static final RunSetup UNKNOWN =
+            new RunSetup(null, new TreeMap<>(), new TreeMap<>(), List.of(), new TreeMap<>());
 
     /**
      * The group of nodes, and its network.

@@ -48,7 +48,8 @@ class StoredSentencesTest {
     private static final Protocols PROTOCOLS = Protocols.with(List.of(Path.of("src/test/resources/workload-guests")));
 
     /** The keys whose texts are names or values although they have spaces. Every other such text counts as a sentence. */
-    private static final Set<String> NAMES = Set.of("name", "kind", "symptom", "key", "command", "settings", "numbers");
+    private static final Set<String> NAMES =
+            Set.of("name", "kind", "symptom", "term", "key", "command", "settings", "numbers");
 
     /** In a page: the time of an event before a failure, the states of a lane, and whether a band is the operator's. */
     private static final Pattern MARKED = Pattern.compile(">\\d+\\.\\d{3}.s<|\"states\":\"\\d+|,\\d+,(true|false)]");
