@@ -35,4 +35,9 @@ public final class Bottlenecks {
         return measure.plainName().equals(QueueMeasures.CATCH_UP)
                 && Overload.isMost(variant, measure.sibling(Measures.OVERLOADED));
     }
+
+    /** Returns true if a group beside services had no steady state in most trials. */
+    public static boolean includeGroup(VariantRecord variant) {
+        return Overload.isMost(variant, Measures.OVERLOADED_OPERATIONS);
+    }
 }
