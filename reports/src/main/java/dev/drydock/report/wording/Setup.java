@@ -30,6 +30,7 @@ public final class Setup {
     /** Returns the names of the services and queues. */
     public List<String> services() {
         return Stream.concat(run.setup().services().keySet().stream(), run.setup().queues().keySet().stream())
+                .distinct()
                 .toList();
     }
 
