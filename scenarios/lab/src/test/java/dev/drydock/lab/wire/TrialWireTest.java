@@ -114,7 +114,7 @@ class TrialWireTest {
             } else if (name.equals("anomaly")) {
                 // Only libraries and programs have transactions, and the page runs neither.
                 values[i] = null;
-            } else if (!NULLABLE.contains(name) || random.nextBoolean()) {
+            } else if (!NULLABLE.contains(name) || components[i].getType().isPrimitive() || random.nextBoolean()) {
                 values[i] = any(components[i].getGenericType());
             }
         }
