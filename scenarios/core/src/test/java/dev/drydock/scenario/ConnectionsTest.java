@@ -368,10 +368,10 @@ class ConnectionsTest {
         TrialRecord with = run(60, STEADY, frozen, balancer.formatted(", keepalive: { time: 10s, timeout: 1s }"));
 
         assertThat(without.causes())
-                .anyMatch(count -> count.cause().reason().contains("no balancer.health or connections.keepalive"));
+                .anyMatch(count -> count.cause().reason().contains("without connections.keepalive"));
         assertThat(with.causes())
                 .isNotEmpty()
-                .allMatch(count -> count.cause().reason().contains("no ping had failed (connections.keepalive"))
+                .allMatch(count -> count.cause().reason().contains("no ping had failed"))
                 .allMatch(count -> count.cause().key().equals("balancer.health"));
         assertThat(of(with, "errors")).isLessThan(of(without, "errors") / 3);
     }

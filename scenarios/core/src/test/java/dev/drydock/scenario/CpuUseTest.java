@@ -248,9 +248,8 @@ class CpuUseTest {
         assertThat(trial.replicas().getLast().wanted()).isEqualTo(2);
         assertThat(trial.measures().get("web.cpu")).isCloseTo(0.05, within(0.002));
         assertThat(trial.causes())
-                .anyMatch(count -> count.cause()
-                        .reason()
-                        .endsWith("as the threads wait for mail; autoscale.queueLength would see the backlog"));
+                .anyMatch(count ->
+                        count.cause().reason().endsWith("as the threads wait for mail (autoscale.queueLength)"));
     }
 
     @Test

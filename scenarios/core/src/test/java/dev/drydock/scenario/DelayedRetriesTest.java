@@ -214,7 +214,8 @@ class DelayedRetriesTest {
                 .containsEntry("parked.arrivals", parked / 5.0);
         assertThat(trial.measures().getOrDefault("parked.lost", 0.0)).isZero();
         assertThat(trial.measures().get("age.max")).isCloseTo(age * SECOND, within(0.02 * SECOND));
-        assertThat(onlyCause(trial, "errors").cause().reason()).contains("poison", "retry.maxAttempts");
+        assertThat(onlyCause(trial, "errors").cause().reason())
+                .contains("poison", "after " + (retries + 1) + " attempt");
     }
 
     /** RabbitMQ 4.3.5, {@code mc:record_death}: x-death counts the rejections of a queue, from which applications take their limit. */
@@ -236,7 +237,7 @@ class DelayedRetriesTest {
                 .containsEntry("deadLetters", 10.0)
                 .containsEntry("delayedRetries", 20.0)
                 .containsEntry("wait.length.max", 10.0);
-        assertThat(onlyCause(trial, "errors").cause().reason()).endsWith("allows 3 attempts; parked in parked");
+        assertThat(onlyCause(trial, "errors").cause().reason()).contains("after 3 attempts; parked in parked");
     }
 
     @Test
@@ -298,7 +299,7 @@ class DelayedRetriesTest {
                 .containsEntry("log.lost", 0.0)
                 .containsEntry("log.redelivered", 0.0);
         assertThat(onlyCause(trial, "errors").cause().name()).isEqualTo(cause);
-        assertThat(onlyCause(trial, "errors").cause().reason()).endsWith("parked in log");
+        assertThat(onlyCause(trial, "errors").cause().reason()).contains("parked in log");
     }
 
     @ParameterizedTest

@@ -63,8 +63,8 @@ class KafkaRulesTest {
         assertThat(seconds(trial, "pause.max")).isBetween(40.0, 50.0);
         assertThat(trial.causes())
                 .singleElement()
-                .satisfies(count -> assertThat(count.cause().reason())
-                        .contains("not back under the same name within sessionTimeout (45 s)"));
+                .satisfies(
+                        count -> assertThat(count.cause().reason()).contains("not back under the same name in time"));
     }
 
     /** GroupMetadataManager.throwIfInstanceIdIsUnreleased. */
@@ -225,12 +225,12 @@ class KafkaRulesTest {
     /** GroupCoordinatorService.joinGroup and GroupCoordinatorConfig. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            sessionTimeout: 5s                              | minSessionTimeout: 5s     | sessionTimeout (5 s) is below minSessionTimeout (6 s)
-            sessionTimeout: 40m                             | maxSessionTimeout: 1h     | is above maxSessionTimeout
-            groupProtocol: consumer, sessionTimeout: 30s    | minSessionTimeout: 6s     | is below minSessionTimeout (45 s)
-            groupProtocol: consumer, sessionTimeout: 90s    | maxSessionTimeout: 2m     | is above maxSessionTimeout (60 s)
-            groupProtocol: consumer, heartbeatInterval: 1s  | minHeartbeatInterval: 1s  | heartbeatInterval (1 s) is below minHeartbeatInterval (5 s)
-            groupProtocol: consumer, heartbeatInterval: 20s | maxHeartbeatInterval: 20s | is above maxHeartbeatInterval (15 s)
+            sessionTimeout: 5s                              | minSessionTimeout: 5s     | its minSessionTimeout is 6 s
+            sessionTimeout: 40m                             | maxSessionTimeout: 1h     | its maxSessionTimeout is 1800 s
+            groupProtocol: consumer, sessionTimeout: 30s    | minSessionTimeout: 6s     | its minSessionTimeout is 45 s
+            groupProtocol: consumer, sessionTimeout: 90s    | maxSessionTimeout: 2m     | its maxSessionTimeout is 60 s
+            groupProtocol: consumer, heartbeatInterval: 1s  | minHeartbeatInterval: 1s  | its minHeartbeatInterval is 5 s
+            groupProtocol: consumer, heartbeatInterval: 20s | maxHeartbeatInterval: 20s | its maxHeartbeatInterval is 15 s
             """)
     void noConsumerJoinsWithATimeOutsideTheBrokersBounds(String refused, String bound, String reason) {
         String keys = "publish: { constant: 1/s }, consumers: { work: 1ms }";

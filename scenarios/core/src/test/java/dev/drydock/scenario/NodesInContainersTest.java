@@ -82,8 +82,7 @@ class NodesInContainersTest {
         assertThat(median(trial, "processor")).isCloseTo(50e6, within(1e3));
         assertThat(median(trial, "throttled")).isCloseTo(trial.measures().get("all.mean") - 50e6, within(2e5));
         assertThat(trial.times().getFirst().largest().cause().reason())
-                .isEqualTo("waiting because the nodes were throttled: etcd used up its cpuLimit of 0.2 (20 ms in each"
-                        + " 100 ms)");
+                .isEqualTo("in throttled nodes: etcd gets 20 ms in each 100 ms (cpuLimit: 0.2)");
     }
 
     @Test
@@ -94,7 +93,7 @@ class NodesInContainersTest {
         assertThat(median(trial, "processor")).isCloseTo(10e6, within(1e3));
         assertThat(median(trial, "cores-shared")).isCloseTo(30e6, within(1e3));
         assertThat(trial.times().getFirst().largest().cause().reason())
-                .contains("short of cores: batch took 0.75 of the 1 core", "cpu of etcd");
+                .contains("batch took 0.75 of 1 core", "etcd (cpu)");
     }
 
     /** It is throttled for 80 % of the time, and then for another 40 ms on average. */

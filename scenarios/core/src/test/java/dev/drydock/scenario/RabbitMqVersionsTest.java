@@ -152,7 +152,7 @@ class RabbitMqVersionsTest {
     @CsvSource(delimiter = '|', textBlock = """
             version: 4.3, prefetch: 3              | true  | in RabbitMQ 4.3 only quorum queues have a consumer_timeout
             version: 4.3, type: quorum, nack: true | false | a nack does not count towards delivery-limit
-            type: quorum                           | false | delivery-limit is 20, the default since 4.0
+            type: quorum                           | false | the default delivery-limit of 20
             """)
     void aCauseNamesTheRuleOfTheVersion(String rabbitmq, boolean hung, String words) {
         assertThat(ScenarioRun.of(text(rabbitmq, hung ? HUNG : POISON))

@@ -64,7 +64,7 @@ class SubsetsTest {
         TrialRecord record = run("count: 8" + crashes(used(run("count: 8", balancer))), balancer);
 
         assertThat(record.measures().get("errors")).isEqualTo(1);
-        assertThat(record.causes()).anyMatch(each -> each.cause().reason().contains("subset were out of use"));
+        assertThat(record.causes()).anyMatch(each -> each.cause().reason().contains("subset was out of use"));
     }
 
     /** Each of four balancers has two servers of its own, and one of them loses both. */

@@ -31,6 +31,11 @@ class ReferencePagesTest {
     }
 
     @Test
+    void causes() throws IOException {
+        compare(CausesPage.FILE, CausesPage.page());
+    }
+
+    @Test
     void mistakes() throws IOException {
         compare(MistakesPage.FILE, MistakesPage.page(BUILT_IN));
     }

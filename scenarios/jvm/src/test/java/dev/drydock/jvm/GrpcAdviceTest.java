@@ -31,8 +31,8 @@ class GrpcAdviceTest {
         assertThat(causeOfErrors(
                         "name: outlier_detection_experimental, config: { interval: 1s, failurePercentageEjection:"
                                 + " { minimumHosts: 2, requestVolume: 3 }, childPolicy: [{ round_robin: {} }] }"))
-                .endsWith("when the policy had not taken it out of use (balancer.policy)");
-        assertThat(causeOfErrors("name: round_robin")).endsWith("stayed in use (no balancer.health)");
+                .endsWith("which the policy kept in use (balancer.policy)");
+        assertThat(causeOfErrors("name: round_robin")).endsWith("(balancer.health: not set)");
     }
 
     @Test

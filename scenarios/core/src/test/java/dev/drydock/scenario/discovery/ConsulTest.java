@@ -52,8 +52,8 @@ class ConsulTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        1 | check.interval                 | check.interval is 4 s
-        3 | check.failures_before_critical | check.failures_before_critical is 3, with checks 4 s apart
+        1 | check.interval                 | until the next check (check.interval: 4s)
+        3 | check.failures_before_critical | until enough checks had failed (check.failures_before_critical: 3)
         """)
     void aDeadServerThatStaysListedIsExplainedByTheFailuresThatItTakes(int failures, String key, String rule) {
         TrialRecord trial = consul(
@@ -63,7 +63,7 @@ class ConsulTest {
                 .getFirst();
 
         assertThat(trial.causes()).anySatisfy(each -> {
-            assertThat(each.cause().reason()).endsWith("stayed listed: " + rule);
+            assertThat(each.cause().reason()).endsWith(rule);
             assertThat(each.cause().key()).endsWith(key);
         });
     }

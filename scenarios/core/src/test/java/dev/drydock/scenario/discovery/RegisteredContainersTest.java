@@ -125,9 +125,7 @@ class RegisteredContainersTest {
                 .max(Comparator.comparingDouble(RegisteredContainersTest::lost))
                 .orElseThrow());
         assertThat(cause.key()).isEqualTo("minReady");
-        assertThat(cause.reason())
-                .isEqualTo("old pods of web left before Consul listed the new ones: there is no minReady,"
-                        + " and check.interval is 4 s");
+        assertThat(cause.reason()).isEqualTo("old pods of web left before Consul listed the new ones (minReady: 0s)");
         for (String cure : List.of(
                 "nodes.containers.web.minReady=3s",
                 "services.api.balancer.discovery.consul.check.interval=1s",
@@ -154,7 +152,7 @@ class RegisteredContainersTest {
                 .max(Comparator.comparingDouble(RegisteredContainersTest::lost))
                 .orElseThrow());
         assertThat(cause.key()).isEqualTo("shutdownDelay");
-        assertThat(cause.reason()).contains("there is no shutdownDelay, and DNS answers are kept for up to 2 s");
+        assertThat(cause.reason()).contains("DNS answers up to 2 s old (shutdownDelay: 0s)");
     }
 
     @Test
@@ -276,8 +274,7 @@ class RegisteredContainersTest {
 
         assertThat(trial.measures()).containsEntry("discovery.expired", 1.0).containsKey(NEW_WAIT);
         assertThat(trial.censored()).doesNotContainKeys(NEW_WAIT, DEAD_LISTED);
-        assertThat(trial.causes())
-                .anyMatch(each -> each.cause().reason().contains("ran out of memory (memoryLimit), but stayed listed"));
+        assertThat(trial.causes()).anyMatch(each -> each.cause().reason().contains("ran out of memory, listed"));
     }
 
     /** Swarm replaces each task that exits, and Consul's agents never hear that the old one is gone. */

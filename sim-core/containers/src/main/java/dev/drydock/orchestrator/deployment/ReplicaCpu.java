@@ -169,7 +169,7 @@ final class ReplicaCpu implements CpuSupply {
     private Term against(String neighbour, Host host) {
         Cgroups cgroups = engine.cgroups();
         if (cgroups == Cgroups.KUBERNETES) {
-            return Term.NOTHING.keyed("cpu");
+            return CommonKind.CROWDED_OUT.of(workload());
         }
         ContainerSpec own = replicas.stream()
                 .filter(each -> each.host == host)

@@ -35,6 +35,7 @@ public enum CommonKind implements CauseKind {
     NEIGHBOUR("{neighbour}{others} took {used} of {cores:core} on {machines:machine}", ""),
     AND_OTHERS(" and others", ""),
     OUTWEIGHED(", with a weight of {other} against {own}", "{workload}.cpuShares"),
+    CROWDED_OUT(", crowding out {workload}", "cpu"),
     UNLIMITED("", "{neighbour}.cpuLimit"),
     RESERVED(", and reservations give no weight under {system}", "{neighbour}.cpuLimit");
 

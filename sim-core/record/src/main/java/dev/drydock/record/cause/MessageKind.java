@@ -50,7 +50,7 @@ public enum MessageKind implements CauseKind {
     THROTTLED("throttled", "CPU throttling", "consumers were throttled", "", CauseTrait.LACK_OF_CPU),
     CORES_SHARED("cores-shared", "shared cores", "consumers waited for a core", "", CauseTrait.LACK_OF_CPU),
     FETCH("parked-fetch", "parked fetches", "each retry waited for a fetch that the broker held", ""),
-    DELAY("delay", "the delay", "messages wait out a delay", ""),
+    DELAY("delay", "the delay", "waiting out a delay", ""),
 
     // What a root cause did to the messages.
     EXPIRED("expired-{root}", "expiries due to {root}", "they expired while {why}", ""),
@@ -68,7 +68,7 @@ public enum MessageKind implements CauseKind {
             "endless retries due to {root}",
             "{why}, and retries go on for ever",
             "retry.maxAttempts: not set"),
-    ELSEWHERE("{cause}-in-{queue:exact}", "{cause} in {queue}", "{cause}, in {queue}", ""),
+    ELSEWHERE("{cause}-in-{queue:exact}", "{cause} in {queue}", "in {queue}, {cause}", ""),
     LEFT("{root}", "{message}s held up by {root}", "{why}", ""),
     REPEATED("{root}", "{things} due to {root}", "{why}", ""),
     JOINS("rebalance", "rebalances for joins and leaves", "{why}", ""),
@@ -78,7 +78,7 @@ public enum MessageKind implements CauseKind {
     // Details of any broker.
     IN_HANDLER("in the handler", "work"),
     IN_CALLS("in calls to {callees:service}", ""),
-    IN_DELAY("waiting out a delay", ""),
+
     STILL_DELAYED("they were still waiting out a delay at the end", ""),
     HELD("the consumers were held by calls to {callee}", ""),
     STUCK("handlers were stuck in calls to {callees:service}", "calls"),
@@ -112,7 +112,7 @@ public enum MessageKind implements CauseKind {
     RETRIES_BLOCK(", and retries blocked the partition", ""),
     CRASHES_EACH("a poison message crashes each consumer that gets its partition", "poison"),
     KEEPS_PARTITIONS(", and its consumer kept its partitions", "maxPollInterval: {interval}"),
-    STATIC_MISSED("stopped static members kept their partitions until their sessions expired", "groupInstanceId"),
+    STATIC_MISSED("stopped static members were not back under the same name in time", "groupInstanceId"),
     STATIC_BACK("stopped static members kept their partitions until they were back", "groupInstanceId"),
     NOT_LEAVING("consumers stopped without leaving the group", "leaveGroupOnClose: false"),
     REJOINING("restarting consumers left the group and joined it again", "groupInstanceId: false"),
@@ -140,8 +140,8 @@ public enum MessageKind implements CauseKind {
     WHILE_UNACKNOWLEDGED(" while messages were unacknowledged", ""),
     PREFETCHED_TOO(", and all prefetched messages reached the delivery-limit", ""),
     REJECTED(", and they were rejected", "requeue: false"),
-    TOO_OFTEN(", and they were delivered too often", "delivery-limit: {limit}"),
-    BY_DEFAULT("{limit} by default", ""),
+    TOO_OFTEN(", and they reached the limit of {limit:return}", "delivery-limit"),
+    DEFAULT_LIMIT(", and they reached the default delivery-limit of {limit}", "delivery-limit"),
     NOT_DURABLE(", and the queue was lost with it", "durable: false");
 
     private final Row row;

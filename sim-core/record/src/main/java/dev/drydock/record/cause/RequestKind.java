@@ -90,7 +90,7 @@ public enum RequestKind implements CauseKind {
     SLOWEST_LEG(
             "{service}-slowest-leg",
             "slowest leg of {service}|on the slowest leg of {service}",
-            "on the slowest leg of {service}, as each needs {needed:answer}",
+            "on the slowest leg of {service}, as each needs {answers:answer}",
             "fanOut"),
     QUEUE("{service}-queue", "queue of {service}|in the queue of {service}", "in the queue of {service}", ""),
     SHARING(

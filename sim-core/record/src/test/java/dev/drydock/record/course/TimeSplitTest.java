@@ -63,6 +63,13 @@ class TimeSplitTest {
 
         assertThat(time.nanos(QUEUE, true)).isCloseTo(mean(all, 0, 0.99, 1), withinPercentage(2));
         assertThat(time.nanos(WORK, false)).isCloseTo(mean(all, 1, 0.45, 0.55), withinPercentage(5));
+        for (TimeSpent.Band band : List.of(TimeSpent.Band.ALL, TimeSpent.Band.P90, TimeSpent.Band.P99)) {
+            assertThat(time.nanos(band))
+                    .as("%s", band)
+                    .isCloseTo(
+                            mean(all, 0, band.from, band.until) + mean(all, 1, band.from, band.until),
+                            withinPercentage(5));
+        }
         long[] example = all[(int) time.example().beganNanos()];
         assertThat(example[0]).isGreaterThan(38_000_000);
         assertThat(time.example().tookNanos()).isEqualTo(example[0] + example[1]);

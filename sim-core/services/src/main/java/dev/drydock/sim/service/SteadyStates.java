@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Decides after a trial which services and queues have no steady state, and which are the cause. The {@link LoadModel} decides
@@ -31,6 +32,10 @@ final class SteadyStates {
     private final Map<String, Service> services = new LinkedHashMap<>();
     private final List<FaultBand> passing;
     private final LoadModel model;
+
+    /** The load if no caller held calls back. */
+    private final LoadModel declared;
+
     private final List<Bottleneck> bottlenecks = new ArrayList<>();
     private final Set<String> overloaded = new TreeSet<>();
     private final Map<String, Boolean> fits = new TreeMap<>();
@@ -41,6 +46,7 @@ final class SteadyStates {
                 .flatMap(service -> new Disturbances(service, spec.measure().durationNanos()).passing().stream())
                 .toList();
         this.model = new LoadModel(spec, new Seen());
+        this.declared = all.size() == 1 ? model : new LoadModel(spec, TrialFindings.NOTHING);
         for (Excess excess : model.excesses()) {
             if (isUnrelieved(excess)) {
                 Excess seen = asItRan(excess, spec);
@@ -87,7 +93,9 @@ final class SteadyStates {
 
     /** Returns true if the traffic asks more of a service than it can serve, even if its callers held that back. */
     boolean isBeyondCapacity(Service service) {
-        return model.excesses().stream().anyMatch(excess -> excess.tier().name().equals(service.spec.name()));
+        return Stream.of(model, declared)
+                .flatMap(each -> each.excesses().stream())
+                .anyMatch(excess -> excess.tier().name().equals(service.spec.name()));
     }
 
     /** Returns true if the requests of a service pile up, at it or at one that it waits for. */
@@ -102,7 +110,7 @@ final class SteadyStates {
     Optional<OverloadedCallee> behind(Service service) {
         String name = service.spec.name();
         List<ServiceSpec> tiers = model.excesses().stream().map(Excess::tier).toList();
-        boolean keepsUp = !isBeyondCapacity(service);
+        boolean keepsUp = tiers.stream().noneMatch(tier -> tier.name().equals(name));
         for (ServiceSpec tier : tiers) {
             // If the load has not reached it, what held the load back is a cause of its own.
             if (keepsUp

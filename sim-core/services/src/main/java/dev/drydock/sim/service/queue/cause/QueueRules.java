@@ -241,7 +241,7 @@ public class QueueRules {
     final Term time(Reason reason) {
         Term root = reason.term();
         return switch (reason) {
-            case DELAY -> MessageKind.SPENT.of(root, delay(MessageKind.IN_DELAY.of()));
+            case DELAY -> MessageKind.SPENT.of(root, delay(root));
             case WORK -> MessageKind.SPENT.of(root, withSpeeds(MessageKind.IN_HANDLER.of()));
             case CALLS -> MessageKind.SPENT.of(root, inCalls());
             default -> MessageKind.WAITING.of(root, waitedHere(reason));

@@ -121,6 +121,6 @@ final class RabbitMqRules extends QueueRules {
             return MessageKind.REJECTED.of();
         }
         int limit = spec.redeliveries().orElseThrow();
-        return MessageKind.TOO_OFTEN.of(spec.deliveryLimit().isEmpty() ? MessageKind.BY_DEFAULT.of(limit) : limit);
+        return (spec.deliveryLimit().isEmpty() ? MessageKind.DEFAULT_LIMIT : MessageKind.TOO_OFTEN).of(limit);
     }
 }
