@@ -99,6 +99,7 @@ class MessageCausesTest {
         errors | vanished-broker-down | durable | false / true | rabbitmq: { prefetch: 1, durable: $ }, backlog: 3000, outages: [ { at: 9s, for: 1s } ], consumers: { work: 10ms }
         errors | refused-broker-down | outages | 20s / 1s | rabbitmq: {}, publish: { poisson: 20/s }, outages: [ { at: 9s, for: $ } ], consumers: { work: 10ms }
         errors | expired-busy-consumers | consumers.count | 1 / 4 | rabbitmq: { prefetch: 1, message-ttl: 2s }, publish: { poisson: 20/s }, consumers: { count: $, work: 100ms, faults: [ { at: 5s, for: 1s, crash: s1 } ] }
+        errors | overflow-busy-consumers | max-length | 50 / 500 | rabbitmq: { prefetch: 1, max-length: $ }, publish: { spike: { rate: 2/s, peak: 40/s, at: 9s, for: 5s } }, consumers: { work: 100ms }
         errors | overflow-consumer-crashed | consumers.faults | 30s / 1s | rabbitmq: { prefetch: 1, max-length: 50 }, publish: { poisson: 15/s }, consumers: { count: 2, work: 100ms, faults: [ { at: 5s, for: $, crash: s1 } ] }
         sojourn | slow-consumer | consumers.faults | 20s / 1s | rabbitmq: { prefetch: 1 }, publish: { poisson: 50/s }, consumers: { work: 10ms, faults: [ { at: 5s, for: $, slow: all, factor: 5 } ] }
         """)

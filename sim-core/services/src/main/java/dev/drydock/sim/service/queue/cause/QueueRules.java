@@ -110,12 +110,14 @@ public class QueueRules {
         return Reason.REBALANCE.term();
     }
 
-    /** Returns the rule by which messages were given up, refused or lost, as a detail. */
+    /** Returns the rule by which messages were lost, as a detail. If it ends a wait, it is only a key, for waits without one. */
     protected Term rule(Loss loss, Reason reason) {
-        MessageKind rule = loss == Loss.GIVEN_UP ? MessageKind.DEAD_LETTERS : MessageKind.NO_COPY;
-        return loss == Loss.REFUSED
-                ? MessageKind.NOT_PUBLISHED.of()
-                : rule.of().keyed(waited(reason).key());
+        return switch (loss) {
+            case EXPIRED, OVERFLOW -> Term.NOTHING;
+            case GIVEN_UP -> MessageKind.DEAD_LETTERS.of().keyed(waited(reason).key());
+            case REFUSED -> MessageKind.NOT_PUBLISHED.of();
+            case VANISHED -> MessageKind.NO_COPY.of().keyed(waited(reason).key());
+        };
     }
 
     /** Adds that one consumer is much slower than another, if it is. */
@@ -211,9 +213,10 @@ public class QueueRules {
     }
 
     final Term failed(Loss loss, Reason reason) {
+        Term rule = rule(loss, reason);
         return loss.kind.of(
                 reason.term(),
-                loss.endsAWait() ? waitedHere(reason) : event(reason).with(rule(loss, reason)));
+                loss.endsAWait() ? rule.with(waitedHere(reason)) : event(reason).with(rule));
     }
 
     final Term event(Reason reason) {

@@ -105,12 +105,14 @@ final class RabbitMqRules extends QueueRules {
     @Override
     protected Term rule(Loss loss, Reason reason) {
         return switch (loss) {
+            case EXPIRED -> spec.expiration().isPresent() ? Term.NOTHING.keyed("expiration") : delay(Term.NOTHING);
+            case OVERFLOW -> Term.NOTHING.keyed("max-length", spec.maxLength().orElseThrow());
             case GIVEN_UP -> reason == Reason.POISON ? givenUp(reason).keyed("poison") : givenUp(reason);
             case VANISHED ->
                 reason == Reason.OUTAGE && !spec.durable()
                         ? MessageKind.NOT_DURABLE.of()
                         : MessageKind.NO_COPY.of().keyed("autoAck", true);
-            default -> super.rule(loss, reason);
+            case REFUSED -> super.rule(loss, reason);
         };
     }
 
