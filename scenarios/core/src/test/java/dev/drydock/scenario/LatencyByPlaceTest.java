@@ -164,4 +164,25 @@ class LatencyByPlaceTest {
         assertThat(again.loaded().scenario()).isEqualTo(run.loaded().scenario());
         assertThat(run.loaded().remarks().toString()).contains("a region to itself also applies inside a rack");
     }
+
+    @Test
+    void aRoundTripThatItsMirrorImageReplacesIsNamed() {
+        String matrix = """
+                scenario: Measured
+                duration: 1s
+                network: { regions: { roundTrip: { eu us: 8ms, us eu: %s } } }
+                nodes: { group: { protocol: raft, place: [eu, eu, us] } }
+                """;
+
+        assertThat(ScenarioRun.of(new ScenarioText("a.yaml", matrix.formatted("20ms")))
+                        .loaded()
+                        .remarks())
+                .singleElement()
+                .asString()
+                .contains("roundTrip.eu us", "replaces it");
+        assertThat(ScenarioRun.of(new ScenarioText("a.yaml", matrix.formatted("8000us")))
+                        .loaded()
+                        .remarks())
+                .isEmpty();
+    }
 }

@@ -1,11 +1,13 @@
 package dev.drydock.scenario.remark;
 
+import dev.drydock.scenario.form.Quantity;
 import dev.drydock.scenario.text.Nearest;
 import dev.drydock.scenario.text.Reference;
 import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.network.LinkSpec;
 import dev.drydock.sim.network.Place;
 import dev.drydock.sim.network.Topology;
+import dev.drydock.sim.random.Distribution;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -35,6 +37,7 @@ final class UnusedPlaces implements RemarkRule {
             }
             if (cluster.network().topology() instanceof Topology.Regions regions) {
                 regions(view, ends, regions.withinRegion().keySet());
+                replacedRoundTrips(view, regions);
             } else {
                 places(view, ends);
             }
@@ -99,6 +102,28 @@ final class UnusedPlaces implements RemarkRule {
                         + (view.isSet("nodes.group.place") || view.isSet("workload.clients.place")
                                 ? Nearest.hint(name, known)
                                 : "; name a node such as n1, or give the nodes places in nodes.group.place"));
+    }
+
+    /** A measured matrix has each pair twice, and only the last of the two counts. */
+    private static void replacedRoundTrips(VariantView view, Topology.Regions regions) {
+        List<String> names = regions.regions();
+        for (int from = 0; from < names.size(); from++) {
+            for (int to = 0; to < names.size(); to++) {
+                String key = "network.regions.roundTrip." + names.get(from) + " " + names.get(to);
+                Distribution used = regions.oneWay().get(from).get(to);
+                boolean isReplaced = from != to
+                        && view.text(key)
+                                .map(Quantity.DURATION::parse)
+                                .filter(nanos -> Math.round(used.mean()) != nanos / 2)
+                                .isPresent();
+                if (isReplaced) {
+                    view.remarkOnDropped(
+                            key,
+                            "another entry for these two regions replaces it",
+                            "give each pair once, or both directions under oneWay");
+                }
+            }
+        }
     }
 
     private static void regions(VariantView view, List<End> ends, Set<String> diagonal) {

@@ -63,6 +63,9 @@ public final class NearbyFiles {
         } catch (IOException unreadable) {
             return "";
         }
+        if (!Files.exists(missing) && names.contains(String.valueOf(missing.getFileName()))) {
+            return "; it is a link whose target does not exist";
+        }
         Optional<String> near = nearest(String.valueOf(missing.getFileName()), names);
         if (near.isPresent()) {
             return "; did you mean '" + missing.resolveSibling(near.get()) + "'?";
