@@ -85,7 +85,7 @@ class RunFolderPageTest {
 
     @Test
     void files() throws IllegalAccessException {
-        List<String> files = new ArrayList<>();
+        List<String> files = new ArrayList<>(List.of(".drydock.files"));
         for (Class<?> type : List.of(RunFolder.class, LiveFiles.class)) {
             for (Field name : type.getFields()) {
                 if (name.getType() == String.class) {

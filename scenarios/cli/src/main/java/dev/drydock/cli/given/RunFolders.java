@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Checks output folders before a long run starts. */
@@ -25,11 +24,11 @@ public final class RunFolders {
 
     /** Throws an exception if the folder is not writable, or if files of these kinds would replace one of the user's. */
     public static void checkFree(RunFolder folder, Collection<RunFile> kinds) {
-        refuse(inTheWay(folder, kinds));
+        OwnFiles.refuse(inTheWay(folder, kinds));
     }
 
-    /** Like {@link #checkFree}, but returns the user's file. Leaves the folder unchanged. */
-    public static Optional<Path> inTheWay(RunFolder folder, Collection<RunFile> kinds) {
+    /** Like {@link #checkFree}, but returns the user's files. Leaves the folder unchanged. */
+    public static List<Path> inTheWay(RunFolder folder, Collection<RunFile> kinds) {
         try (PendingFolder probe = PendingFolder.in(folder, warning -> {})) {
             probe.files().write("probe", out -> out.write(new byte[PROBE]));
             return probe.inspect(own -> own.inTheWay(kinds));
@@ -37,13 +36,6 @@ public final class RunFolders {
             FullDisk.check(folder.path(), e.getCause());
             throw new InputException(e.getMessage() + "; choose another folder with --out");
         }
-    }
-
-    /** Throws an exception if a file of the user is in the way. */
-    public static void refuse(Optional<Path> inTheWay) {
-        inTheWay.ifPresent(file -> {
-            throw new InputException(OwnFiles.whyKept(file) + "; move it, or choose another folder with --out");
-        });
     }
 
     /**

@@ -15,6 +15,7 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.FileTree;
 import dev.drydock.record.files.LiveFiles;
+import dev.drydock.record.files.OwnFiles;
 import dev.drydock.record.files.PendingFolder;
 import dev.drydock.record.files.RunFile;
 import dev.drydock.record.files.RunFolder;
@@ -107,9 +108,7 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
         List<RunFile> written = copies
                 ? List.of(RunFile.REPORT, RunFile.COMPARISON, RunFile.SIMULATED)
                 : List.of(RunFile.REPORT, RunFile.COMPARISON);
-        RunFolders.inTheWay(folder, written).ifPresent(file -> {
-            throw PendingFolder.clash(file);
-        });
+        OwnFiles.refuse(RunFolders.inTheWay(folder, written), "and repeat the command");
 
         LiveComparison comparison;
         try (PendingFolder files = PendingFolder.in(folder, warning -> Console.warn(spec.commandLine(), warning))) {

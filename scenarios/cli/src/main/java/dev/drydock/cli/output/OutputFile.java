@@ -214,7 +214,7 @@ public final class OutputFile {
                 && text.contains(CHECKSUM)
                 && (checksum < 0 || !text.equals(withChecksum(text.substring(0, checksum))));
         if (isEdited || !(text.isBlank() || kind.begins(text))) {
-            throw refusal("a new file or an earlier " + kind.noun + " as Drydock wrote it, but " + file
+            throw refusal("a new file or an earlier " + kind.noun + " of Drydock's, but " + file
                     + (isEdited ? " has been edited" : " contains something else")
                     + "; choose another name, or remove that file");
         }

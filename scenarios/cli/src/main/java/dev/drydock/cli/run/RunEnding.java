@@ -138,7 +138,7 @@ record RunEnding(
             folder = origin.complete(record, files.files(), place).keep(files, record.interrupted());
             if (!folder.equals(home)
                     && RunHead.of(home).filter(there -> !there.interrupted()).isPresent()) {
-                results.note("The complete run in " + home.path() + " was kept.");
+                results.note("The complete run in " + home.path() + " was kept; this one is in " + folder.path() + ".");
             }
         } catch (RecordFileException e) {
             if (!answered) {

@@ -1,11 +1,11 @@
 package dev.drydock.cli.run;
 
-import dev.drydock.cli.given.RunFolders;
 import dev.drydock.cli.terminal.Interruption;
 import dev.drydock.cli.terminal.ProgressLine;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.Reuse;
+import dev.drydock.record.files.OwnFiles;
 import dev.drydock.record.files.RecordFileException;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.files.TrialFiles;
@@ -83,7 +83,7 @@ final class RunStore implements AutoCloseable {
             throw new InputException(options.store.given().orElseThrow() + " needs stored trials. Those of a program"
                     + " are stored only if it runs in virtual time, and nodes.program.files lists its files");
         }
-        RunFolders.refuse(home.inTheWay(options.store.shard().map(shard -> home.shard(shard.number(), shard.count()))));
+        OwnFiles.refuse(home.inTheWay(options.store.shard().map(shard -> home.shard(shard.number(), shard.count()))));
         boolean reuses = keepsTrials && others != null && !options.store.restart;
         String attempt = options.store
                 .shard()
@@ -285,7 +285,7 @@ final class RunStore implements AutoCloseable {
     /** Writes the trials of the last run, which is a complete shard, and returns their file. */
     Path write(Shard shard) {
         Path file = home.shard(shard.number(), shard.count());
-        RunFolders.refuse(home.inTheWay(Optional.of(file)));
+        OwnFiles.refuse(home.inTheWay(Optional.of(file)));
         try {
             last.spare(file);
             last.write(file);

@@ -111,14 +111,15 @@ class UsersFilesTest {
     @Test
     void aClashIsRefusedBeforeAnythingIsWritten() throws IOException {
         Path times = write("out/times.csv", "3ms\n5ms\n");
+        Path history = write("out/history.edn", "mine");
         write("service.yaml", service("out/times.csv"));
 
         Done done = drydock("run @service.yaml --out @out --no-report");
 
         assertThat(done.status()).isEqualTo(Exit.WRONG_INPUT);
-        assertThat(done.err()).contains(times + " was not written by Drydock");
+        assertThat(done.err()).contains(history + " was not written by Drydock", times.toString());
         assertThat(done.out()).isEmpty();
-        assertThat(times.getParent().toFile().list()).containsExactly("times.csv");
+        assertThat(times.getParent().toFile().list()).containsExactlyInAnyOrder("times.csv", "history.edn");
     }
 
     @Test
@@ -277,5 +278,20 @@ class UsersFilesTest {
                         Stream.ofNullable(each.list()).flatMap(Stream::of).map(name -> each.getName() + "/" + name))
                 .filter(name -> name.matches(pattern))
                 .toList();
+    }
+
+    @Test
+    void aSecondRunKeepsItsInputAlthoughRunsUseThatName() throws IOException {
+        Path input = write("out/history.csv", "3ms\n5ms\n");
+        Path trace = write("out/trace.jsonl", "mine");
+        write("service.yaml", service("out/history.csv"));
+
+        for (int run = 1; run <= 2; run++) {
+            assertThat(drydock("run @service.yaml --out @out --no-report").status())
+                    .isZero();
+        }
+
+        assertThat(input).hasContent("3ms\n5ms\n");
+        assertThat(trace).hasContent("mine");
     }
 }

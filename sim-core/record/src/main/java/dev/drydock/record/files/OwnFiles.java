@@ -1,5 +1,6 @@
 package dev.drydock.record.files;
 
+import dev.drydock.protocol.InputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -9,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -86,18 +88,35 @@ public final class OwnFiles {
     }
 
     /** Like the other method, for all names of these kinds. */
-    public Optional<Path> inTheWay(Collection<RunFile> kinds) {
-        return kinds.stream()
+    public List<Path> inTheWay(Collection<RunFile> kinds) {
+        Stream<Path> files = kinds.stream()
                 .flatMap(kind -> Stream.concat(
                         inPlaceOfFolder(kind.prefix()).stream(),
-                        kind.takenIn(folder).stream().flatMap(name -> inTheWay(name).stream())))
-                .findFirst()
-                .or(this::inPlaceOfList);
+                        kind.takenIn(folder).stream().flatMap(name -> inTheWay(name).stream())));
+        return Stream.concat(files, inPlaceOfList().stream()).distinct().toList();
     }
 
     /** Says why a file that is in the way stays, as the first part of a sentence. */
-    public static String whyKept(Path file) {
+    static String whyKept(Path file) {
         return file + " was not written by Drydock, or has been changed since";
+    }
+
+    /**
+     * Throws an error that names these files of the user, if there are any.
+     *
+     * @param advice follows "move it, "
+     */
+    public static void refuse(List<Path> inTheWay, String advice) {
+        if (!inTheWay.isEmpty()) {
+            String others = inTheWay.stream().skip(1).map(Path::toString).collect(Collectors.joining(", "));
+            throw new InputException(whyKept(inTheWay.getFirst()) + "; move it, " + advice
+                    + (others.isEmpty() ? "" : ". The same goes for " + others));
+        }
+    }
+
+    /** Like the other method, for a command that has the option {@code --out}. */
+    public static void refuse(List<Path> inTheWay) {
+        refuse(inTheWay, "or choose another folder with --out");
     }
 
     /** Returns a file that has the name of the list, and is something else. */

@@ -108,9 +108,7 @@ public final class PendingFolder implements AutoCloseable {
      * @throws RecordFileException if the files cannot be moved
      */
     public void commit(Predicate<String> outdated) {
-        commit(target, outdated, () -> true, file -> {
-            throw clash(file);
-        });
+        commit(target, outdated, () -> true, file -> OwnFiles.refuse(List.of(file), "and repeat the command"));
     }
 
     /**
@@ -159,11 +157,6 @@ public final class PendingFolder implements AutoCloseable {
         BooleanSupplier isSameRun = () -> RunHead.of(new RunFolder(target)).stream()
                 .allMatch(there -> there.fingerprint().equals(fingerprint));
         return commit(target, name -> false, isSameRun, this::warnOf);
-    }
-
-    /** Returns the error for a file of the user that is in the way. */
-    public static InputException clash(Path file) {
-        return new InputException(OwnFiles.whyKept(file) + "; move it, and repeat the command");
     }
 
     private void warnOf(Path file) {

@@ -108,7 +108,7 @@ public record RunFolder(Path path) {
 
     /** Returns a file that Drydock did not write but that has the name of a run's file. */
     public Optional<Path> inTheWay() {
-        return OwnFiles.in(path).inTheWay(RunFile.OF_EVERY_RUN);
+        return OwnFiles.in(path).inTheWay(RunFile.OF_EVERY_RUN).stream().findFirst();
     }
 
     /**

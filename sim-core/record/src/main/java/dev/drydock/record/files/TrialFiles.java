@@ -89,18 +89,18 @@ public record TrialFiles(RunFolder folder) {
     }
 
     /**
-     * Returns a file of the user that keeps a run from storing its trials.
+     * Returns the files of the user that keep a run from storing its trials.
      *
      * @param shard the file of the shard to be written; empty for a whole run
      */
-    public Optional<Path> inTheWay(Optional<Path> shard) {
+    public List<Path> inTheWay(Optional<Path> shard) {
         Stream<Path> folders = Stream.concat(Stream.of(folder.file(UNFINISHED)), shard.map(Path::getParent).stream());
         // Other runs may create and remove the folders meanwhile.
         return Stream.concat(
                         folders.filter(each ->
                                 Files.isRegularFile(each) || (Files.isSymbolicLink(each) && !Files.isDirectory(each))),
                         shard.filter(file -> Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !isOwn(file)).stream())
-                .findFirst();
+                .toList();
     }
 
     private static boolean isOwn(Path file) {

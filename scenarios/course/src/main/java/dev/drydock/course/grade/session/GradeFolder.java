@@ -75,11 +75,10 @@ public record GradeFolder(Points points, Path path, Consumer<String> warnings) {
     }
 
     private static void checkFree(PendingFolder pending, Collection<String> names) {
-        Optional<Path> other = pending.inspect(own ->
-                names.stream().flatMap(name -> own.inTheWay(name).stream()).findFirst());
-        if (other.isPresent()) {
-            throw new InputException(OwnFiles.whyKept(other.get()) + "; move it, or choose another folder with --out");
-        }
+        OwnFiles.refuse(pending.inspect(own -> names.stream()
+                .flatMap(name -> own.inTheWay(name).stream())
+                .distinct()
+                .toList()));
     }
 
     /** Replaces the report. */
