@@ -15,12 +15,16 @@ public record FaultBand(String what, long fromNanos, long untilNanos, Disruption
                 what,
                 fromNanos,
                 untilNanos,
-                Disruption.of(Disruption.Target.OTHER, what.split("[0-9(]", 2)[0].trim(), ""));
+                Disruption.of(Disruption.Target.OTHER, kindIn(what), ""));
     }
 
-    /** Returns its kind, such as {@code crash}, without what it hit and how it ended. */
+    /** Returns its description up to the first number or bracket, as a label. Rules use its {@link #disruption}. */
     public String kind() {
-        return disruption.kind();
+        return kindIn(what);
+    }
+
+    private static String kindIn(String what) {
+        return what.split("[0-9(]", 2)[0].trim();
     }
 
     /** Returns true for a task of the operator, which is no fault. */

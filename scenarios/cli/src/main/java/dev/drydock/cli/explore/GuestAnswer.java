@@ -120,7 +120,7 @@ final class GuestAnswer {
     private void count(TrialRecord record, History history) {
         schedules++;
         events += record.events();
-        record.faults().forEach(band -> faults.merge(band.kind(), 1L, Long::sum));
+        record.faults().forEach(band -> faults.merge(band.kind().replace(":", ""), 1L, Long::sum));
         record.verdicts().stream()
                 .filter(verdict -> GuestStory.tells(verdict.name()) && verdict.status() == Verdict.Status.HELD)
                 .forEach(verdict -> held.merge(verdict.name(), 1L, Long::sum));
