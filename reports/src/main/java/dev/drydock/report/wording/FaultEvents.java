@@ -28,7 +28,7 @@ public final class FaultEvents {
         String who = fault.nodes().isEmpty() ? "" : Words.listed(fault.nodes(), "and");
         boolean one = fault.nodes().size() == 1;
         String restart = who + (one ? " restarts." : " restart.");
-        return switch (who.isEmpty() ? "" : fault.disruption().kind()) {
+        return switch (who.isEmpty() ? "" : fault.kind()) {
             case Disruption.CRASH -> List.of(who + (one ? " crashes." : " crash."), restart);
             case Disruption.HALT -> List.of(who + (one ? " halts." : " halt."), restart);
             case Disruption.PAUSE ->
