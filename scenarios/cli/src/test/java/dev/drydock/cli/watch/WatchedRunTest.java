@@ -261,7 +261,7 @@ class WatchedRunTest {
         return names != null && Stream.of(names).anyMatch(name -> name.startsWith("run-"));
     }
 
-    /** Returns the hash of each file, without the times at which it ran. */
+    /** Returns the hash of each file, without the times at which it ran and the checksum that covers them. */
     private static Map<String, Integer> contents(Path run) throws IOException {
         Map<String, Integer> contents = new TreeMap<>();
         try (Stream<Path> all = Files.walk(run)) {
@@ -269,7 +269,9 @@ class WatchedRunTest {
                 String text = Files.isDirectory(each) ? "" : Files.readString(each, StandardCharsets.ISO_8859_1);
                 contents.put(
                         run.relativize(each).toString(),
-                        text.replaceAll("\"(startedAt|wallMillis)\".*|(Started|Took)</dt><dd>[^<]*", "")
+                        text.replaceAll(
+                                        "\"(startedAt|wallMillis)\".*|(Started|Took)</dt><dd>[^<]*|written \\S+ report.html",
+                                        "")
                                 .hashCode());
             }
         }

@@ -76,7 +76,7 @@ public sealed interface Topology {
                 Distribution betweenZones,
                 Distribution betweenRacks,
                 Distribution withinRack) {
-            this(name, regions, oneWay, betweenZones, betweenRacks, withinRack, Map.of());
+            this(name, regions, oneWay, betweenZones, betweenRacks, withinRack, Collections.emptyMap());
         }
 
         @Override

@@ -26,7 +26,7 @@ record FileList(SortedMap<String, Entry> files) {
 
     /**
      * Files that are listed without a checksum, and known by their {@link FileSignatures}. So a run renews a record that is
-     * damaged or that the Java API wrote, equal runs have equal lists, and gigabytes of trials are not read again.
+     * damaged or that the Java API wrote, and gigabytes of trials are not read again.
      */
     static final List<String> SIGNED = List.of(RunFolder.RUN, RunFolder.LATENCIES, RunFolder.STORED_TRIALS);
 

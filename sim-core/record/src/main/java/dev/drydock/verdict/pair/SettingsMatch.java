@@ -2,6 +2,7 @@ package dev.drydock.verdict.pair;
 
 import dev.drydock.record.VariantNames;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -66,7 +67,10 @@ public final class SettingsMatch {
             List<String> gone = onlyIn(a, b, key);
             List<String> added = onlyIn(b, a, key);
             replaced.put(
-                    key, gone.size() == 1 && added.size() == 1 ? Map.of(gone.getFirst(), added.getFirst()) : Map.of());
+                    key,
+                    gone.size() == 1 && added.size() == 1
+                            ? Collections.singletonMap(gone.getFirst(), added.getFirst())
+                            : Collections.emptyMap());
         });
         return replaced;
     }
