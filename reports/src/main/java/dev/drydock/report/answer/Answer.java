@@ -53,17 +53,23 @@ public record Answer(String text, List<String> notices, List<String> rest) {
         Selection chosen = Selection.of(question);
         FindingWords words = new FindingWords(question, chosen, beside);
 
-        List<String> sentences = new ArrayList<>();
+        StringBuilder text = new StringBuilder();
         List<String> notices = new ArrayList<>();
         List<String> details = new ArrayList<>();
         for (Finding finding : words.told()) {
             List<String> all = words.of(finding);
-            (finding.kind() == Kind.WARNING || finding.kind() == Kind.MODEL_LIMIT ? notices : sentences)
-                    .add(all.getFirst());
+            if (finding.kind() == Kind.WARNING || finding.kind() == Kind.MODEL_LIMIT) {
+                notices.add(all.getFirst());
+            } else if (words.isAttached(finding)) {
+                text.setLength(text.length() - 1);
+                text.append(all.getFirst());
+            } else {
+                text.append(text.isEmpty() ? "" : " ").append(all.getFirst());
+            }
             details.addAll(all.subList(1, all.size()));
         }
         return new Answer(
-                sentences.isEmpty() ? EndingWords.sentence(run).orElse("") : String.join(" ", sentences),
+                text.isEmpty() ? EndingWords.sentence(run).orElse("") : text.toString(),
                 notices,
                 Stream.concat(details.stream(), chosen.rest().stream().flatMap(each -> words.of(each).stream()))
                         .toList());

@@ -15,6 +15,7 @@ import dev.drydock.verdict.Blame;
 import dev.drydock.verdict.Delay;
 import dev.drydock.verdict.Finding;
 import dev.drydock.verdict.HeldAutoscaler;
+import dev.drydock.verdict.Losses;
 import dev.drydock.verdict.Variants;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,13 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
                 .toList();
     }
 
+    /** Returns true if the result states just these losses, so that the cause is the end of that sentence. */
+    boolean endsTheResult() {
+        return followsItsVariants()
+                && finding.explanation().orElseThrow() instanceof Blame blame
+                && blame.losses().isPresent();
+    }
+
     private boolean followsItsVariants() {
         return after.filter(
                         result -> result.variants().size() == finding.variants().size())
@@ -50,8 +58,8 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
                 ? ""
                 : what(blame)
                         + (finding.weight() >= NEARLY_ALL
-                                ? " because "
-                                : finding.weight() > 0.5 ? " mostly because " : " most often because ");
+                                ? (endsTheResult() ? ", because " : " because ")
+                                : finding.weight() > 0.5 ? ", mostly because " : ", most often because ");
         Optional<String> held = HeldAutoscaler.beside(cause, blame.variant()).map(this::obstacle);
         Optional<String> relief = blame.relief()
                 .map(other -> against(blame.variant(), other.variant()) + CauseWords.title(cause) + " fall from "
@@ -72,12 +80,20 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
 
     private String what(Blame blame) {
         CauseSummary cause = blame.cause();
-        return followsItsVariants() && blame.losses().isPresent()
-                ? "that was"
+        return endsTheResult()
+                ? ""
                 : blame.losses()
-                        .filter(any -> after.isEmpty())
+                        .filter(any -> after.isEmpty() && !isRanked(blame.variant()))
                         .map(LeftOutWords::clause)
                         .orElse(new CauseWords(run).things(cause.of()) + " " + CauseWords.verb(cause));
+    }
+
+    /** A ranking states the losses of its variants itself. */
+    private boolean isRanked(VariantRecord variant) {
+        return run.comparing() != null
+                && Variants.summary(variant, run.comparing().measure())
+                        .flatMap(value -> new Losses(value.measure()).of(variant))
+                        .isPresent();
     }
 
     private String obstacle(CauseSummary held) {
@@ -107,9 +123,7 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
 
     private Stream<String> clauses(Delay delay) {
         Cause cause = delay.part().cause();
-        String share = delay.share() >= NEARLY_ALL
-                ? "nearly all"
-                : delay.share() > 0.5 ? "most" : Math.round(100 * delay.share()) + " %";
+        String share = delay.share() > 0.5 ? "most" : Math.round(100 * delay.share()) + " %";
         String spent =
                 after.isPresent() ? share + " of it was spent " : who(delay) + " spent " + share + " of their time ";
         return Stream.concat(

@@ -122,7 +122,7 @@ public final class FailureAnswer {
                         .map(Expectation::grounds)
                         .findFirst()
                         .map(grounds -> switch (grounds.cause()) {
-                            case LOST -> ", because losses count against it";
+                            case LOST, UNANSWERED -> ": losses count against it";
                             case BACKLOG -> "";
                             case LATE ->
                                 ": " + Quantities.format(grounds.mean().value(), Measure.Unit.SHARE)

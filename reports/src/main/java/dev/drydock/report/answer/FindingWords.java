@@ -53,8 +53,7 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
                         finding,
                         CheckAnswer.of(
                                 run, Questions.checks(run), chosen.results().size() == 1));
-            case CAUSE ->
-                new CauseAnswer(run, finding, where(finding), explained().filter(any -> isMain(finding))).sentences();
+            case CAUSE -> cause(finding).sentences();
             case BOTTLENECK -> bottleneck(finding);
             case DISK_LOSS ->
                 said(
@@ -63,8 +62,9 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
                                 + " before the failure, which is therefore no evidence of a bug in the protocol");
             case NO_STEADY_STATE ->
                 List.of(
-                        continues(finding)
-                                ? "That case has no steady state."
+                        continues(finding) && !where(finding).isEmpty()
+                                ? (finding.variants().size() == 1 ? "That case has" : "Those cases have")
+                                        + " no steady state."
                                 : Words.sentence(CurveAnswer.overloadedEnds(run, finding.variants())
                                                 .orElseGet(() -> where(finding))
                                         + "there is no steady state"));
@@ -151,8 +151,17 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
         return chosen.results().getFirst().equals(result);
     }
 
-    private boolean isMain(Finding cause) {
-        return chosen.cause().equals(Optional.of(cause));
+    private CauseAnswer cause(Finding cause) {
+        return new CauseAnswer(
+                question.run(),
+                cause,
+                where(cause),
+                explained().filter(any -> chosen.cause().equals(Optional.of(cause))));
+    }
+
+    /** Returns true if the words of a finding take the place of the full stop before them. */
+    boolean isAttached(Finding finding) {
+        return finding.kind() == Finding.Kind.CAUSE && cause(finding).endsTheResult();
     }
 
     /** Returns the findings of the answer in their order: a cause follows the result that it explains. */
@@ -169,7 +178,7 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
     private boolean continues(Finding finding) {
         List<Finding> told = told();
         int place = told.indexOf(finding);
-        if (place < 1 || finding.variants().size() == question.run().variants().size()) {
+        if (place < 1) {
             return false;
         }
         Finding before = told.get(place - 1);
@@ -183,7 +192,18 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
     }
 
     private String where(Finding finding) {
-        return continues(finding) ? "there, " : new SettingWords(question.run()).with(finding.variants());
+        // The references of a ranking need not be told from its variants.
+        RunRecord run =
+                question.asks(Finding.Kind.RANKING) && question.variants().containsAll(finding.variants())
+                        ? question.run().withVariants(question.variants())
+                        : question.run();
+        if (finding.variants().size() == run.variants().size()) {
+            return "";
+        }
+
+        return continues(finding)
+                ? (finding.kind().role() == Finding.Role.CAUSE ? "there, " : "in that case, ")
+                : new SettingWords(run).with(finding.variants());
     }
 
     private List<String> said(Finding finding, String clause) {
@@ -221,8 +241,7 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
                 .map(Bottleneck::load)
                 .findFirst()
                 .orElse(finding.subject() + " cannot keep up");
-        return said(
-                finding, (finding.variants().size() == question.run().variants().size() ? "overloaded: " : "") + load);
+        return said(finding, (where(finding).isEmpty() ? "overloaded: " : "") + load);
     }
 
     private List<String> losses(Finding finding) {

@@ -22,6 +22,7 @@ import dev.drydock.verdict.Question;
 import dev.drydock.verdict.Ranking;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -81,13 +82,19 @@ final class Questions {
         return new Question(run, values(run, measures), measures, isChosen(run), all, all);
     }
 
-    /** Returns the losses of a single variant if they are many, or else the first of the usual measures. */
+    /** Returns the losses of a single variant if they are many, or else the first of the usual measures, those that are 0 last. */
     private static List<Measure> mostTelling(RunRecord run) {
         Optional<Measure> lost = LeftOut.lost(run.variants().getFirst())
                 .filter(out -> run.variants().size() == 1 && out.share() > LeftOut.MANY)
                 .map(out -> out.summary().measure());
         // The outage of a group says more, and its cause has the losses.
-        return Stream.concat(lost.filter(any -> Variants.isOfServices(run)).stream(), measures(run).stream())
+        return Stream.concat(
+                        lost.filter(any -> Variants.isOfServices(run)).stream(),
+                        measures(run).stream()
+                                .sorted(Comparator.comparing(measure -> Variants.summary(
+                                                run.variants().getFirst(), measure.name())
+                                        .filter(each -> each.max() > 0)
+                                        .isEmpty())))
                 .limit(1)
                 .toList();
     }

@@ -112,9 +112,7 @@ class EndingsTest {
 
         assertThat(endings(run)).isNotEmpty().allMatch(Ending::fails);
         assertThat(RunOutcome.word(run)).isEqualTo("Failed.");
-        assertThat(Answer.of(run).orElseThrow())
-                .startsWith("Failed: the group ")
-                .contains("stays out: its disk is on");
+        assertThat(Answer.of(run).orElseThrow()).startsWith("The group ").contains("stays out: its disk is on");
         assertThat(endings(drained("network", back))).isEmpty();
     }
 
@@ -147,7 +145,7 @@ class EndingsTest {
         RunRecord run = containers(orchestrator, "", "", "{ at: 10s, update: web, with: { exits: { after: 50s } } }");
 
         assertEnds(run, State.CRASHING, true);
-        assertThat(Answer.of(run).orElseThrow()).startsWith("Failed: the new version of web ");
+        assertThat(Answer.of(run).orElseThrow()).startsWith("The new version of web ");
     }
 
     @ParameterizedTest

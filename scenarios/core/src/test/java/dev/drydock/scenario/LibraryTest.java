@@ -141,7 +141,10 @@ class LibraryTest {
                 .run();
 
         String answer = Answer.of(run).orElseThrow();
-        int words = answer.split(" ", -1).length;
+        // Signs such as % and = are no words.
+        int words = (int) Stream.of(answer.split(" ", -1))
+                .filter(word -> word.matches(".*\\w.*"))
+                .count();
         WORDS.add(words);
         assertThat(words).as("words of: %s", answer).isLessThanOrEqualTo(60);
         Selection findings = Answer.selection(run);

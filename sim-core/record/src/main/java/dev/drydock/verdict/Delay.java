@@ -27,7 +27,7 @@ public record Delay(
     /** From this share of the time on, a wait says more than the work itself, which the user has set. */
     private static final double LONG_WAIT = 0.25;
 
-    /** Operations that took less than this share of an outage did not wait through it. */
+    /** The time of the slowest operations stands for an outage if the shorter is at least this share of the longer. */
     private static final double OF_OUTAGE = 0.25;
 
     /** A variant's latency is clearly lower if it is at most this share of the other's. */
@@ -92,7 +92,7 @@ public record Delay(
     public boolean explains(Measure other) {
         return other.equals(measure)
                 && (isOutage(measure)
-                        ? time.nanos(band()) >= OF_OUTAGE * mean()
+                        ? Math.min(time.nanos(band()) / mean(), mean() / time.nanos(band())) >= OF_OUTAGE
                         : measure.is(Traits.Kind.LATENCY)
                                 && band() == TimeSpent.Band.of(measure)
                                 && (measure.name().startsWith(time.measure() + ".")

@@ -60,6 +60,8 @@ public record Finding(
         SHORT_TRIALS(Role.OVERTURNS),
         /** A check held, but on weak evidence. */
         WEAK_PASS(Role.OVERTURNS),
+        /** Disks lied, but lost no write. */
+        UNTESTED_LIES(Role.OVERTURNS),
         NOT_REPEATABLE(Role.OVERTURNS),
         FAULTS_OVER_IN_WARMUP(Role.OVERTURNS),
         FAULT_BEGAN_IN_WARMUP(Role.OVERTURNS),
@@ -67,11 +69,10 @@ public record Finding(
         BIASED_BOUND(Role.OVERTURNS),
         /** A part of the scenario had no effect; the subject is the text of the warning. */
         WARNING(Role.OVERTURNS),
+        MEMBER_BEHIND(Role.CAVEAT),
         /** Some operations waited much longer than the outage, which any answer ends. */
         SLOW_OPERATIONS(Role.CAVEAT),
-        MEMBER_BEHIND(Role.CAVEAT),
-        /** Disks lied, but lost no write. */
-        UNTESTED_LIES(Role.CAVEAT),
+
         /** A service or group that the result is not about has no steady state. */
         OTHER_BACKLOG(Role.CAVEAT),
         /** Likewise, it lost many requests. */

@@ -45,9 +45,12 @@ public record Selection(List<Finding> results, Optional<Finding> cause, List<Fin
         results.removeAll(rest);
         List<Finding> causes = having(all, Role.CAUSE);
         Optional<Finding> cause = causes.stream().findFirst();
+        // The cause of a boundary lies beyond it, and so does not speak for the points within.
+        boolean apart = results.stream().anyMatch(each -> each.kind() == Kind.BOUNDARY);
         List<Finding> others = all.stream()
                 .filter(each -> each.kind().role().compareTo(Role.CAUSE) > 0)
-                .filter(each -> cause.filter(main -> covers(main, each)).isEmpty())
+                .filter(each ->
+                        apart || cause.filter(main -> covers(main, each)).isEmpty())
                 .sorted(Comparator.comparing(Finding::kind).thenComparingDouble(each -> -each.weight()))
                 .toList();
         int kept = Math.max(

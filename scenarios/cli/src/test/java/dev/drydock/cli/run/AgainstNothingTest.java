@@ -7,10 +7,12 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.Traits;
 import dev.drydock.record.Verdict;
+import dev.drydock.verdict.Finding;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,7 +54,9 @@ class AgainstNothingTest {
         assertThat(run.expectations()).isNotEmpty().noneMatch(each -> each.startsWith("HELD"));
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.json().path("asExpected").booleanValue()).isFalse();
-        assertThat(run.answer()).containsAnyOf("Failed: ", "Not checked: ");
+        assertThat(Stream.concat(run.findings().results().stream(), run.findings().caveats().stream()))
+                .extracting(Finding::kind)
+                .containsAnyOf(Finding.Kind.FAILURE, Finding.Kind.NOT_CHECKED);
         assertThat(run.text()).doesNotContain("Passed");
         assertThat(run.page()).doesNotContain("Passed");
         assertThat(run.junit()).contains("<failure");
@@ -66,7 +70,8 @@ class AgainstNothingTest {
                 "errors < 1%, lost < 1%, goodput > 0/s, " + everyLatency(true));
 
         assertThat(run.answer())
-                .startsWith("Failed: errors < 1% was not met: 100 %, counting the requests that were never answered.");
+                .startsWith("The expectation errors < 1% was not met")
+                .containsOnlyOnce("100 % of the requests were never answered");
     }
 
     @Test
@@ -116,7 +121,7 @@ class AgainstNothingTest {
 
         assertThat(run.expectations()).hasSize(3).noneMatch(each -> each.startsWith("HELD"));
         assertThat(run.answer())
-                .startsWith("Failed: clients made no progress")
+                .startsWith("Clients made no progress")
                 .contains("100 % of the operations were given up");
     }
 

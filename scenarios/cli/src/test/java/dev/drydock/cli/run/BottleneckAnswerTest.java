@@ -32,10 +32,10 @@ class BottleneckAnswerTest {
     }
 
     @Test
-    void itBeginsWithTheArithmeticAlsoForAStoredRun() {
+    void itHasTheArithmeticAlsoForAStoredRun() {
         Answered run = run(TIERS);
 
-        assertThat(run.answer()).startsWith("Overloaded: store gets 51/s from web and can serve 50/s. ");
+        assertThat(run.answer()).contains("Overloaded: store gets 51/s from web and can serve 50/s. ");
         assertThat(Answer.of(run.run(), Optional.empty())).contains(run.answer());
     }
 
@@ -58,14 +58,14 @@ class BottleneckAnswerTest {
     @Test
     void aFailedExpectationIsFollowedByTheCause() {
         assertThat(run(TIERS + "expect: [ p99(sojourn) < 1ms ]").answer())
-                .startsWith("Failed: ")
+                .contains("(expected: less than 1 ms)")
                 .contains("store gets 51/s from web and can serve 50/s");
     }
 
     @Test
     void aSweepNamesTheVariantThatComesClosest() {
         assertThat(run(TIERS + "sweep: { services.store.work: [10ms, 25ms, 50ms] }")
-                        .answer())
+                        .text())
                 .contains("With work = 25ms, store gets 51/s from web and can serve 40/s.");
     }
 
@@ -88,7 +88,7 @@ class BottleneckAnswerTest {
                 """;
         List<String> find = List.of("--find", "catchUp < 5s", "--over", "queues.jobs.consumers.count=1..8");
 
-        assertThat(Answered.by(folder, "run", scenario, find.toArray()).answer())
+        assertThat(Answered.by(folder, "run", scenario, find.toArray()).text())
                 .contains(
                         "has no boundary that could be shown",
                         "With count = 1, the consumers never catch up at this rate.",
@@ -105,7 +105,7 @@ class BottleneckAnswerTest {
                         expect: [ catchUp < 5s ]
                         queues: { jobs: { rabbitmq: { prefetch: 1 }, backlog: 300, publish: { constant: 60/s }, consumers: { count: 3, work: 20ms } } }
                         """).answer())
-                .endsWith("Not checked: catchUp < 5s; the trials are too short to tell: add --set duration=10s.");
+                .endsWith("Not checked: catchUp < 5s. The trials are too short to tell: add --set duration=10s.");
     }
 
     @Test

@@ -29,7 +29,8 @@ class CureAnswersTest {
                 sweep: { services.api.traffic.load: [10%, 40%, 75%] }
                 """);
 
-        assertThat(run.answer()).contains("was idle (balancer.policy); with jsq, that falls to");
+        assertThat(run.cause().key()).isEqualTo("balancer.policy");
+        assertThat(run.why()).containsPattern("With jsq, the time .* falls");
     }
 
     /** The crash and the return each cause one rebalance. */
@@ -46,7 +47,7 @@ class CureAnswersTest {
                     consumers: { count: 2, work: 5ms, faults: [ { at: 5s, for: 20s, crash: s2 } ] }
                 """);
 
-        assertThat(run.answer()).contains("sessionTimeout is 8 s").doesNotContain("joined or left");
+        assertThat(run.answer()).contains("sessionTimeout: 8s").doesNotContain("joined or left");
     }
 
     @Test
@@ -58,7 +59,8 @@ class CureAnswersTest {
                   jobs: { rabbitmq: {}, publish: { poisson: 150/s }, consumers: { work: 10ms, groups: [ { count: 2 }, { count: 1, speed: 0.4 } ] } }
                 """);
 
-        assertThat(run.answer()).contains("the slowest consumer gets 33", "is 2.5 times slower than the fastest");
+        assertThat(run.answer()).contains("the slowest consumer gets 33");
+        assertThat(run.why()).contains("is 2.5 times slower");
     }
 
     @Test

@@ -68,7 +68,7 @@ class FindTest {
                 + boundary.estimate().text() + " (95 % interval "
                 + boundary.meets().text() + " to " + boundary.breaks().text() + ").";
         assertThat(found.status()).isZero();
-        assertThat(found.answer()).isEqualTo(answer);
+        assertThat(found.answer()).startsWith(answer);
         assertThat(found.text()).startsWith("A test\n" + answer).contains("undecided", "Found.");
         assertThat(found.page()).contains("holds up to", "Found.");
         assertThat(found.json().at("/search/series/0/boundaries/0/meets/number").doubleValue())
@@ -135,7 +135,7 @@ class FindTest {
         Answered found = find(STEADY, "sojourn.p50 < 1h", COUNT + "=2..3", "--trials", 20);
 
         assertThat(found.answer())
-                .contains("holds from " + COUNT + " = 3 on", "limited by a growing backlog (no steady state at 2).");
+                .contains("holds from " + COUNT + " = 3 on", "limited by a growing backlog. With count = 2, ");
         assertThat(found.text()).contains("broken: no steady state");
     }
 
@@ -155,9 +155,10 @@ class FindTest {
                         .meets()
                         .number())
                 .isBetween(0.4, 0.55);
-        assertThat(alone.answer())
-                .containsPattern("^[^A]*, limited by lost requests \\(.* % of the requests failed at ")
-                .containsPattern("Although it holds with share = .*% of the requests failed");
+        assertThat(alone.answer()).contains(", limited by lost requests.");
+        assertThat(alone.findings().caveats())
+                .singleElement()
+                .satisfies(lost -> assertThat(lost.weight()).isBetween(0.35, 0.5));
         assertThat(both.run().search().series().getFirst().result()).isEqualTo(Result.MET_NOWHERE);
         assertThat(both.text()).contains("broken: errors < 10%");
     }

@@ -29,7 +29,7 @@ class ForgettingDisksTest {
         Answered run = run("{ at: 1s, crash: follower, wipe: true, for: 100ms }");
 
         assertThat(run.answer())
-                .containsPattern("lost its whole disk \\(at 1.0 s\\), trial 1 ended with a member \\d+ entries behind");
+                .containsPattern("lost its whole disk \\(at 1.0 s\\), and a member ended \\d+ entries behind");
         assertThat(run.mean("messagesPerOperation")).isLessThan(10);
     }
 

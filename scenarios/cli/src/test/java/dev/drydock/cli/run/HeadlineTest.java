@@ -62,7 +62,7 @@ class HeadlineTest {
 
         assertThat(run.answer()).startsWith("The 99th percentile of the sojourn time in jobs was");
         assertThat(run.text()).contains("jobs: Lag, max");
-        assertThat(run.answer()).contains("number of duplicates in jobs was", "number of dead letters in jobs was 1");
+        assertThat(run.text()).contains("handled again", "jobs: Duplicates", "jobs: Dead letters");
     }
 
     @Test
@@ -75,7 +75,7 @@ class HeadlineTest {
                   failed: { rabbitmq: {}, outages: [ { at: 0s } ] }
                 """);
 
-        assertThat(run.answer()).contains("number of refused messages in failed was 1");
+        assertThat(run.why()).contains("number of refused messages in failed was 1");
     }
 
     @Test
@@ -111,7 +111,7 @@ class HeadlineTest {
                     balancer: { policy: random, discovery: { etcd: { ttl: 3s } } }
                 """);
 
-        assertThat(run.answer()).contains("In db, a dead server was listed for");
+        assertThat(run.why()).contains("In db, a dead server was listed for");
     }
 
     @Test
@@ -138,7 +138,7 @@ class HeadlineTest {
     }
 
     @Test
-    void aLatencyComesAfterTheShareThatItLeavesOut() {
+    void aLatencyComesWithTheShareThatItLeavesOut() {
         String scenario = "duration: 10s\nmeasure: { trials: 2 }\n"
                 + service(
                         "200/s",
@@ -148,9 +148,9 @@ class HeadlineTest {
         Answered accepted = run(scenario + "expect: [sojourn.p99 < 300ms, errors > 90%, overloaded = 100%]");
 
         assertThat(alone.answer())
-                .matches("Failed: sojourn.p99 < 300ms was not met: .*, but 9\\d.\\d % of the requests failed.*");
+                .matches("The expectation sojourn.p99 < 300ms was not met: .* 9\\d.\\d % of the requests failed.*");
         assertThat(run(scenario + "answer: sojourn.p99").answer())
-                .matches("9\\d.\\d % of the requests failed because .*\\. The 99th .*, counting successes only\\..*");
+                .matches("Counting successes only, the 99th .*\\. 9\\d.\\d % of the requests failed because .*");
         assertThat(alone.measure("sojourn.p99").path("leftOut").doubleValue()).isGreaterThan(0.9);
         assertThat(alone.status()).isEqualTo(1);
         assertThat(accepted.expectations().findFirst().orElseThrow())
@@ -170,11 +170,9 @@ class HeadlineTest {
                 "duration: 5s\nmeasure: { trials: 3 }\n"
                         + service("300/s", servers + "balancer: { policy: [random, round-robin] }"));
 
-        assertThat(swept.answer())
-                .endsWith("s1 gets 50 % (150/s) and can serve 100/s: there is no steady state, and latencies"
-                        + " measure the length of the run.");
+        assertThat(swept.answer()).endsWith("s1 gets 50 % (150/s) and can serve 100/s. There is no steady state.");
         assertThat(swept.text()).contains("each 2 trials of 5 s to 10 s", " s ↑");
-        assertThat(compared.answer()).contains("have no steady state").doesNotContain("lowest");
+        assertThat(compared.answer()).contains("no steady state").doesNotContain("lowest");
         assertThat(compared.text()).doesNotContain("p = ", "1 ★");
     }
 
@@ -188,7 +186,7 @@ class HeadlineTest {
     }
 
     @Test
-    void aMeanIsCalledAMeanAndTheWorstTrialIsNamed() {
+    void aMeanHasItsIntervalAndTheWorstTrialIsNamed() {
         Answered run =
                 run("duration: 6s\nmeasure: { warmup: 1s, trials: 8 }\n" + RAFT + "answer: [outage, linearizable]\n"
                         + "workload: { arrivals: { poisson: 100/s"
@@ -196,10 +194,12 @@ class HeadlineTest {
                         + "faults: [ { at: 3s, crash: leader } ]");
 
         assertThat(run.answer())
-                .matches("The longest outage was \\d+ ms on average \\(95 % interval \\d+ to \\d+ ms\\) and "
-                        + Math.round(run.measure("outage").path("max").doubleValue() / 1e6)
-                        + " ms in the worst of 8 trials\\. Every history was linearizable.* operations in 8"
-                        + " trials\\)\\. The slowest 1 % .* electionTimeout .*");
+                .matches(
+                        "The longest outage was \\d+ ms \\(95 % interval \\d+ to \\d+ ms\\)\\. Most of it .* Every history was linearizable.*");
+        assertThat(run.cause().key()).isEqualTo("electionTimeout");
+        assertThat(run.why())
+                .contains(Math.round(run.measure("outage").path("max").doubleValue() / 1e6)
+                        + " ms in the worst of 8 trials");
     }
 
     @Test
@@ -210,7 +210,7 @@ class HeadlineTest {
 
         assertThat(run.mean("unavailability")).isGreaterThan(2e9);
         assertThat(run.mean("outage")).isLessThan(1e7);
-        assertThat(run.answer()).contains("; there was always a leader.").doesNotContain("outage");
+        assertThat(run.answer()).contains("latency").doesNotContain("outage");
         assertThat(run.mean("operations.refused")).isPositive().isEqualTo(run.mean("operations.failed"));
         assertThat(run.mean("lost.operations")).isZero();
         assertThat(run.text()).doesNotContain("Failed");
@@ -244,9 +244,9 @@ class HeadlineTest {
 
         assertThat(run.answer())
                 .startsWith(
-                        "On average over 2 trials, the 99th percentile of the write latency was 20.0 ms with latency ="
-                                + " 5ms and 200 ms with 50ms; maxPending does not change it.")
-                .endsWith("(network.latency); with latency = 5ms, that falls to 10.0 ms.");
+                        "The 99th percentile of the write latency was 20.0 ms with latency = 5ms and 200 ms with 50ms.");
+        assertThat(run.cause().key()).isEqualTo("network.latency");
+        assertThat(run.why()).contains("maxPending does not change it.", "With latency = 5ms, ", "to 10.0 ms.");
     }
 
     @Test
@@ -261,9 +261,8 @@ class HeadlineTest {
                         + " network.latency: [1ms, 2ms] }");
 
         assertThat(run.text())
-                .containsPattern(
-                        "recovers in 2\\.\\d+ s .*no leader for \\d+ ms; clients waited for their timeout of 2 s");
-        assertThat(run.answer()).containsIgnoringCase("clients waited for their own timeout of 2 s");
+                .containsPattern("recovers in 2\\.\\d+ s .*no leader for \\d+ ms; clients waited for their timeout");
+        assertThat(run.cause().key()).isEqualTo("workload.timeout");
     }
 
     @Test
@@ -290,7 +289,7 @@ class HeadlineTest {
             expect: [firstLeader < 2s]
             """);
 
-        assertThat(run.answer()).contains("there was no leader within 3 s (expected: less than 2 s)");
+        assertThat(run.answer()).contains("There was no leader within 3 s (expected: less than 2 s)");
     }
 
     @Test
@@ -391,7 +390,7 @@ class HeadlineTest {
         Answered dead = run(scenario + "faults: [ { at: 2s, crash: all } ]");
 
         assertThat(healed.mean("outage")).isBetween(6e9, 7.5e9);
-        assertThat(dead.answer()).startsWith("Failed: an outage lasted to the end");
+        assertThat(dead.answer()).startsWith("An outage lasted to the end");
     }
 
     @Test
@@ -406,7 +405,7 @@ class HeadlineTest {
             """);
 
         assertThat(run.answer())
-                .contains("In api, 100 % of the requests failed because they went to s1")
+                .contains("In api, 100 % of the requests failed because")
                 .endsWith("The backlog of db kept growing.");
     }
 
@@ -421,8 +420,8 @@ class HeadlineTest {
             """);
 
         assertThat(run.answer())
-                .startsWith("Failed: 100 % of the requests failed")
-                .endsWith("In api, 100 % of the requests failed or were never answered.");
+                .startsWith("100 % of the requests failed")
+                .endsWith("In api, 100 % of the requests failed.");
     }
 
     @Test
@@ -446,8 +445,8 @@ class HeadlineTest {
                 "run",
                 Files.writeString(folder.resolve("typo.yaml"), "scenario: a\n" + scenario.replace("0.60}'", "0.66}'")));
 
-        assertThat(run.answer()).startsWith("Failed: with prequal");
-        assertThat(stored.answer()).startsWith("Failed: with prequal");
+        assertThat(run.answer()).startsWith("With prequal");
+        assertThat(stored.answer()).startsWith("With prequal");
         assertThat(mistyped.status()).isEqualTo(2);
         assertThat(mistyped.err()).contains("an expectation must apply to some variant");
     }
@@ -478,7 +477,7 @@ class HeadlineTest {
             faults: [ { at: 2s, slowDisk: all, factor: 1500, for: 2s } ]
             """);
 
-        assertThat(run.answer()).contains("but the 99th percentile of the write latency was");
+        assertThat(run.answer()).contains("outlasted the outage: the 99th percentile of the write latency was");
     }
 
     @Test
@@ -501,6 +500,6 @@ class HeadlineTest {
                         "servers: { groups: [ { count: 1, speed: 1.4 }, { count: 1, speed: 0.4 } ] },"
                                 + " balancer: { policy: [round-robin, random, least-outstanding] }"));
 
-        assertThat(run.answer()).contains("there is no steady state").doesNotContain("too few");
+        assertThat(run.answer()).contains("no steady state").doesNotContain("too few");
     }
 }

@@ -33,7 +33,7 @@ class MessageAnswersTest {
                 """.formatted(STUCK));
 
         assertThat(run.answer())
-                .contains("counting the messages that were never handled", "maxAttempts")
+                .contains("messages were never handled", "maxAttempts")
                 .doesNotContain("request");
         assertThat(run.text()).contains("Never handled").doesNotContain("Requests");
         assertThat(run.page()).contains("Messages in flight");
@@ -87,7 +87,7 @@ class MessageAnswersTest {
                 answer: lag.max
                 """);
 
-        assertThat(run.answer()).contains("sessionTimeout is 9 s");
+        assertThat(run.answer()).contains("sessionTimeout: 9s");
     }
 
     @Test
@@ -103,7 +103,8 @@ class MessageAnswersTest {
                     consumers: { count: 4, work: 10ms }
                 """);
 
-        assertThat(run.answer()).contains("no steady state", "popular keys");
+        assertThat(run.answer()).contains("no steady state", "one partition gets 100 %");
+        assertThat(run.why()).contains("popular keys");
     }
 
     /** Returns the messages that were never handled for a cause, or the time that the slowest spent on it. */
@@ -123,9 +124,9 @@ class MessageAnswersTest {
 
     @ParameterizedTest
     @CsvSource({
-        "one-slow-consumer,  sojourn,    prefetch,       prefetch is 250,        2, 0",
-        "poison-message,     unfinished, poison,         maxAttempts is not set, 2, 3",
-        "autoscaling-by-lag, sojourn,    busy-consumers, each of 3 partitions,   0, 1"
+        "one-slow-consumer,  sojourn,    prefetch,       prefetch: 250,          2, 0",
+        "poison-message,     unfinished, poison,         maxAttempts: not set,   2, 3",
+        "autoscaling-by-lag, sojourn,    busy-consumers, partitions: 3,          0, 1"
     })
     void theCureOfAReadyMadeScenarioRemovesTheCauseThatIsNamed(
             String scenario, String measure, String cause, String words, int ill, int cured) {

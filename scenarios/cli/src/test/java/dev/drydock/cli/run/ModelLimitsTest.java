@@ -36,7 +36,7 @@ class ModelLimitsTest {
     }
 
     @Test
-    void aPipeAndThePageGetAllAndOneScreenTheFirstTwo() throws IOException {
+    void aPipeAndThePageGetAllAndOneScreenTheGravest() throws IOException {
         Path scenario = Files.writeString(folder.resolve("three.yaml"), SCENARIO);
         Path out = folder.resolve("run");
 
@@ -44,9 +44,7 @@ class ModelLimitsTest {
         assertThat(Files.readString(out.resolve("report.html")))
                 .contains("Model limit (jobs): The broker takes no time", "Kubernetes 1.34, RabbitMQ 4.2.5");
         assertThat(limits(Done.inTerminal(80, 24, "run", scenario, "--out", out, "--no-report")))
-                .satisfiesExactly(
-                        first -> assertThat(first).contains("All of work counts"),
-                        second -> assertThat(second).contains("Threads share cores"));
+                .satisfiesExactly(first -> assertThat(first).contains("All of work counts"));
     }
 
     @Test

@@ -136,7 +136,9 @@ class OneScreenTest {
         String failing = API.replace("count: 4", "count: 2, faults: [ { sinkhole: s1 } ]");
 
         assertThat(screen("run", failing))
-                .containsPattern("No expectations\\. All 4 checks held, but \\d+\\.\\d % of the requests failed\\.");
+                .containsPattern("(?s)\\d+\\.\\d % of the requests failed .*No expectations\\. All 4 checks held\\.");
+        assertThat(Done.drydock("report", out(), "--full").out())
+                .containsPattern("All 4 checks held, but \\d+\\.\\d % of the requests failed\\.");
         assertThat(screen("run", failing + "expect: [errors < 90%]\n")).contains("all 4 checks held.");
         assertThat(screen("run", API)).contains("All 4 checks held.");
     }
@@ -205,5 +207,21 @@ class OneScreenTest {
         assertThat(page.substring(0, page.indexOf("</header>"))).contains("Raft with 3 nodes");
         assertThat(page)
                 .contains("loses 0.2% of the messages", "<details class=\"fold\"><summary><h2 id=\"measures\">");
+    }
+
+    @Test
+    void aComparisonThatFailsStillShowsItsRankingsAndBeginsWithItsWinner() throws IOException {
+        String screen = screen("compare", """
+        duration: 12s
+        network: { latency: 20ms..30ms }
+        nodes: { group: { protocol: raft, count: 3 } }
+        workload: { arrivals: { poisson: 10/s } }
+        faults: [ { at: 5s, crash: leader, for: 4s } ]
+        measure: { trials: 3 }
+        expect: [ linearizable, outage < 1s ]
+        sweep: { nodes.raft.electionTimeout: [1s..2s, 300ms..600ms], workload.timeout: [2s, 250ms, 50ms] }
+        """, "--by", "workload.timeout", "--measure", "outage");
+
+        assertThat(screen).containsSubsequence("vs. the best", "vs. the best", "\n\nBest by longest outage");
     }
 }

@@ -31,7 +31,7 @@ class OverloadedGroupTest {
     void aFailureSaysSoToo() {
         assertThat(Answered.by(folder, "run", GROUP, "--set", "expect=[p50(write) < 1ms]")
                         .answer())
-                .startsWith("Failed: ")
+                .containsAnyOf("(expected: ", "was not met")
                 .contains("there is no steady state");
     }
 

@@ -37,7 +37,7 @@ class PlugInMeasureTest {
                 Answered.by(folder, "run", SERVICE.formatted("first") + "expect: [ looks < 5/s ]", "--plugin", plugin);
 
         assertThat(run.mean("looks")).as("without the warm-up").isEqualTo(10);
-        assertThat(run.answer()).isEqualTo("Failed: the rate of looks was 10/s instead of less than 5/s.");
+        assertThat(run.answer()).isEqualTo("The rate of looks was 10/s (expected: less than 5/s).");
         assertThat(run.text()).containsPattern("Looks at servers +10/s");
         assertThat(run.page()).contains("Looks at servers", "Servers looked at per second.");
         assertThat(Done.drydock("list", "measures", "--plugin", plugin).out())

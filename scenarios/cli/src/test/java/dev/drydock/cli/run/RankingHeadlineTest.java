@@ -55,7 +55,7 @@ class RankingHeadlineTest {
 
         assertThat(run.answer())
                 .matches(
-                        "least-outstanding loses 5\\d.\\d % of the requests, against 33.3 % at best\\. Of the other variants, .*");
+                        "round-robin and weighted-round-robin .*33.3 %.* least-outstanding loses 5\\d.\\d % of the requests\\.[^%]*");
     }
 
     @Test
@@ -70,7 +70,7 @@ class RankingHeadlineTest {
                                         + " [ { at: 0s, sinkhole: s1 } ] }"));
 
         assertThat(run.answer())
-                .matches("least-outstanding loses 5\\d.\\d % of the requests, and round-robin loses 33.3 %\\..*")
+                .matches("round-robin ranks first.*33.3 %.* least-outstanding loses 5\\d.\\d % of the requests\\.[^%]*")
                 .doesNotContain("lowest", "worse");
         assertThat(run.json().at("/comparisons/0/winner").isNull()).isTrue();
         assertThat(run.json().at("/comparisons/0/ranking/0/name").asString()).isEqualTo("round-robin");
@@ -147,7 +147,7 @@ class RankingHeadlineTest {
 
         assertThat(run.answer())
                 .startsWith(
-                        "Lowest 99th percentile of the sojourn time: jsq with faults = none; round-robin with faults ="
+                        "Best by 99th percentile of the sojourn time: jsq with faults = none; round-robin with faults ="
                                 + " sinkhole. Variants that lose more requests are ranked last: with faults = sinkhole,"
                                 + " jsq loses 45.0 % and round-robin loses 25.0 %.");
     }
@@ -207,7 +207,7 @@ class RankingHeadlineTest {
         Answered run = compare("duration: 4s\nmeasure: { trials: 3 }\nsweep: { services.api.servers.count: [2, 8] }\n"
                 + service("300/s", TWO_POLICIES));
 
-        assertThat(run.answer()).contains(": no ranking with count = 2;", "without a steady state");
+        assertThat(run.answer()).contains(": no ranking with count = 2;", "With count = 2, there is no steady state");
     }
 
     @Test

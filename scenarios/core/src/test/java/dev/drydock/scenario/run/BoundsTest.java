@@ -131,7 +131,7 @@ class BoundsTest {
     @Test
     void theFirstLineNamesTheServiceThatBrokeABound() {
         assertThat(Answer.of(run(TWO, "errors < 1%")).orElseThrow())
-                .startsWith("Failed: in admin, ")
+                .startsWith("In admin, ")
                 .contains("instead of less than 1");
     }
 

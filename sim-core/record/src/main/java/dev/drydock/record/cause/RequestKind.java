@@ -84,7 +84,7 @@ public enum RequestKind implements CauseKind {
     WORK(
             "{service}-work",
             "work at {service}|during work at {service}",
-            "on their own work at {service}",
+            "on the work itself at {service}",
             "work",
             CauseTrait.WORK),
     SLOWEST_LEG(
