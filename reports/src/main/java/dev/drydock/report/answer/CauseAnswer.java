@@ -70,7 +70,8 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
                                 + opening
                                 + held.orElse(cause.cause().reason())),
                         held
-                                .map(any -> "with too few replicas, " + opening
+                                .map(any -> "with too few replicas, "
+                                        + (cause.fate() == Fate.HAPPENED ? "" : what(cause) + " because ")
                                         + cause.cause().reason())
                                 .stream(),
                         relief.stream(),
@@ -85,7 +86,11 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
                 : blame.losses()
                         .filter(any -> after.isEmpty() && !isRanked(blame.variant()))
                         .map(LeftOutWords::clause)
-                        .orElse(new CauseWords(run).things(cause.of()) + " " + CauseWords.verb(cause));
+                        .orElse(what(cause));
+    }
+
+    private String what(CauseSummary cause) {
+        return new CauseWords(run).things(cause.of()) + " " + CauseWords.verb(cause);
     }
 
     /** A ranking states the losses of its variants itself. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.answer.Answer;
 import dev.drydock.scenario.run.ScenarioRun;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,8 +26,10 @@ class ContainerAnswersTest {
                 .run();
     }
 
+    /** Returns the answer, followed by the findings under Why. */
     private static String answer(RunRecord run) {
-        return Answer.of(run).orElseThrow().replace('\u00a0', ' ');
+        Answer answer = Answer.to(run, Optional.empty());
+        return answer.text() + " " + String.join(" ", answer.rest());
     }
 
     private static String scaled(String duration, String web, String rest) {
@@ -39,7 +42,7 @@ class ContainerAnswersTest {
                         services: { api: { traffic: { arrivals: { poisson: 45/s } }, work: 10ms, servers: { containers: web, cores: 4 } } }
                         answer: [web.replicas, sojourn.p99]
                         """))
-                .contains("autoscale.cpu", "used up its cpuLimit of 0.2");
+                .contains("autoscale.cpu", "cpuLimit: 0.2");
     }
 
     @Test
@@ -56,7 +59,7 @@ class ContainerAnswersTest {
                         services: { db: { work: 480ms, servers: { cores: 9 }, balancer: { policy: random } } }
                         queues: { jobs: { %s, publish: { constant: 15/s }, consumers: { containers: web, work: 20ms, calls: [ { service: db } ] } } }
                         """.formatted(broker)))
-                .containsPattern("the autoscaler stayed at 3 replicas: CPU use was [78] % against a target of 60 %")
+                .containsPattern("the autoscaler saw CPU use of [78] %")
                 .contains("autoscale." + key);
     }
 
@@ -71,19 +74,19 @@ class ContainerAnswersTest {
         String web = "cpu: 0.01, autoscale: { max: 2, cpu: 60% }";
 
         assertThat(scaled("3m", web, API.formatted(2) + "answer: [web.replicas]"))
-                .contains("above its target", "autoscale.max is 2");
+                .contains("above its target", "autoscale.max: 2");
         assertThat(scaled("3m", web, API.formatted(2).replace("2s", "50ms")))
-                .contains("too long for caller.timeout")
+                .contains("caller.timeout: 50ms")
                 .doesNotContain("autoscaler");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        kubernetes | web: { cpuLimit: 250 } | each requests 250 cores, as much as its cpuLimit, and the largest machine has 2 (cpu, machines.cpu)
-        kubernetes | web: { memory: 9GiB }  | each requests 9 GiB, and the largest machine has 8 GiB (memory, machines.memory)
-        swarm      | web: { cpu: 3 }        | each requests 3 cores, and the largest machine has 2
-        { placement: best-fit } | web: { cpu: 3 }        | each requests 3 cores, and the largest machine has 2
-        kubernetes | big: { cpu: 1.5 }, web: { cpu: 1 } | Insufficient cpu (cpu is 1, machines.cpu is 2)
+        kubernetes | web: { cpuLimit: 250 } | each requests 250 cores, its cpuLimit, but machines have 2 (cpu)
+        kubernetes | web: { memory: 9GiB }  | each requests 9 GiB, but machines have 8 GiB (memory)
+        swarm      | web: { cpu: 3 }        | each requests 3 cores, but machines have 2
+        { placement: best-fit } | web: { cpu: 3 }        | each requests 3 cores, but machines have 2
+        kubernetes | big: { cpu: 1.5 }, web: { cpu: 1 } | Insufficient cpu (machines)
         """)
     void replicasThatFitNowhereAreNotSaidToBeStarting(String orchestrator, String containers, String why) {
         assertThat(answer(run("10s", "count: 1, cpu: 2, memory: 8GiB", orchestrator, containers, API.formatted(5))))
@@ -92,9 +95,9 @@ class ContainerAnswersTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        swarm   | cpu: 0.1       | job.cpuLimit  | and reservations give no weight under Swarm (job.cpuLimit, machines.cpu)
-        compose | cpuShares: 512 | web.cpuShares | with a weight of 1024 against 512 (web.cpuShares, job.cpuLimit)
-        compose | cpuShares: 1024 | job.cpuLimit  | core of m1 (job.cpuLimit, machines.cpu)
+        swarm   | cpu: 0.1       | job.cpuLimit  | and reservations give no weight under Swarm (job.cpuLimit)
+        compose | cpuShares: 512 | web.cpuShares | with a weight of 1,024 against 512 (web.cpuShares)
+        compose | cpuShares: 1024 | job.cpuLimit  | core on m1 (job.cpuLimit)
         """)
     void aNeighbourIsNamedEvenIfTheVariantsAreEqual(String orchestrator, String web, String key, String why) {
         RunRecord run = run(
@@ -104,7 +107,7 @@ class ContainerAnswersTest {
                 "web: { " + web + " }, job: { replicas: 2, idleCpu: 1 }",
                 API.formatted(1) + "sweep: { services.api.caller.timeout: [2s, 3s] }\nanswer: [sojourn.p99]");
 
-        assertThat(answer(run)).contains(". The slowest 1 % of the requests spent", "job took", why);
+        assertThat(answer(run)).contains(". Most of it was spent", "job took", why);
         assertThat(run.variants()
                         .getFirst()
                         .times()

@@ -221,10 +221,10 @@ class CpuUseTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "cpu: 1 | 60% | 5ms, holdsCore: true, calls: [ { service: bank } ] | 2 | stayed at 1 replica: CPU use was \\d+ % against a target of 60 % \\(autoscale.cpu\\), as the threads wait for bank",
-                "cpu: 2 | 60% | 60ms | 1 | stayed at 1 replica: CPU use was \\d+ % against a target of 60 % \\(autoscale.cpu\\), as a replica has only 1 thread \\(servers.cores\\)",
-                "cpu: 0.5, cpuLimit: 0.5 | 95% | 60ms | 4 | stayed at 1 replica: CPU use was \\d+ % against a target of 95 % \\(autoscale.cpu\\), as cpuLimit \\(500m\\) caps it",
-                "cpu: 0.1, cpuLimit: 0.1 | 80% | 150ms | 4 | added few replicas at a time: CPU use was \\d+ % against a target of 80 %, as cpuLimit \\(100m\\) caps it"
+                "cpu: 1 | 60% | 5ms, holdsCore: true, calls: [ { service: bank } ] | 2 | saw CPU use of \\d+ %, as the threads wait for bank \\(autoscale.cpu: 60%\\)",
+                "cpu: 2 | 60% | 60ms | 1 | saw CPU use of \\d+ %, as servers.cores gives a replica 1 thread",
+                "cpu: 0.5, cpuLimit: 0.5 | 95% | 60ms | 4 | saw CPU use of \\d+ %, as a cpuLimit of 0.5 caps it",
+                "cpu: 0.1, cpuLimit: 0.1 | 80% | 150ms | 4 | added few replicas at a time, with CPU use capped at \\d+ % \\(cpuLimit\\)"
             })
     void theAnswerSaysWhatHidTheLoadFromTheAutoscaler(String cpu, String target, String work, int threads, String why) {
         String bank = work.contains("bank")

@@ -72,7 +72,8 @@ class ProbesUnderLoadTest {
         String text = OVERLOAD.formatted("orchestrator: kubernetes, containers: { web: { " + LIVENESS + " } }");
         ScenarioText scenario = new ScenarioText("test", text);
 
-        assertThat(Answer.of(ScenarioRun.of(scenario).run()).orElseThrow()).contains("restarts by probes");
+        assertThat(Answer.of(ScenarioRun.of(scenario).run()).orElseThrow())
+                .contains("restarted", "probes.liveness.queued");
         assertThat(Answer.of(ScenarioRun.of(scenario, "nodes.containers.web.probes.queued=false")
                                 .run())
                         .orElseThrow())

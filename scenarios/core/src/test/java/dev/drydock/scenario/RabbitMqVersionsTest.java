@@ -9,6 +9,7 @@ import dev.drydock.report.answer.Answer;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.ScenarioText;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -195,8 +196,9 @@ class RabbitMqVersionsTest {
                 .run();
 
         assertThat(Answer.of(run).orElseThrow().replace('\u00a0', ' '))
-                .contains("without a delivery-limit", "a nack does not count")
+                .contains("delivery-limit: not set")
                 .doesNotContain("too few");
+        assertThat(String.join(" ", Answer.to(run, Optional.empty()).rest())).contains("a nack does not count");
         assertThat(run.systems()).containsEntry("RabbitMQ", "3.12, 4.0 and 4.3");
     }
 

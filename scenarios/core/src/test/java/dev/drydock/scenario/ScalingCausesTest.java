@@ -14,6 +14,7 @@ import dev.drydock.scenario.text.ScenarioText;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,7 +67,7 @@ class ScalingCausesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 10, new pods fit on no machine", "6, 2, autoscale.max is 2"})
+    @CsvSource({"2, 10, new pods fit on no machine", "6, 2, autoscale.max: 2"})
     void theAnswerSaysWhatKeptTheAutoscalerFromHelping(int machines, int max, String words, @TempDir Path folder) {
         RunRecord run = ScenarioRun.of(new ScenarioText("x.yaml", """
                 scenario: x
@@ -83,7 +84,10 @@ class ScalingCausesTest {
 
         RunFolder.create(folder.resolve("run")).write(run);
 
-        assertThat(Answer.of(run).orElseThrow()).containsSubsequence(words, "; as a result, caller.timeout");
+        assertThat(Answer.of(run).orElseThrow()).contains(words);
+        assertThat(Answer.to(run, Optional.empty()).rest())
+                .anyMatch(sentence ->
+                        sentence.startsWith("With too few replicas, requests") && sentence.contains("timed out"));
         assertThat(Answer.of(RunFolder.open(folder.resolve("run")).read())).isEqualTo(Answer.of(run));
     }
 

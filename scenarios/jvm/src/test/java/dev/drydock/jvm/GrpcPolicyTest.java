@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.protocol.guest.GuestFailure;
+import dev.drydock.record.Checks;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
@@ -17,6 +18,7 @@ import dev.drydock.scenario.run.RunProgress;
 import dev.drydock.scenario.run.Runner;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.verdict.Variants;
 import dev.example.balancer.OwnProvider;
 import dev.example.balancer.OwnRoundRobin;
 import java.io.IOException;
@@ -335,7 +337,11 @@ class GrpcPolicyTest {
     void stateThatLeaksIsSaidBesideTheAnswer() {
         assertThat(Answer.of(own("nothing").run()).orElseThrow()).endsWith("Trial 1 ran twice with the same events.");
         try {
-            assertThat(Answer.of(own("leak").run()).orElseThrow())
+            RunRecord leaking = own("leak").run();
+            assertThat(Answer.of(leaking).orElseThrow()).contains("ran twice had different events");
+            assertThat(Variants.verdict(leaking.variants().getFirst(), Checks.REPEATABLE)
+                            .orElseThrow()
+                            .detail())
                     .contains("first differed in the choices of the balancer");
         } finally {
             System.clearProperty(OwnProvider.class.getName());

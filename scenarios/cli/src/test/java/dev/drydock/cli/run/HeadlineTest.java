@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.cli.Done;
 import dev.drydock.record.Measures;
+import dev.drydock.record.TimeSpent;
+import dev.drydock.report.answer.Answer;
+import dev.drydock.verdict.Delay;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -501,5 +505,29 @@ class HeadlineTest {
                                 + " balancer: { policy: [round-robin, random, least-outstanding] }"));
 
         assertThat(run.answer()).contains("no steady state").doesNotContain("too few");
+    }
+
+    @Test
+    void eachTimeoutIsBlamedOnceAndOnlyForItsOwnVariant() {
+        Answered run = run("duration: 10s\nmeasure: { trials: 3 }\nanswer: outage\n" + RAFT
+                + "workload: { arrivals: { poisson: 50/s } }\nfaults: [ { at: 2s, crash: leader } ]\n"
+                + "sweep: { workload.timeout: [2s, 4s] }");
+
+        assertThat(run.cause().variants()).containsExactly(run.run().variants().getLast());
+        assertThat(run.answer() + Answer.to(run.run(), Optional.empty()).notices())
+                .containsOnlyOnce("workload.timeout")
+                .contains("(workload.timeout: 4s)");
+    }
+
+    @Test
+    void aMeanIsExplainedByAllRequestsAndByAWaitRatherThanTheWork() {
+        Answered run = run(
+                "duration: 60s\nmeasure: { trials: 3 }\nanswer: sojourn.mean\n"
+                        + service(
+                                "100/s",
+                                "work: { exponential: 50ms }, servers: { count: 3, cores: 8 }, balancer: { policy: round-robin, maxconn: 2 }"));
+
+        assertThat(run.cause().key()).isEqualTo("balancer.maxconn");
+        assertThat(((Delay) run.cause().explanation().orElseThrow()).band()).isEqualTo(TimeSpent.Band.ALL);
     }
 }

@@ -132,7 +132,7 @@ class BoundsTest {
     void theFirstLineNamesTheServiceThatBrokeABound() {
         assertThat(Answer.of(run(TWO, "errors < 1%")).orElseThrow())
                 .startsWith("In admin, ")
-                .contains("instead of less than 1");
+                .contains("expected: less than 1");
     }
 
     @Test

@@ -28,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -154,22 +155,21 @@ class OwnCausesTest {
                 """;
         RunRecord run = ScenarioRun.of(new ScenarioText("x.yaml", scenario)).run();
 
-        assertThat(Answer.of(run).orElseThrow())
-                .contains("never handled")
-                .containsOnlyOnce("consumer_timeout is 120 s");
+        assertThat(Answer.of(run).orElseThrow()).contains("never handled").containsOnlyOnce("consumer_timeout: 120s");
     }
 
     @Test
     void variantsAreToldApartByTheirCause() throws IOException {
-        assertThat(answer("sweep={gate.locked: [0, 47, 40]}"))
-                .endsWith("With locked = 47, visitors failed because =the gate was locked; with locked = 0, visitors at"
-                        + " a <locked> gate fall from 4.70 % to 0.");
+        assertThat(told(run("sweep={gate.locked: [0, 47, 40]}")))
+                .contains(
+                        "at 47. There, visitors failed because =the gate was locked.",
+                        "With locked = 0, visitors at a <locked> gate fall from 4.70 % to 0.");
     }
 
     @Test
     void aVariantThatOnlyTradesOneCauseForAnotherIsNoCure() throws IOException {
-        assertThat(answer("sweep={gate: {shut: {locked: 50}, open: {locked: 0, full: 48}}}"))
-                .contains("With gate = shut, visitors failed because")
+        assertThat(told(run("sweep={gate: {shut: {locked: 50}, open: {locked: 0, full: 48}}}")))
+                .contains("with shut. There, visitors failed because")
                 .doesNotContain("fall from");
     }
 
@@ -198,10 +198,10 @@ class OwnCausesTest {
 
     @Test
     void anotherFaultThatLosesRequestsInItsOwnWayIsNoCure() {
-        assertThat(Answer.of(faults("frozen: [ { at: 5s, pause: s2 } ]")).orElseThrow())
-                .contains("which was frozen")
+        assertThat(told(faults("frozen: [ { at: 5s, pause: s2 } ]")))
+                .contains("frozen server")
                 .doesNotContain("fall from");
-        assertThat(Answer.of(faults("none: []")).orElseThrow()).contains("fall from");
+        assertThat(told(faults("none: []"))).contains("fall from");
     }
 
     @Test
@@ -227,8 +227,8 @@ class OwnCausesTest {
         RunRecord shorter = ScenarioRun.of(new ScenarioText("x.yaml", scenario.formatted("pause")))
                 .run();
 
-        assertThat(Answer.of(another).orElseThrow()).doesNotContain("fall from");
-        assertThat(Answer.of(shorter).orElseThrow()).contains("fall from");
+        assertThat(told(another)).doesNotContain("fall from");
+        assertThat(told(shorter)).contains("fall from");
     }
 
     @Test
@@ -307,8 +307,8 @@ class OwnCausesTest {
                 sweep={services.api.servers.count: [3, 30]}
                 measure.confidence=""";
 
-        assertThat(answer(crowded + "80%")).contains("fall from");
-        assertThat(answer(crowded + "99.9%")).contains("because").doesNotContain("fall from");
+        assertThat(told(run(crowded + "80%"))).contains("fall from");
+        assertThat(told(run(crowded + "99.9%"))).contains("because").doesNotContain("fall from");
     }
 
     @Test
@@ -331,5 +331,11 @@ class OwnCausesTest {
                 .contains("1,,visitor,turnedAway,locked,visitors at a <locked> gate,'=the gate was locked,gate.locked,"
                         + "failed,40,0.04,0,2");
         assertThat(Files.readString(stored.file(RunFolder.TIMES))).contains("\n1,api,request,sojourn,");
+    }
+
+    /** Returns the answer, followed by the findings under Why. */
+    private static String told(RunRecord run) {
+        Answer answer = Answer.to(run, Optional.empty());
+        return answer.text() + " " + String.join(" ", answer.rest());
     }
 }

@@ -22,6 +22,7 @@ import dev.drydock.report.answer.Answer;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.Setting;
+import dev.drydock.verdict.Finding;
 import dev.drydock.verdict.RunVerdict;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -137,8 +138,9 @@ class RepeatedTrialTest {
         RunRecord run = scenario((host, boot) -> host.send(SECOND, "x".repeat(100) + " boot " + boot))
                 .run();
 
-        assertThat(Answer.of(run).orElseThrow())
-                .containsPattern("Trial 1 ran twice and first differed in message \\d+, from n1 to n2 at 0.100 s.$");
+        assertThat(Answer.selection(run).caveats()).extracting(Finding::kind).contains(Finding.Kind.NOT_REPEATABLE);
+        assertThat(repeatable(run).orElseThrow().detail())
+                .containsPattern("trial 1 ran twice and first differed in message \\d+, from n1 to n2 at 0.100 s");
         assertThat(repeatable(run).orElseThrow().detail()).contains("xx boot 1', and then '...xx", "xx boot 2'");
         assertThat(RunVerdict.status(run)).isEqualTo(Verdict.Status.UNDECIDED);
         assertThat(RunVerdict.isAsExpected(run)).isTrue();

@@ -33,7 +33,7 @@ final class KafkaRules extends QueueRules {
         return switch (reason) {
             case LOAD, BACKLOG -> {
                 Term full = busy(reason).with(MessageKind.ONE_EACH.of());
-                yield consumers < all || hasRoom(reason)
+                yield consumers < all || (hasRoom(reason) && !inContainers())
                         ? super.waited(reason)
                         : inContainers() ? full.keyed("partitions", spec.partitions()) : consumers(full);
             }
