@@ -2,6 +2,7 @@ package dev.drydock.report.answer;
 
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Bottleneck;
+import dev.drydock.record.Checks;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.Measure;
@@ -69,7 +70,17 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
                                                 .orElseGet(() -> where(finding))
                                         + "there is no steady state"));
             case LEFT_OUT, OTHER_LOSSES -> losses(finding);
-            case NO_VALUE -> said(finding, "no trial has a value for " + subject);
+            case NO_VALUE ->
+                said(
+                        finding,
+                        "no trial has a value for "
+                                + Words.listed(
+                                        run.answer().stream()
+                                                .filter(name -> !Checks.EXPECTABLE.contains(name)
+                                                        && Variants.measure(run, name)
+                                                                .isEmpty())
+                                                .toList(),
+                                        "or"));
             case NOT_CHECKED ->
                 List.of("Not checked: "
                         + Words.few(finding.variants().stream()

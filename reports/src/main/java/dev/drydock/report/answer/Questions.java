@@ -109,7 +109,9 @@ final class Questions {
         return (run.answer().isEmpty() ? Stream.concat(checks.stream(), measured.stream()) : run.answer().stream())
                 .map(name -> checks.contains(name)
                         ? Finding.of(Kind.CHECKS, "", run.variants())
-                        : Finding.of(measured.contains(name) ? Kind.VALUE : Kind.NO_VALUE, name, run.variants()))
+                        : measured.contains(name)
+                                ? Finding.of(Kind.VALUE, name, run.variants())
+                                : Finding.of(Kind.NO_VALUE, "", run.variants()))
                 .toList();
     }
 

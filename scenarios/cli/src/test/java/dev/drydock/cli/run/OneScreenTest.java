@@ -211,16 +211,24 @@ class OneScreenTest {
 
     @Test
     void aComparisonThatFailsStillShowsItsRankingsAndBeginsWithItsWinner() throws IOException {
-        String screen = screen("compare", """
-        duration: 12s
+        String screen = screen(
+                "compare",
+                """
         network: { latency: 20ms..30ms }
         nodes: { group: { protocol: raft, count: 3 } }
         workload: { arrivals: { poisson: 10/s } }
         faults: [ { at: 5s, crash: leader, for: 4s } ]
-        measure: { trials: 3 }
         expect: [ linearizable, outage < 1s ]
         sweep: { nodes.raft.electionTimeout: [1s..2s, 300ms..600ms], workload.timeout: [2s, 250ms, 50ms] }
-        """, "--by", "workload.timeout", "--measure", "outage");
+        """,
+                "--by",
+                "workload.timeout",
+                "--measure",
+                "outage",
+                "--set",
+                "duration=12s",
+                "--trials",
+                3);
 
         assertThat(screen).containsSubsequence("vs. the best", "vs. the best", "\n\nBest by longest outage");
     }

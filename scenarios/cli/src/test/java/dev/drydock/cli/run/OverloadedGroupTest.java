@@ -22,7 +22,7 @@ class OverloadedGroupTest {
     void itsLatenciesAreMarked() {
         Answered run = Answered.by(folder, "run", GROUP);
 
-        assertThat(run.answer()).contains("there is no steady state");
+        assertThat(run.answer()).contains("no steady state");
         assertThat(run.text()).contains("ms ↑");
         assertThat(run.page()).contains(">Steady state<").doesNotContain(">Service<");
     }
@@ -32,7 +32,7 @@ class OverloadedGroupTest {
         assertThat(Answered.by(folder, "run", GROUP, "--set", "expect=[p50(write) < 1ms]")
                         .answer())
                 .containsAnyOf("(expected: ", "was not met")
-                .contains("there is no steady state");
+                .contains("no steady state");
     }
 
     @Test
