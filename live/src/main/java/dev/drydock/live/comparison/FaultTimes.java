@@ -20,7 +20,7 @@ final class FaultTimes {
     /**
      * One fault.
      *
-     * @param what its kind, such as {@code crash}
+     * @param what the first word of its label, such as {@code crash}
      * @param leaderlessNanos total time without a leader until the next fault began
      */
     record AfterFault(String what, long atNanos, long leaderlessNanos) {}
@@ -54,7 +54,7 @@ final class FaultTimes {
                     .filter(gap -> gap.fromNanos() >= from && gap.fromNanos() < until)
                     .mapToLong(Gap::nanos)
                     .sum();
-            faults.add(new AfterFault(first.get(i).kind(), from, leaderless));
+            faults.add(new AfterFault(first.get(i).kind().split(" ", 2)[0], from, leaderless));
         }
         return faults;
     }
