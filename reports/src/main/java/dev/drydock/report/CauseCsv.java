@@ -7,6 +7,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.TimeSpent;
 import dev.drydock.record.VariantRecord;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
@@ -23,6 +24,7 @@ final class CauseCsv {
         write(
                 run,
                 List.of("fate", "perTrial", "share", "standardError", "trials"),
+                List.of(),
                 variant -> variant.causes().stream().map(CauseCsv::cells),
                 out);
     }
@@ -32,22 +34,29 @@ final class CauseCsv {
         write(
                 run,
                 List.of("medianNanos", "slowestNanos"),
+                List.of("meanNanos"),
                 variant -> variant.times().stream()
                         .flatMap(time -> time.parts().stream().map(part -> cells(time, part))),
                 out);
     }
 
+    /** @param later columns that follow the swept numbers, so that those of earlier versions keep their places */
     private static void write(
-            RunRecord run, List<String> own, Function<VariantRecord, Stream<List<String>>> rows, Appendable out)
+            RunRecord run,
+            List<String> own,
+            List<String> later,
+            Function<VariantRecord, Stream<List<String>>> rows,
+            Appendable out)
             throws IOException {
         VariantColumns columns = new VariantColumns(run);
-        CsvReport.row(
-                out,
-                CsvReport.concat(
-                        columns.textHeadings(), CsvReport.concat(COMMON, own, List.of()), columns.numberHeadings()));
+        List<String> first = CsvReport.concat(columns.textHeadings(), COMMON, own);
+        CsvReport.row(out, CsvReport.concat(first, columns.numberHeadings(), later));
         for (int i = 0; i < run.variants().size(); i++) {
             for (List<String> cells : rows.apply(run.variants().get(i)).toList()) {
-                CsvReport.row(out, CsvReport.concat(columns.texts(i), cells, columns.numbers(i)));
+                List<String> row = new ArrayList<>(columns.texts(i));
+                row.addAll(cells);
+                row.addAll(first.size(), columns.numbers(i));
+                CsvReport.row(out, row);
             }
         }
     }
@@ -70,7 +79,8 @@ final class CauseCsv {
                 time.measure(),
                 part.cause(),
                 CsvReport.number(part.medianNanos()),
-                CsvReport.number(part.slowestNanos()));
+                CsvReport.number(part.slowestNanos()),
+                part.meanNanos().isPresent() ? CsvReport.number(part.meanNanos().getAsDouble()) : "");
     }
 
     private static List<String> cells(Population of, String measure, Cause cause, String... own) {

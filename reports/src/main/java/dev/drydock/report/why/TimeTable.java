@@ -25,6 +25,15 @@ final class TimeTable {
         String things = new CauseWords(run).things(times.of());
         List<Column> columns = new ArrayList<>();
         columns.add(Column.text(single ? "time of the " + things : "slowest 1 % of the " + things));
+        boolean hasMean = single
+                && times.in(run.variants().getFirst())
+                        .orElseThrow()
+                        .largest()
+                        .meanNanos()
+                        .isPresent();
+        if (hasMean) {
+            columns.add(Column.number("mean").ifItFits());
+        }
         columns.addAll(single ? List.of(Column.number("median"), Column.number("slowest 1 %")) : variants.columns());
         columns.add(Column.text("key"));
         List<List<Cell>> rows = new ArrayList<>();
@@ -37,6 +46,9 @@ final class TimeTable {
             List<Cell> row = new ArrayList<>(List.of(Cell.of(part.title()).withDetail(part.reason())));
             if (single) {
                 TimeSpent time = times.in(run.variants().getFirst()).orElseThrow();
+                if (hasMean) {
+                    row.add(VariantCells.cell(time.nanos(part, TimeSpent.Band.ALL), Unit.NANOSECONDS));
+                }
                 row.add(VariantCells.cell(time.nanos(part, false), Unit.NANOSECONDS));
                 row.add(VariantCells.cell(time.nanos(part, true), Unit.NANOSECONDS));
             } else {

@@ -5,6 +5,7 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.Population;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TimeSpent;
+import dev.drydock.record.TimeSpent.Band;
 import dev.drydock.record.VariantRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Where the time of one population went, in all variants of a run.
@@ -40,8 +42,8 @@ record Times(Population of, String measure, List<Cause> parts) {
         Map<String, Cause> parts = new LinkedHashMap<>();
         ofVariants.stream()
                 .flatMap(time -> time.parts().stream()
-                        .filter(part -> part.slowestNanos() > NOTABLE * time.slowestNanos()
-                                || part.medianNanos() > NOTABLE * time.medianNanos()))
+                        .filter(part -> Stream.of(Band.SLOWEST, Band.MEDIAN, Band.ALL)
+                                .anyMatch(band -> part.nanos(band) > NOTABLE * time.nanos(band))))
                 .sorted(Comparator.comparingDouble(part -> -part.slowestNanos()))
                 .forEach(part -> parts.putIfAbsent(part.cause().name(), part.cause()));
         TimeSpent first = ofVariants.getFirst();

@@ -6,6 +6,7 @@ import dev.drydock.record.Json;
 import dev.drydock.record.TimeSpent;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 
 /** The causes of a variant and where its time went, for JSON. */
 public final class WhyJson {
@@ -88,7 +89,8 @@ public final class WhyJson {
                                     part.cause().reason(),
                                     part.cause().key(),
                                     part.medianNanos(),
-                                    part.slowestNanos()))
+                                    part.slowestNanos(),
+                                    part.meanNanos()))
                             .toList(),
                     time.example().trial(),
                     time.example().beganNanos());
@@ -106,5 +108,8 @@ public final class WhyJson {
             @Json("The mean between the 45th and the 55th percentile.")
             double medianNanos,
 
-            @Json("The mean among the slowest percent.") double slowestNanos) {}
+            @Json("The mean among the slowest percent.") double slowestNanos,
+
+            @Json("The mean over all requests; unknown in runs of versions up to 0.4.0.")
+            OptionalDouble meanNanos) {}
 }

@@ -2,6 +2,7 @@ package dev.drydock.record;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -79,6 +80,11 @@ public record TimeSpent(Population of, String measure, List<Part> parts, Example
         public Part with(Cause other, ToDoubleFunction<Band> nanos) {
             Part all = of(other, nanos);
             return otherNanos.isEmpty() ? new Part(other, all.medianNanos, all.slowestNanos) : all;
+        }
+
+        /** Returns the mean over all requests; empty if that was not measured, as in older runs. */
+        public OptionalDouble meanNanos() {
+            return otherNanos.isEmpty() ? OptionalDouble.empty() : OptionalDouble.of(nanos(Band.ALL));
         }
 
         /** Returns the mean in a band, or in {@linkplain TimeSpent#band the one that replaces it}. */

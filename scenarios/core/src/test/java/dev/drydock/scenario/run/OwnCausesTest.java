@@ -312,6 +312,32 @@ class OwnCausesTest {
     }
 
     @Test
+    void theMeansOfThePartsAddUpToTheMeanLatencyInEveryOutput() throws IOException {
+        RunRecord run = run("sweep={services.api.servers.count: [3, 30]}");
+        RunFolder stored = RunFolder.create(folder.resolve("run"));
+        Reports.writeMeasures(run, stored);
+        double mean = Variants.summary(run.variants().getFirst(), "sojourn.mean")
+                .orElseThrow()
+                .mean()
+                .value();
+
+        List<String> lines = Files.readAllLines(stored.file(RunFolder.TIMES));
+        assertThat(lines.getFirst()).matches(".*,slowestNanos,.*count.unit,meanNanos");
+        assertThat(lines.stream()
+                        .filter(line -> line.startsWith("1,") && line.contains(",sojourn,"))
+                        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(',') + 1)))
+                        .sum())
+                .isBetween(0.99 * mean, 1.01 * mean);
+        JsonNode parts = JsonMapper.shared().readTree(JsonReport.of(run, null)).at("/variants/0/times/0/parts");
+        assertThat(parts.valueStream()
+                        .mapToDouble(part -> part.path("meanNanos").doubleValue())
+                        .sum())
+                .isBetween(0.99 * mean, 1.01 * mean);
+        assertThat(HtmlReport.render(run.withVariants(run.variants().subList(0, 1))))
+                .containsPattern("time of the requests</th><th[^>]*>mean<");
+    }
+
+    @Test
     void aStoredRunShowsTheCausesEverywhereWithoutThePlugIn() throws IOException {
         RunFolder stored = RunFolder.create(folder.resolve("run"));
         stored.write(run("gate.full=10"));
