@@ -186,7 +186,6 @@ public record JsonReport(
     public static JsonReport ofUpdates(RunRecord record, List<String> workloads) {
         return results(
                 Places.in(record),
-                Optional.empty(),
                 null,
                 Optional.empty(),
                 Optional.of(UpdateAnswer.of(record, workloads)),
@@ -196,16 +195,11 @@ public record JsonReport(
     private static JsonReport results(
             RunRecord recorded, Optional<LiveComparison> beside, Path folder, Optional<Reuse> reused) {
         RunRecord record = Places.in(recorded);
-        return results(record, beside, folder, reused, Answer.of(record, beside), RunVerdict.isAsExpected(record));
+        return results(record, folder, reused, Answer.of(record, beside), RunVerdict.isAsExpected(record));
     }
 
     private static JsonReport results(
-            RunRecord record,
-            Optional<LiveComparison> beside,
-            Path folder,
-            Optional<Reuse> reused,
-            Optional<String> answer,
-            boolean asExpected) {
+            RunRecord record, Path folder, Optional<Reuse> reused, Optional<String> answer, boolean asExpected) {
         Optional<String> busy = Circumstance.BUSY.of(record);
         return new JsonReport(
                 1,

@@ -146,8 +146,8 @@ public record RolloutText(RunRecord record, List<String> workloads, List<String>
     private static List<Cell> row(VariantRecord variant, String name, String workload) {
         String owner = workload.replace('.', '-');
         String prefix = owner + ".";
-        Optional<MeasureSummary> rollout = measure(variant, prefix + Measures.ROLLOUT);
-        Optional<MeasureSummary> least = measure(variant, prefix + Measures.SERVING_LEAST);
+        Optional<MeasureSummary> rollout = Variants.summary(variant, prefix + Measures.ROLLOUT);
+        Optional<MeasureSummary> least = Variants.summary(variant, prefix + Measures.SERVING_LEAST);
         List<Cell> row = new ArrayList<>();
         row.add(Cell.of(name));
         Optional<MeasureSummary> ended =
@@ -160,10 +160,10 @@ public record RolloutText(RunRecord record, List<String> workloads, List<String>
                 WorkloadsSection.neverAllServed(variant, owner)
                         ? WorkloadsSection.NEVER_ALL
                         : least.map(each -> Quantities.percent(each.min())).orElse("")));
-        row.add(Cell.of(measure(variant, prefix + Measures.DEGRADED)
+        row.add(Cell.of(Variants.summary(variant, prefix + Measures.DEGRADED)
                 .map(each -> Means.value(variant, each))
                 .orElse("")));
-        row.add(Cell.of(measure(variant, prefix + Measures.ROLLOUTS_FAILED)
+        row.add(Cell.of(Variants.summary(variant, prefix + Measures.ROLLOUTS_FAILED)
                 .map(each -> new UpdateVerdict(variant, List.of(workload)).failedTrials(workload) + " of "
                         + each.samples().size())
                 .orElse("")));
@@ -174,12 +174,6 @@ public record RolloutText(RunRecord record, List<String> workloads, List<String>
         return variant.settings().isEmpty()
                 ? only
                 : String.join(", ", variant.settings().values());
-    }
-
-    private static Optional<MeasureSummary> measure(VariantRecord variant, String name) {
-        return variant.summary().stream()
-                .filter(each -> each.measure().name().equals(name))
-                .findFirst();
     }
 
     /** Events of the first trial from the request for the update until the last change to the updated workloads. */

@@ -82,7 +82,7 @@ public final class TextReport {
     }
 
     /** Returns the first lines of a run whose machine was too busy to measure; nothing for any other run. */
-    public static String busyNote(RunRecord run, Optional<LiveComparison> beside, TextStyle style) {
+    public static String busyNote(RunRecord run, TextStyle style) {
         return Circumstance.BUSY
                 .of(run)
                 .map(note -> style.of(Verdict.Status.UNDECIDED, TextStyle.wrap(style.shown(note), style.width(), "")))
@@ -93,7 +93,7 @@ public final class TextReport {
     private void describe(Optional<String> play) {
         Answer answer = Answer.to(whole, beside);
         Optional<FailureText> failure = FailureText.of(run, style);
-        screen.add(Need.ESSENTIAL, busyNote(run, beside, style)).last(WARNINGS);
+        screen.add(Need.ESSENTIAL, busyNote(run, style)).last(WARNINGS);
         screen.add(Need.MAIN, List.of(new Block.Heading(run.title())));
         screen.say(Need.ESSENTIAL, answer.text()).joined().last(ANSWER);
         notices(answer.notices());

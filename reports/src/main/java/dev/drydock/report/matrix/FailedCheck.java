@@ -4,6 +4,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.RunOutcome;
+import dev.drydock.verdict.Variants;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,9 +42,7 @@ record FailedCheck(String name, Map<Integer, Failure> failures) {
 
     /** Returns the result for a variant; empty if it has no such check. */
     Optional<Cell> cell(RunRecord run, int variant) {
-        return run.variants().get(variant).verdicts().stream()
-                .filter(verdict -> verdict.name().equals(name))
-                .findFirst()
+        return Variants.verdict(run.variants().get(variant), name)
                 .map(verdict -> new Cell(verdict.status(), text(variant, verdict.status())));
     }
 

@@ -189,8 +189,7 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
             TextStyle style = Console.style(spec.commandLine());
             Screen screen = new Screen(style);
             LiveText text = new LiveText(measured, comparison);
-            screen.add(Need.ESSENTIAL, TextReport.busyNote(measured, Optional.of(comparison), style))
-                    .last();
+            screen.add(Need.ESSENTIAL, TextReport.busyNote(measured, style)).last();
             screen.say(Need.ESSENTIAL, LiveAnswer.of(measured, comparison).orElse(""))
                     .last();
             text.addAll(screen);

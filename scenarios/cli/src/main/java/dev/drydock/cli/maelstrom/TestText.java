@@ -27,6 +27,7 @@ import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.program.SecondName;
 import dev.drydock.verdict.Blame;
+import dev.drydock.verdict.Bound;
 import dev.drydock.verdict.LeftOut;
 import dev.drydock.verdict.RunVerdict;
 import dev.drydock.verdict.Variants;
@@ -96,18 +97,18 @@ record TestText(TestOptions test, RunRecord run, TextStyle style) {
         if (status(run) == Verdict.Status.BROKEN) {
             List<Failure> failures = Failure.of(run);
             // The sentence about the share of successes has the losses in it.
-            boolean lacksCause = failures.stream().noneMatch(TestText::isOfSuccesses)
+            boolean lacksCause = failures.stream().noneMatch(this::isOfSuccesses)
                     && (mostAreLost()
                             || failures.stream().anyMatch(each -> each.what().equals(Checks.PROGRESS)));
             return Stream.concat(
                     failures.stream().map(this::sentence).map(names()::in),
-                    losses().filter(any -> lacksCause).map(clause -> RunOutcome.capital(clause) + ".").stream());
+                    losses().filter(any -> lacksCause).map(Words::sentence).stream());
         } else if (test.rate == 0) {
             return Stream.of("With --rate 0 there are no requests, so no answer was checked.");
         }
         String own = WorkloadCheck.nameFor(test.kind());
         return Stream.of(
-                        verdict(own).map(this::finding).stream(),
+                        Variants.verdict(only(), own).map(this::finding).stream(),
                         only().verdicts().stream()
                                 .filter(each -> each.status() != Verdict.Status.HELD)
                                 .filter(each ->
@@ -120,7 +121,7 @@ record TestText(TestOptions test, RunRecord run, TextStyle style) {
                         losses().stream(),
                         faults().stream())
                 .flatMap(each -> each)
-                .map(clause -> RunOutcome.capital(clause) + ".");
+                .map(Words::sentence);
     }
 
     /** Says what the workload's check found. Of several trials, its detail has only how much was checked. */
@@ -158,7 +159,7 @@ record TestText(TestOptions test, RunRecord run, TextStyle style) {
     /** Returns an example of a request that did not succeed, if too few did. */
     private Optional<String> lostRequest(RunFolder folder) {
         return only().trials().stream()
-                .filter(trial -> trial.number() == 1 && Failure.of(run).stream().anyMatch(TestText::isOfSuccesses))
+                .filter(trial -> trial.number() == 1 && Failure.of(run).stream().anyMatch(this::isOfSuccesses))
                 .findFirst()
                 .flatMap(trial -> LostRequest.of(folder, trial.faults()))
                 .map(names()::in);
@@ -176,8 +177,10 @@ record TestText(TestOptions test, RunRecord run, TextStyle style) {
         return LeftOut.lost(only()).filter(lost -> lost.share() >= MOST).isPresent();
     }
 
-    private static boolean isOfSuccesses(Failure failure) {
-        return !failure.isOfCheck() && failure.what().startsWith(WorkloadMeasures.SUCCESS_SHARE);
+    private boolean isOfSuccesses(Failure failure) {
+        return Bound.of(failure.what(), only())
+                .filter(bound -> bound.measure().name().equals(WorkloadMeasures.SUCCESS_SHARE))
+                .isPresent();
     }
 
     private SecondName names() {
@@ -186,20 +189,14 @@ record TestText(TestOptions test, RunRecord run, TextStyle style) {
 
     /** Leaves out the note on the node with two names: a failure gives both where it mentions that node. */
     private Stream<String> remarks() {
-        Optional<Verdict> repeated = verdict(Checks.REPEATABLE);
+        Optional<Verdict> repeated = Variants.verdict(only(), Checks.REPEATABLE);
         return Stream.of(
                         run.limits().stream().map(LimitNotes::sentence),
                         run.warnings().stream(),
                         run.notes().stream().filter(note -> !names().note().equals(Optional.of(note))),
-                        repeated.map(each -> RunOutcome.capital(each.detail()) + ".").stream())
+                        repeated.map(each -> Words.sentence(each.detail())).stream())
                 .flatMap(each -> each)
                 .distinct();
-    }
-
-    private Optional<Verdict> verdict(String check) {
-        return only().verdicts().stream()
-                .filter(each -> each.name().equals(check))
-                .findFirst();
     }
 
     private String sentence(Failure failure) {
@@ -258,7 +255,7 @@ record TestText(TestOptions test, RunRecord run, TextStyle style) {
     }
 
     private boolean isChecked() {
-        return verdict(WorkloadCheck.nameFor(test.kind()))
+        return Variants.verdict(only(), WorkloadCheck.nameFor(test.kind()))
                 .filter(each -> each.status() == Verdict.Status.HELD)
                 .isPresent();
     }

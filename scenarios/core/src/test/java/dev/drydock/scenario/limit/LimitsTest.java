@@ -70,8 +70,8 @@ class LimitsTest {
     void everyLimitHasACaseAndFitsTwoLines() {
         assertThat(cases()).extracting(Case::limit).contains(Limit.values());
         assertThat(Limit.values())
-                .allSatisfy(limit -> assertThat(TextStyle.wrap(
-                                LimitNotes.withoutWhere(new ModelLimit("", "", limit.text(), "")), 80, ""))
+                .allSatisfy(limit -> assertThat(
+                                TextStyle.wrap(LimitNotes.sentence(new ModelLimit("", "", limit.text(), "")), 80, ""))
                         .hasLineCount(2));
     }
 

@@ -21,7 +21,7 @@ abstract class ServedReplicas extends ReplicaServers {
         pool.explainedBy(outages);
     }
 
-    /** Sets the words for the causes of lost requests. */
+    /** Sets the rules for the causes of lost requests. */
     void explainWith(OutageRules rules, Unscheduled unscheduled) {
         outages.unscheduled = unscheduled;
         outages.rules = rules;

@@ -129,7 +129,7 @@ public final class GroupCondition implements Connectivity {
         }
     }
 
-    /** Returns the words for its causes. */
+    /** Returns the rules for its causes. */
     public OperationRules rules() {
         return rules;
     }

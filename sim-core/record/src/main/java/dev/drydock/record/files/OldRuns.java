@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Gives a run of a version up to 0.4.0 the facts that it has only as sentences.  The
+ * Gives a run of a version up to 0.4.0 the facts that it has only as sentences. The
  * patterns describe what those versions wrote, so they do not follow later wording.
  */
 final class OldRuns {

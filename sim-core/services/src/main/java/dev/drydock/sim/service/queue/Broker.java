@@ -54,7 +54,7 @@ public abstract class Broker implements RequestTarget {
         causes.left(held(), causes.shared(), 1, row -> messages.is(row, Messages.OUT) ? Reason.PREFETCH : null);
     }
 
-    /** Returns the words for its causes. Unless this is overridden, they name none of its settings. */
+    /** Returns the rules for its causes. Unless this is overridden, they name none of its settings. */
     public QueueRules rules(QueueRules.Trial trial) {
         return new QueueRules(trial);
     }

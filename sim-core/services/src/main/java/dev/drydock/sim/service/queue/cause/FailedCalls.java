@@ -58,7 +58,6 @@ public final class FailedCalls {
      * @param lasting true if it must also have outlasted the pauses between the attempts at a message
      */
     public Optional<Term> outage(boolean lasting) {
-
         return callees.stream()
                 .filter(callee -> 2 * (lasting ? callee.futile : callee.failures) > failures)
                 .findFirst()
