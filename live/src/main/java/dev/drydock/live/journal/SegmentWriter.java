@@ -110,11 +110,6 @@ final class SegmentWriter implements AutoCloseable {
         return header;
     }
 
-    /** Returns the segment's file. */
-    StoredFile file() {
-        return file;
-    }
-
     @Override
     public void close() throws IOException {
         file.close();

@@ -3,7 +3,6 @@ package dev.drydock.live.load;
 import dev.drydock.live.outcome.FailedAttempts;
 import dev.drydock.live.plan.StoreScript.Kind;
 import dev.drydock.record.Action;
-import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.WrittenValue;
 import java.util.ArrayList;
@@ -46,12 +45,6 @@ final class StartedOperation {
 
     /** The intended and the actual beginning, since the start of the run. */
     record Times(long intended, long invoked) {}
-
-    /** Returns the operation in the form of the history. */
-    Operation operation(int valueBytes) {
-        long completed = outcome == Outcome.INFO ? Long.MAX_VALUE : ended;
-        return new Operation(process, action(valueBytes), intended, invoked, completed, outcome);
-    }
 
     private Action action(int valueBytes) {
         String name = name(key);

@@ -3,7 +3,6 @@ package dev.drydock.live.orchestration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /** Events of containers and the progress of updates, in chronological order. */
 public record ContainerTimeline(List<ContainerEvent> events, List<UpdateProgress> progress) {
@@ -48,14 +47,5 @@ public record ContainerTimeline(List<ContainerEvent> events, List<UpdateProgress
     /** Returns how the last update, or its rollback, ended; empty if it did not end. */
     public Optional<UpdateProgress> end() {
         return progress.stream().filter(each -> each.state().isOver()).reduce((first, second) -> second);
-    }
-
-    /** Returns when the update began; empty if there was none. */
-    public OptionalLong begin() {
-        return progress.stream()
-                .filter(each -> each.state() == UpdateProgress.State.UPDATING
-                        || each.state() == UpdateProgress.State.ROLLBACK_STARTED)
-                .mapToLong(UpdateProgress::nanos)
-                .findFirst();
     }
 }

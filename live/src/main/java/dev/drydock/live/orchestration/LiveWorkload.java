@@ -71,12 +71,6 @@ public record LiveWorkload(
                 name, replicas, process, health, stopGraceNanos, reserved, limits, restart, after, others);
     }
 
-    /** Returns the same service with a health check. */
-    public LiveWorkload checked(Health by) {
-        return new LiveWorkload(
-                name, replicas, process, Optional.of(by), stopGraceNanos, reserved, limits, restart, after, terms);
-    }
-
     /** Returns the same service with another process. */
     public LiveWorkload running(StandIn other) {
         return new LiveWorkload(name, replicas, other, health, stopGraceNanos, reserved, limits, restart, after, terms);

@@ -14,9 +14,6 @@ import java.util.function.Predicate;
  */
 public record SizedQuorums(int phase1, int phase2) implements QuorumSystem {
 
-    /** Majorities in both phases, as in Paxos. */
-    public static final SizedQuorums MAJORITIES = new SizedQuorums(0, 0);
-
     /** @throws IllegalArgumentException with a sentence for the user */
     public SizedQuorums {
         if (phase1 < 0 || phase2 < 0) {

@@ -35,9 +35,4 @@ final class Budget {
     long spent() {
         return steps - left;
     }
-
-    /** Returns a part of this budget, which also ends when the caller stops. */
-    Budget part(long steps) {
-        return new Budget(stopped ? 0 : steps, stop);
-    }
 }

@@ -29,12 +29,7 @@ import picocli.CommandLine.Model.CommandSpec;
 public record RunResults(CommandSpec spec, boolean json, boolean quiet) {
     private static final double MILLION = 1e6;
 
-    /** Prints the results of a live run with its comparison. */
-    public void print(RunRecord record, Optional<LiveComparison> beside, RunFolder folder) {
-        print(record, beside, folder, screen -> {});
-    }
-
-    /** Like the other method, with further parts, which the full form has after the folder. */
+    /** Prints the results of a live run with its comparison, and further parts, which the full form has after the folder. */
     public void print(RunRecord record, Optional<LiveComparison> beside, RunFolder folder, Consumer<Screen> more) {
         print(record, beside, folder, Optional.empty(), screen -> {}, more);
     }

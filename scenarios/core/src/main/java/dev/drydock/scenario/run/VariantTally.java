@@ -148,11 +148,6 @@ final class VariantTally {
         return firstHistory;
     }
 
-    /** Number of trials with violations. */
-    int broken() {
-        return verdicts.brokenTrials();
-    }
-
     VariantRecord record() {
         List<MeasureSummary> summary = samples.summaries();
         List<Verdict> all = verdicts.verdicts();

@@ -64,10 +64,6 @@ final class ObjectFindings {
         asked.clear();
     }
 
-    String title() {
-        return title;
-    }
-
     void report(Finding.Kind severity, TextPosition place, String path, String text) {
         if (severity == Finding.Kind.ERROR && kind.isAuxiliary()) {
             refuse(place, path, text);

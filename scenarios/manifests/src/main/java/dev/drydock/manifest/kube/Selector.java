@@ -65,10 +65,6 @@ record Selector(List<Requirement> requirements) {
         return requirements;
     }
 
-    boolean isEmpty() {
-        return requirements.isEmpty();
-    }
-
     boolean matches(Map<String, String> labels) {
         return requirements.stream().allMatch(each -> holds(each, labels));
     }

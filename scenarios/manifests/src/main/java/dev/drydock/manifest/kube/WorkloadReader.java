@@ -37,10 +37,6 @@ final class WorkloadReader {
         this.pods = new PodReader(priorities, rules);
     }
 
-    static boolean reads(Manifest manifest) {
-        return KINDS.containsKey(manifest.kind().name());
-    }
-
     /** Reads a workload and gives it this name. */
     Optional<WorkloadSpec> read(Manifest manifest, String name) {
         Kind kind = KINDS.get(manifest.kind().name());

@@ -38,9 +38,4 @@ public record QueueStatus(
             List<Offsets> offsets) {
         this(name, partitions, scalesByLag, up, ready, held, offsets, false);
     }
-
-    /** A status without offsets. */
-    public QueueStatus(String name, int partitions, boolean scalesByLag, boolean up, long ready, long held) {
-        this(name, partitions, scalesByLag, up, ready, held, List.of());
-    }
 }

@@ -36,11 +36,6 @@ public final class GroupNodes {
         return cluster.nodes.get(node).name();
     }
 
-    /** True if a node is up. */
-    public boolean isUp(int node) {
-        return cluster.nodes.get(node).isUp();
-    }
-
     /** True if a node runs, and exchanges messages with enough running members to make a majority. */
     public boolean hasQuorum(int node) {
         return cluster.links.hasQuorum(node);

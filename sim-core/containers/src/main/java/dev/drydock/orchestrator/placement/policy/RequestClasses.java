@@ -39,10 +39,6 @@ final class RequestClasses {
         return waiting.get(kind).isEmpty();
     }
 
-    int waiting(int kind) {
-        return waiting.get(kind).size();
-    }
-
     /** Removes and returns the next container of a class. */
     Demand take(int kind) {
         return waiting.get(kind).remove();

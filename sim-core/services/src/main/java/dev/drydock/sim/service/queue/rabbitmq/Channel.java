@@ -112,10 +112,6 @@ final class Channel extends Entity {
         return subscribed;
     }
 
-    boolean isOpen() {
-        return open;
-    }
-
     boolean hasRoom() {
         return subscribed && unanswered.size() + forgotten.size() < window;
     }
