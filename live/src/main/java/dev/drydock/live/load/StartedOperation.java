@@ -2,12 +2,10 @@ package dev.drydock.live.load;
 
 import dev.drydock.live.outcome.FailedAttempts;
 import dev.drydock.live.plan.StoreScript.Kind;
-import dev.drydock.record.Action;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.WrittenValue;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** An operation that has begun. Kept small, because a run may have a million of them. */
 final class StartedOperation {
@@ -45,15 +43,6 @@ final class StartedOperation {
 
     /** The intended and the actual beginning, since the start of the run. */
     record Times(long intended, long invoked) {}
-
-    private Action action(int valueBytes) {
-        String name = name(key);
-        return switch (kind) {
-            case READ -> new Action.Read(name, outcome == Outcome.OK ? Optional.ofNullable(seen) : Optional.empty());
-            case WRITE -> new Action.Write(name, value(valueBytes));
-            case CAS -> new Action.Cas(name, seen, value(valueBytes));
-        };
-    }
 
     /** Records the end of an attempt without an answer. Redirects and refusals in a row are kept as one. */
     void failed(FailedAttempts.How how, int node, long now) {

@@ -5,7 +5,6 @@ import dev.drydock.record.Ending;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
-import dev.drydock.record.Verdict.Status;
 import dev.drydock.record.Violation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,7 +18,6 @@ final class VerdictTally {
 
     private final Map<String, Check> checks = new LinkedHashMap<>();
     private IntFunction<String> names = Integer::toString;
-    private int brokenTrials;
 
     /** The results of one check. */
     private final class Check {
@@ -124,13 +122,6 @@ final class VerdictTally {
         trial.verdicts()
                 .forEach(verdict ->
                         checks.computeIfAbsent(verdict.name(), n -> new Check()).add(trial, verdict));
-        if (trial.verdicts().stream().anyMatch(verdict -> verdict.status() == Status.BROKEN)) {
-            brokenTrials++;
-        }
-    }
-
-    int brokenTrials() {
-        return brokenTrials;
     }
 
     List<Verdict> verdicts() {

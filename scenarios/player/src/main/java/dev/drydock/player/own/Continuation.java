@@ -133,10 +133,6 @@ final class Continuation {
         return tape.count() == 0 ? 0 : tape.time(tape.count() - 1);
     }
 
-    Tape tape() {
-        return tape;
-    }
-
     GroupSpec nodes() {
         return spec.group();
     }

@@ -26,16 +26,4 @@ public record QueueStatus(
     public QueueStatus {
         offsets = List.copyOf(offsets);
     }
-
-    /** A status of a queue whose consumers commit by themselves. */
-    public QueueStatus(
-            String name,
-            int partitions,
-            boolean scalesByLag,
-            boolean up,
-            long ready,
-            long held,
-            List<Offsets> offsets) {
-        this(name, partitions, scalesByLag, up, ready, held, offsets, false);
-    }
 }
