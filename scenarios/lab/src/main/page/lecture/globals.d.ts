@@ -46,7 +46,7 @@ interface ClientCall {
   request: number, heard: { from: number, kind: string }[],
 }
 interface NodeStep { node: string, kind: string, from: string | null, title: string, why: string[], does: string[] }
-interface PlayChoice { text: string, command: string, node: string, others: string[] }
+interface PlayChoice { text: string, command: string, node: string, others: string[], lost: boolean }
 interface GroupPicture extends AnyPicture {
   protocol: string, nanos: number, event: string, steps: NodeStep[], nodes: NodePicture[], messages: Flight[], cuts: number[][],
   calls: ClientCall[], earlierCalls: number,

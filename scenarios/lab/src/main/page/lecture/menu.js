@@ -53,7 +53,7 @@ export function messageItems({ choices, messages }, { id, from, to }) {
   const which = messages.filter(each => each.from === from && each.to === to).findIndex(each => each.id === id) + 1;
   const choice = choices.find(({ command }) => command === `deliver-one n${from} n${to}${which === 1 ? '' : ` ${which}`}`);
   return !choice ? [] : [
-    [choice.text.includes(' is lost, ') ? 'Deliver (it will be lost)' : 'Deliver', choice.command],
+    [choice.lost ? 'Deliver (it will be lost)' : 'Deliver', choice.command],
     ...choice.others.map(command => /** @type {MenuItem} */ ([MENU_WORDS[command.split(' ')[0]], command])),
   ];
 }

@@ -24,7 +24,9 @@ public record Ending(
 
         @Json("Its cause; may be empty.") String reason,
         @Json("Trials that end in this state.") int trials,
-        @Json("The reason without what to do about it.") String cause) {
+
+        @Json(value = "The reason without what to do about it.", required = false)
+        String cause) {
 
     /** How a part is left, the worst first. */
     public enum State {

@@ -4,6 +4,7 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.pair.Change;
+import dev.drydock.report.wording.Setup;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.Nearest;
 import dev.drydock.scenario.text.ScenarioText;
@@ -40,15 +41,16 @@ public record ScenarioPair(RunRecord a, RunRecord b) {
             throw new InputException(
                     "both runs must list the same service first, because measures such as sojourn.p99 are that"
                             + " one's, but " + nameOfA + " begins with "
-                            + services(a).getFirst() + " and " + nameOfB + " with "
-                            + services(b).getFirst() + ": change the order in one scenario, and run it again");
+                            + Setup.of(a).services().getFirst() + " and " + nameOfB + " with "
+                            + Setup.of(b).services().getFirst()
+                            + ": change the order in one scenario, and run it again");
         }
     }
 
     /** Returns true if the measures without a prefix, which are those of the first service, belong to different services. */
     public boolean isReordered() {
-        List<String> ofA = services(a);
-        List<String> ofB = services(b);
+        List<String> ofA = Setup.of(a).services();
+        List<String> ofB = Setup.of(b).services();
         return !ofA.isEmpty() && !ofB.isEmpty() && (ofA.indexOf(ofB.getFirst()) > 0 || ofB.indexOf(ofA.getFirst()) > 0);
     }
 
@@ -104,22 +106,6 @@ public record ScenarioPair(RunRecord a, RunRecord b) {
     private static boolean isWritten(String key, RunRecord run) {
         String last = key.substring(key.lastIndexOf('.') + 1);
         return run.source().contains(last) || run.command().contains(last);
-    }
-
-    /** Returns the names of the services and then the queues of a run, in order. */
-    private static List<String> services(RunRecord run) {
-        try {
-            YamlValue root = new ScenarioText(run.file(), run.scenario())
-                    .documents()
-                    .getFirst()
-                    .root();
-            return Stream.of("services", "queues")
-                    .flatMap(key -> root.under(key).stream())
-                    .flatMap(all -> all.entries().keySet().stream())
-                    .toList();
-        } catch (Mistakes notYaml) {
-            return List.of();
-        }
     }
 
     /** Reads the text only, because the scenario itself may need a plug-in. */

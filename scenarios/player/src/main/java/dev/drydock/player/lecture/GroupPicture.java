@@ -208,7 +208,9 @@ final class GroupPicture<S, M extends Message, O extends Record> {
                         "node",
                         choice.node(),
                         "others",
-                        choice.others()))
+                        choice.others(),
+                        "lost",
+                        choice.lost()))
                 .toList();
     }
 }

@@ -54,7 +54,7 @@ final class Choices {
     }
 
     private void add(String text, String command, int node) {
-        all.add(new Choice(text, command, node == 0 ? "" : "n" + node, List.of()));
+        all.add(new Choice(text, command, node == 0 ? "" : "n" + node, List.of(), false));
     }
 
     private void addMessages() {
@@ -64,22 +64,24 @@ final class Choices {
             String link = envelope.from() + " " + envelope.to();
             int which = counts.merge(link, 1, Integer::sum);
             String one = "-one " + link + (which == 1 ? "" : " " + which);
+            Optional<String> obstacle = obstacle(envelope);
+            String fate = obstacle.map(why -> " to " + envelope.to() + " is lost, because " + why)
+                    .orElse(" reaches " + envelope.to());
             all.add(new Choice(
-                    words.text(envelope) + " from " + envelope.from() + fate(envelope),
+                    words.text(envelope) + " from " + envelope.from() + fate,
                     "deliver" + one,
                     envelope.to().toString(),
-                    List.of("lose" + one, "duplicate" + one)));
+                    List.of("lose" + one, "duplicate" + one),
+                    obstacle.isPresent()));
         }
     }
 
-    private String fate(Envelope<?> envelope) {
+    private Optional<String> obstacle(Envelope<?> envelope) {
         int to = envelope.to().number();
         if (outlook.isCut(envelope.from().number(), to)) {
-            return " to " + envelope.to() + " is lost, because the link is cut";
+            return Optional.of("the link is cut");
         }
-        return outlook.isUp(to)
-                ? " reaches " + envelope.to()
-                : " to " + envelope.to() + " is lost, because " + envelope.to() + " is down";
+        return outlook.isUp(to) ? Optional.empty() : Optional.of(envelope.to() + " is down");
     }
 
     private void addTimers() {

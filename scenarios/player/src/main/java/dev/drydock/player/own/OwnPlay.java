@@ -416,7 +416,8 @@ public final class OwnPlay {
                         choice.node(),
                         choice.others().stream()
                                 .filter(other -> allows(frame, other))
-                                .toList()))
+                                .toList(),
+                        choice.lost()))
                 .toList();
     }
 
