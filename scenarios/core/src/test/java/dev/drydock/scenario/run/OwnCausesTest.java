@@ -333,8 +333,9 @@ class OwnCausesTest {
                         .mapToDouble(part -> part.path("meanNanos").doubleValue())
                         .sum())
                 .isBetween(0.99 * mean, 1.01 * mean);
-        assertThat(HtmlReport.render(run.withVariants(run.variants().subList(0, 1))))
-                .containsPattern("time of the requests</th><th[^>]*>mean<");
+        assertThat(TextReport.render(run("services.api.work=200ms"), TextStyle.PLAIN))
+                .containsPattern("time of the requests +mean +median")
+                .containsPattern("work at api( +200 ms){3}");
     }
 
     @Test
