@@ -30,6 +30,7 @@ class AnyPlayTest {
             return "deliver";
         }
         List<Choice> choices = play.choices();
+        assertThat(choices).allMatch(each -> each.lost() == each.text().contains(" is lost, because "));
         // Messages and timers come first, and keep the play going.
         int most = dice.below(3) == 0 ? choices.size() : Math.min(choices.size(), 4);
         Choice choice = choices.get(dice.below(most));
