@@ -30,8 +30,7 @@ record CaveatRules(Question question, VariantRecord variant) {
             CaveatRules::percentiles,
             CaveatRules::slowOperations,
             CaveatRules::sideEffects,
-            rules -> ForgetfulDisks.findings(rules.variant),
-            rules -> Harmless.finding(rules.question).stream());
+            rules -> ForgetfulDisks.findings(rules.variant));
 
     /** A latency is named beside an outage if it exceeds this multiple of it by a noticeable time. */
     private static final int LONGER = 3;
@@ -55,6 +54,7 @@ record CaveatRules(Question question, VariantRecord variant) {
                                 .flatMap(variant ->
                                         RULES.stream().flatMap(rule -> rule.apply(new CaveatRules(question, variant)))),
                         run.variants().stream().flatMap(variant -> new CaveatRules(question, variant).undecided()),
+                        Harmless.finding(question).stream(),
                         run.warnings().stream().map(warning -> Finding.of(Kind.WARNING, warning, run.variants())),
                         run.limits().stream().map(limit -> Finding.of(Kind.MODEL_LIMIT, limit.name(), run.variants())))
                 .flatMap(each -> each);

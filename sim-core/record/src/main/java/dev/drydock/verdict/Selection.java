@@ -68,25 +68,36 @@ public record Selection(List<Finding> results, Optional<Finding> cause, List<Fin
         return findings.stream().filter(each -> each.kind().role() == role).toList();
     }
 
-    /** Of findings of one kind about the same thing, keeps the heaviest, with all variants in which it is that heavy. */
     private static List<Finding> merged(List<Finding> findings) {
-        Map<List<Object>, Finding> bySubject = new LinkedHashMap<>();
-        findings.forEach(each -> bySubject.merge(
-                List.of(each.kind(), isOfLosses(each) ? each.summary().measure().owner() : each.subject()),
-                each,
-                Selection::merged));
-        return List.copyOf(bySubject.values());
+        Map<List<Object>, List<Finding>> bySubject = new LinkedHashMap<>();
+        for (Finding each : findings) {
+            String thing = isOfLosses(each) ? each.summary().measure().owner() : each.subject();
+            bySubject
+                    .computeIfAbsent(List.of(each.kind(), thing), any -> new ArrayList<>())
+                    .add(each);
+        }
+        return bySubject.values().stream().map(Selection::heaviest).toList();
     }
 
-    private static Finding merged(Finding one, Finding other) {
-        if (one.kind() == Kind.CAUSE || one.weight() > other.weight()) {
-            return one;
-        } else if (one.weight() < other.weight()) {
-            return other;
+    /** Returns the heaviest, with all variants in which it is that heavy; of results and causes, the first. */
+    private static Finding heaviest(List<Finding> alike) {
+        Finding first = alike.getFirst();
+        if (alike.size() == 1 || first.kind() == Kind.CAUSE || first.kind().role() == Role.RESULT) {
+            return first;
         }
-        List<VariantRecord> both = new ArrayList<>(one.variants());
-        other.variants().stream().filter(each -> !both.contains(each)).forEach(both::add);
-        return new Finding(one.kind(), one.subject(), one.key(), both, one.weight(), one.explanation());
+        Finding most = alike.stream().reduce(first, (one, other) -> other.weight() > one.weight() ? other : one);
+        Map<List<Object>, VariantRecord> variants = new LinkedHashMap<>();
+        alike.stream()
+                .filter(each -> each.weight() == most.weight() && each.subject().equals(most.subject()))
+                .flatMap(each -> each.variants().stream())
+                .forEach(variant -> variants.putIfAbsent(List.of(variant.settings(), variant.traceHash()), variant));
+        return new Finding(
+                most.kind(),
+                most.subject(),
+                most.key(),
+                List.copyOf(variants.values()),
+                most.weight(),
+                most.explanation());
     }
 
     /** Returns true if a cause makes another finding needless: it names the same key, or states the same losses. */
