@@ -12,6 +12,7 @@ import dev.drydock.report.block.Screen;
 import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.block.Shortened;
 import dev.drydock.report.comparison.Contest;
+import dev.drydock.report.comparison.RankingAnswer;
 import dev.drydock.report.comparison.RankingBlocks;
 import dev.drydock.report.matrix.MatrixSection;
 import dev.drydock.report.sweep.TableMeasures;
@@ -71,9 +72,7 @@ final class MeasureText {
         if (!style.isShort() || need == Need.NEVER) {
             return;
         }
-        List<Contest> ranked = contests.stream()
-                .filter(contest -> contest.comparison().isPresent())
-                .toList();
+        List<Contest> ranked = RankingAnswer.bestFirst(contests);
         if (!ranked.isEmpty() && contests.size() <= MOST_RANKINGS) {
             ranked.forEach(contest -> ranking(contest, rankings.table(contest, style)));
         } else if (run.variants().size() == 1) {

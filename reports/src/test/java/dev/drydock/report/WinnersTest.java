@@ -145,7 +145,7 @@ class WinnersTest {
         String command = "drydock compare s.yaml --seed 2 --trials 12";
 
         assertThat(text(run))
-                .contains("The difference from twin is within 10 %.")
+                .contains("It is within 10 % of twin.")
                 .contains("3 trials are too few to tell it from wild; try --trials 12.")
                 .contains("2 ≈ twin", "3 ? wild", "≈ best and twin", "? best and wild", "? twin and wild")
                 .contains("To decide: " + command);

@@ -17,6 +17,7 @@ import dev.drydock.verdict.Ranking;
 import dev.drydock.verdict.Relation;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -30,8 +31,7 @@ public final class RankingAnswer {
     /** Names the best variant of each comparison, and the comparisons without a ranking. */
     public static String of(RunRecord run) {
         List<Contest> all = Contest.of(run);
-        List<Contest> ranked =
-                all.stream().filter(contest -> contest.comparison().isPresent()).toList();
+        List<Contest> ranked = bestFirst(all);
         List<Contest> unranked =
                 all.stream().filter(contest -> contest.comparison().isEmpty()).toList();
         if (ranked.isEmpty()) {
@@ -45,6 +45,20 @@ public final class RankingAnswer {
                                 + sentence(first, false)
                                 + TitleAnswer.of(run.title(), first))
                 + (unranked.isEmpty() ? "" : " Nothing was ranked " + several.where(unranked) + why(run.comparing()));
+    }
+
+    /** Returns the comparisons that have a ranking, beginning with the one whose leader has the best value. */
+    public static List<Contest> bestFirst(List<Contest> all) {
+        return all.stream()
+                .filter(contest -> contest.comparison().isPresent())
+                .sorted(Comparator.comparingDouble(contest -> contest.ranking()
+                        .leader()
+                        .map(leader -> leader.mean().value()
+                                * (contest.comparison().orElseThrow().measure().better() == Measure.Better.HIGHER
+                                        ? -1
+                                        : 1))
+                        .orElse(Double.POSITIVE_INFINITY)))
+                .toList();
     }
 
     /** Names the best of a comparison in a few words, such as {@code jsq}, {@code jsq or random} or {@code no clear best}. */
@@ -138,7 +152,9 @@ public final class RankingAnswer {
         boolean unended =
                 Variants.summary(variant, measure.name()).orElseThrow().hasLowerBounds();
         String value = (unended ? "more than " : "") + Quantities.value(best.mean(), measure.unit())
-                + (unended ? "" : Words.interval(best.mean(), measure.unit()))
+                + (unended || (competing.size() > 1 && contest.winner().isEmpty())
+                        ? ""
+                        : Words.interval(best.mean(), measure.unit()))
                 + LeftOut.of(measure, variant)
                         .map(out -> ", but " + LeftOutWords.clause(out))
                         .orElse("")
@@ -172,7 +188,7 @@ public final class RankingAnswer {
         Row first = competing.getFirst();
         String it = competing.getLast().rank() == 1 ? first.name() : "it";
         return those.apply(Relation.EQUAL)
-                        .map(names -> " The difference from " + names + " is " + Contests.WITHIN + ".")
+                        .map(names -> " It is " + Contests.WITHIN + " of " + names + ".")
                         .orElse("")
                 + those.apply(Relation.TOO_FEW_TRIALS)
                         .map(names -> " " + (trials == 1 ? "One trial is" : trials + " trials are")

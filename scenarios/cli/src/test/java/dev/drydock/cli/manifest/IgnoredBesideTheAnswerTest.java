@@ -62,7 +62,7 @@ class IgnoredBesideTheAnswerTest {
             """);
         Path out = files.folder().resolve("run");
         assertThat(said(0, "run", scenario, "--out", out)).containsOnlyOnce("Warning: " + SENTENCE);
-        assertThat(out.resolve("report.html")).content().contains("Warning: </strong>This ignores the Prometheus");
+        assertThat(out.resolve("report.html")).content().contains("Warning: This ignores the Prometheus");
     }
 
     @Test

@@ -230,6 +230,10 @@ class OneScreenTest {
                 "--trials",
                 3);
 
-        assertThat(screen).containsSubsequence("vs. the best", "vs. the best", "\n\nBest by longest outage");
+        assertThat(screen)
+                .containsSubsequence(
+                        "electionTimeout = 300ms..600ms\n",
+                        "vs. the best",
+                        "\n\nBest by longest outage: timeout = 250ms");
     }
 }

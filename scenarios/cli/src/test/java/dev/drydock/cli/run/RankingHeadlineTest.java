@@ -207,7 +207,7 @@ class RankingHeadlineTest {
         Answered run = compare("duration: 4s\nmeasure: { trials: 3 }\nsweep: { services.api.servers.count: [2, 8] }\n"
                 + service("300/s", TWO_POLICIES));
 
-        assertThat(run.answer()).contains(": no ranking with count = 2;", "With count = 2, there is no steady state");
+        assertThat(run.answer()).contains("no ranking with count = 2", "With count = 2, there is no steady state");
     }
 
     @Test

@@ -171,8 +171,9 @@ class WorkloadKindsTest {
 
         assertThat(Answer.of(run).orElseThrow())
                 .startsWith("Every node ended with what clients added")
-                .contains("stable latency", "messages between servers")
+                .contains("messages between servers")
                 .doesNotContain("no noticeable harm");
+        assertThat(TextReport.render(run, TextStyle.PLAIN)).containsIgnoringCase("stable latency");
         assertThat(Files.readAllLines(folder.file(RunFolder.HISTORY_TABLE)).getLast())
                 .matches("12000000000,\\d+,\\d+,n\\d,final read,,ok,0\\.\\.\\d+");
         assertThat(folder.file(RunFolder.HISTORY)).doesNotExist();
