@@ -7,6 +7,7 @@ import dev.drydock.cli.given.Symptoms;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.files.RunFolder;
+import dev.drydock.report.answer.Answer;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.load.ScenarioLoader;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
@@ -94,9 +96,11 @@ class IncidentsTest {
         assertThat(screen.replace(out.toString(), "").lines())
                 .hasSizeLessThan(24)
                 .allMatch(line -> line.length() <= 80);
-        assertThat(screen.replaceAll("\\s+", " "))
+        assertThat(screen.replaceAll("\\s+", " ")).contains(Answer.of(run).orElseThrow());
+        assertThat(Answer.selection(run).cause()).isPresent();
+        assertThat(Answer.to(run, Optional.empty()).rest())
                 .as("that the cure removes the cause")
-                .containsPattern("; with [^;]*\\(cure\\), ");
+                .anyMatch(sentence -> sentence.matches("With [^,]*\\(cure\\), .* falls? from .*"));
         assertThat(run.variants().stream()
                         .flatMap(variant -> variant.trials().stream())
                         .mapToLong(TrialRecord::events)
