@@ -36,8 +36,7 @@ class StaticMemberAnswersTest {
                 .singleElement()
                 .asString()
                 .contains("new names", "sessionTimeout, 20s", "kind: stateful");
-        assertThat(Answer.of(run.run()).orElseThrow().replace('\u00a0', ' '))
-                .contains("kept their partitions until their sessions expired");
+        assertThat(Answer.of(run.run()).orElseThrow().replace('\u00a0', ' ')).contains("not back under the same name");
     }
 
     @Test
