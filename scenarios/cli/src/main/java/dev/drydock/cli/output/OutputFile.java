@@ -32,7 +32,8 @@ import picocli.CommandLine.Model.OptionSpec;
  * device stays, and is written through.
  *
  * <p>A file that is made to be edited ends with a checksum, and is replaced only while that is right. One without a
- * checksum, as earlier releases wrote it, may have been edited, so a copy of it is kept.
+ * checksum, as earlier releases wrote it, may have been edited, so a copy of it is kept. The same goes for any other
+ * output whose {@link FileStamp} is wrong.
  */
 public final class OutputFile {
     /** Reaches past the styles of a page, and to the end of any file that has a checksum. */
@@ -140,7 +141,15 @@ public final class OutputFile {
     public void write(PendingFile.Content content) {
         if (!isStream()) {
             replaceableText();
+            // The autograder's script writes a placeholder for Gradescope before each grading.
+            boolean isStamped = !kind.isEditable() && kind != OutputKind.GRADESCOPE;
+            if (isStamped && FileStamp.mayBeEdited(target)) {
+                keepCopy();
+            }
             PendingFile.writeWithFolders(target, content);
+            if (isStamped) {
+                FileStamp.put(target);
+            }
             return;
         }
         try {

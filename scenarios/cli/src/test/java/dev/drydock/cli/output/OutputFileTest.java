@@ -148,4 +148,32 @@ final class OutputFileTest {
         assertThat(folder.resolve("both")).doesNotExist();
         assertThat(folder.resolve("run/run.json")).doesNotExist();
     }
+
+    @Test
+    void aPageThatWasAnnotatedIsKeptAsACopy(@TempDir Path home) throws IOException {
+        Path history = Files.writeString(
+                home.resolve("h.edn"),
+                "{:process 0, :type :invoke, :f :write, :value 1}\n{:process 0, :type :ok, :f :write, :value 1}\n");
+        Path page = home.resolve("h.html");
+        Done.drydock("check", history, "--html", page);
+        Done.drydock("check", history, "--html", page);
+        assertThat(home.toFile().list()).containsExactlyInAnyOrder("h.edn", "h.html");
+        Files.writeString(page, Files.readString(page) + "<p>my note</p>");
+
+        Done.drydock("check", history, "--html", page);
+
+        assertThat(page).content().doesNotContain("my note");
+        if (hasAttributes(history)) {
+            assertThat(home.resolve("h.html.old")).content().endsWith("<p>my note</p>");
+        }
+    }
+
+    private static boolean hasAttributes(Path file) {
+        try {
+            Files.setAttribute(file, "user:test", new byte[1]);
+            return true;
+        } catch (IOException | UnsupportedOperationException none) {
+            return false;
+        }
+    }
 }
