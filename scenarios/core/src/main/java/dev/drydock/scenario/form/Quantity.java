@@ -199,6 +199,9 @@ public record Quantity(String name, String example, Map<String, BigDecimal> unit
     }
 
     private static void refuseOtherTimes(String text) {
+        if (text.matches(".*\\w\\.\\.\\d.*")) {
+            throw new InputException("must be one duration, not the range '" + text + "'");
+        }
         Matcher range = RANGE.matcher(text);
         if (range.matches()) {
             throw new InputException("'" + text + "' is not a duration; write a range as "

@@ -109,7 +109,8 @@ final class RegionKeys {
             for (String to : regions) {
                 Distribution latency = from.equals(to) ? constant(0) : latencies.get(from + " " + to);
                 if (latency == null) {
-                    throw new IllegalArgumentException("the latency between " + from + " and " + to + " is missing");
+                    throw new IllegalArgumentException("the latency between " + from + " and " + to
+                            + " is missing; the pairs name the regions " + String.join(", ", regions));
                 }
                 row.add(latency);
             }
