@@ -10,7 +10,9 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.TimeSpent;
 import dev.drydock.record.TrialRecord;
+import dev.drydock.report.answer.Answer;
 import dev.drydock.scenario.load.ScenarioLoader;
+import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.trial.Trials;
 import java.io.IOException;
@@ -506,13 +508,17 @@ class OperationCausesTest {
             assertThat(count.cause().reason()).doesNotContain("  ").hasSizeLessThanOrEqualTo(145);
         });
         double succeeded = trial.measures().get(Measures.OPERATIONS_OK);
-        assertThat(trial.times()).hasSize(succeeded > 0 ? 1 : 0);
+        assertThat(trial.times())
+                .filteredOn(time -> time.measure().equals("all"))
+                .hasSize(succeeded > 0 ? 1 : 0);
         for (TimeSpent time : trial.times()) {
             assertThat(time.parts()).allMatch(part -> part.medianNanos() >= 0 && part.slowestNanos() >= 0);
             // Of at most 100 operations, the slowest percent is the slowest one, with others in its bin of 6 %.
-            double max = trial.measures().get("all.max");
-            assertThat(time.slowestNanos())
-                    .isBetween(0.93 * (succeeded <= 100 ? max : trial.measures().get("all.p99")), 1.001 * max);
+            double max = trial.measures().get(time.measure() + ".max");
+            // Above a thousand, the sample is chosen for all operations, and may miss the slowest of one kind.
+            boolean isWhole = succeeded <= 1000 || time.measure().equals("all");
+            double least = succeeded <= 100 ? max : trial.measures().get(time.measure() + ".p99");
+            assertThat(time.slowestNanos()).isBetween(isWhole ? 0.93 * least : 0, 1.001 * max);
         }
     }
 
@@ -522,5 +528,25 @@ class OperationCausesTest {
                 .filter(each -> each.cause().name().equals(part))
                 .mapToDouble(TimeSpent.Part::medianNanos)
                 .sum();
+    }
+
+    @Test
+    void readsAndWritesAreExplainedByTheirOwnTime() {
+        String scenario = """
+                scenario: Cheap reads
+                duration: 5s
+                network: { latency: 1ms }
+                nodes: { group: { protocol: raft, count: 3 }, raft: { reads: lease }, disk: { sync: 10ms } }
+                workload: { arrivals: { poisson: 20/s }, operations: { read: 80%, write: 20% } }
+                measure: { trials: 2 }
+                answer:\s""";
+
+        assertThat(List.of("read.p50", "write.p50"))
+                .map(measure -> Answer.selection(ScenarioRun.of(new ScenarioText("a.yaml", scenario + measure))
+                                .run())
+                        .cause()
+                        .orElseThrow()
+                        .key())
+                .containsExactly("network.latency", "nodes.disk.sync");
     }
 }

@@ -24,7 +24,6 @@ import dev.drydock.record.Verdict;
 import dev.drydock.record.workload.WorkloadOperation;
 import dev.drydock.report.player.PlayerCommand;
 import dev.drydock.report.text.JsonMap;
-import dev.drydock.report.wording.FaultEvents;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.TrialStart;
 import dev.drydock.scenario.Variant;

@@ -11,11 +11,7 @@ public record FaultBand(String what, long fromNanos, long untilNanos, Disruption
 
     /** Creates the fault of a plug-in's part, whose kind is its description up to the first number or bracket. */
     public FaultBand(String what, long fromNanos, long untilNanos) {
-        this(
-                what,
-                fromNanos,
-                untilNanos,
-                Disruption.of(Disruption.Target.OTHER, kindIn(what), ""));
+        this(what, fromNanos, untilNanos, Disruption.of(Disruption.Target.OTHER, kindIn(what), ""));
     }
 
     /** Returns its description up to the first number or bracket, as a label. Rules use its {@link #disruption}. */

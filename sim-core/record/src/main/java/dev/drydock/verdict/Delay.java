@@ -158,7 +158,8 @@ public record Delay(
         return variant.times().stream()
                 .filter(time -> time.measure().length() > measure.owner().length())
                 .filter(time -> time.measure().equals(name) || measure.name().startsWith(time.measure() + "."))
-                .findFirst();
+                // The time of one kind of operation says more than that of all.
+                .max(Comparator.comparing(time -> !time.measure().equals(name)));
     }
 
     private static MeasureSummary summary(VariantRecord variant, Measure measure) {

@@ -81,7 +81,10 @@ final class JmhProcess implements AutoCloseable {
         try {
             Files.createDirectories(marked);
             ChildProcess child = ChildProcess.start(
-                    side.name(), ChildOptions.fitted(command, System.getenv()), conductor.environment(index), transcript);
+                    side.name(),
+                    ChildOptions.fitted(command, System.getenv()),
+                    conductor.environment(index),
+                    transcript);
             return new JmhProcess(side, marked, child, conductor.host(index));
         } catch (IOException e) {
             throw new BrokenBenchmark("cannot start Java for " + side.name() + ": " + e.getMessage());

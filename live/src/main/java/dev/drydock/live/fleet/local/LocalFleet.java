@@ -1,8 +1,8 @@
 package dev.drydock.live.fleet.local;
 
+import dev.drydock.live.fleet.Capabilities;
 import dev.drydock.live.fleet.Capabilities.Feature;
 import dev.drydock.live.fleet.Capabilities.Kind;
-import dev.drydock.live.fleet.Capabilities;
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.FleetProcess;
 import dev.drydock.live.fleet.FleetProcessSpec;

@@ -91,7 +91,7 @@ final class PlantedFiles {
     Optional<Path> namedIn(String message) {
         return planted.keySet().stream()
                 .filter(file -> message.contains(file.toString()))
-                .max(Comparator.comparing(file -> file.toString().length()));
+                .max(Comparator.comparingInt(file -> file.toString().length()));
     }
 
     void remove(Path file) throws IOException {

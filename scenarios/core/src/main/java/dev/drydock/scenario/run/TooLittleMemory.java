@@ -96,8 +96,8 @@ public final class TooLittleMemory extends EnvironmentException {
 
     /** Returns the setting that gives Drydock more memory than it has now. */
     public static String setting() {
-        return System.getProperty("drydock.heap.variable", "DRYDOCK_OPTS") + "=-Xmx"
-                + Math.max(4, 2 * (heap() >> 30)) + "g";
+        return System.getProperty("drydock.heap.variable", "DRYDOCK_OPTS") + "=-Xmx" + Math.max(4, 2 * (heap() >> 30))
+                + "g";
     }
 
     private static String more() {

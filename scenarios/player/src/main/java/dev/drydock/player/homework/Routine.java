@@ -1,6 +1,5 @@
 package dev.drydock.player.homework;
 
-
 /** The remarks that concern only the form of a file, and that many files of a class have in common. */
 public enum Routine {
     NO_SET_UP("commands without the story's set-up"),

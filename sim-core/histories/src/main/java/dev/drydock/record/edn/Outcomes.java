@@ -29,7 +29,9 @@ final class Outcomes {
         String problem = draft.error;
         if (BAD_STATUS.matcher(status.name()).matches()) {
             problem = problem == null || status.name().equals("404") ? status.name() : problem;
-        } else if (!status.isNil() && !status.isBoolean() && !GOOD_STATUS.matcher(status.name()).matches()) {
+        } else if (!status.isNil()
+                && !status.isBoolean()
+                && !GOOD_STATUS.matcher(status.name()).matches()) {
             EventType type = named(status, draft);
             return known ? type : EventType.INFO;
         }

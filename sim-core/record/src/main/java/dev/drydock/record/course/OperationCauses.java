@@ -10,6 +10,10 @@ import dev.drydock.record.Population;
 import dev.drydock.record.cause.CommonKind;
 import dev.drydock.record.cause.Term;
 import dev.drydock.record.cause.TermText;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
 
 /** Why the operations of a trial were lost or retried, and where their time went. {@link Setbacks} supplies each one. */
 public final class OperationCauses {
@@ -20,6 +24,7 @@ public final class OperationCauses {
     final String timeoutText;
     final TimeSplit times = new TimeSplit();
 
+    private final SortedMap<String, TimeSplit> timesByKind = new TreeMap<>();
     private final long warmup;
     private final long giveUpNanos;
     private final CauseCounter failed = new CauseCounter(Fate.FAILED);
@@ -58,9 +63,14 @@ public final class OperationCauses {
 
     /** Offers an operation that has ended. If this returns true, its time must be {@linkplain Setbacks#split split}. */
     public boolean takes(Operation operation) {
-        return operation.outcome() == Outcome.OK
+        boolean taken = operation.outcome() == Outcome.OK
                 && operation.intendedNanos() >= warmup
                 && times.takes(operation.intendedNanos(), operation.latencyNanos());
+        if (taken) {
+            times.shareWith(
+                    timesByKind.computeIfAbsent(OperationStats.kind(operation.action()), kind -> new TimeSplit()));
+        }
+        return taken;
     }
 
     void retried(int cause, Operation operation, int count) {
@@ -84,7 +94,14 @@ public final class OperationCauses {
         failed.record(OPERATIONS, Measures.LOST_OPERATIONS, stats.ended(), this::ofLoss, recording);
         unknown.record(OPERATIONS, Measures.LOST_OPERATIONS, stats.ended(), this::ofLoss, recording);
         retries.record(OPERATIONS, Measures.RETRIES, stats.ended(), cause -> Cause.of(term(cause)), recording);
-        times.record(OPERATIONS, "all", cause -> Cause.of(CommonKind.AS_TIME.of(term(cause))), recording);
+        Map<Integer, Cause> known = new TreeMap<>();
+        IntFunction<Cause> parts =
+                part -> known.computeIfAbsent(part, any -> Cause.of(CommonKind.AS_TIME.of(term(part))));
+        times.record(OPERATIONS, "all", parts, recording);
+        if (timesByKind.size() > 1) {
+            timesByKind.forEach((kind, split) -> split.record(
+                    new Population("", kind.equals("cas") ? "compare-and-set" : kind), kind, parts, recording));
+        }
     }
 
     private Cause ofLoss(int cause) {

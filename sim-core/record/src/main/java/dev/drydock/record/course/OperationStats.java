@@ -334,7 +334,7 @@ public final class OperationStats {
         }
     }
 
-    private static String kind(Action action) {
+    static String kind(Action action) {
         return switch (action) {
             case Action.Read read -> "read";
             case Action.Write write -> "write";

@@ -64,6 +64,7 @@ public final class TimeSplit {
     private int parts;
 
     private Bin current;
+    private TimeSplit subset;
     private int weight;
     private long began;
     private long took;
@@ -85,21 +86,36 @@ public final class TimeSplit {
         } else {
             weight = 1;
         }
-        began = beganNanos;
-        took = latencyNanos;
-        current = binOf(latencyNanos);
-        current.requests += weight;
-        requests += weight;
+        subset = null;
+        enter(beganNanos, latencyNanos);
         if (--untilRevision == 0) {
             untilRevision = REVISE_AFTER;
             slowNanos = slowFrom();
         }
     }
 
+    private void enter(long beganNanos, long latencyNanos) {
+        began = beganNanos;
+        took = latencyNanos;
+        current = binOf(latencyNanos);
+        current.requests += weight;
+        requests += weight;
+    }
+
+    /** Also counts the request just taken, and the time that is added for it, in the split of some of the requests. */
+    void shareWith(TimeSplit some) {
+        subset = some;
+        some.weight = weight;
+        some.enter(began, took);
+    }
+
     /** Adds time that the request just taken spent on a part. */
     public void add(int part, long nanos) {
         if (nanos == 0) {
             return;
+        }
+        if (subset != null) {
+            subset.add(part, nanos);
         }
         Bin bin = current;
         if (part >= bin.nanos.length) {
