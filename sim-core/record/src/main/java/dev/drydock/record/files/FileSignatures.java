@@ -43,7 +43,7 @@ final class FileSignatures {
             new Signature("failure.yaml", Pattern.quote(ShortStory.SCENARIO_MARK), ""),
             new Signature("n\\d+.log", NodeLogFolder.MARK, ""),
             new Signature("drydock-inputs.json", "\\{\\s*\"files\":", RunFolder.RUN),
-            new Signature("live.json", "\\{\\s*\"engine\": .*\\s*\"means\":", RunFolder.RUN),
+            new Signature("live.json", "\\{\\s*\"engine\": .*\\s*\"means\":", ""),
             new Signature("blocks.hlog", "#\\[Histogram log format", LiveFiles.LIVE),
             new Signature("comparison.json", "\\{\\s*\"confidence\":", LiveFiles.LIVE),
             new Signature("v\\d+-b.*|prometheus.yml|dashboard.json", "(?s).{0,40}" + MonitorFiles.MARK, ""),

@@ -50,8 +50,9 @@ public record LiveFiles(RunFolder folder) {
     public boolean isLive() {
         return FileSignatures.matches(folder.path(), LIVE)
                 || (Files.exists(folder.file(LIVE))
-                        && FileList.in(folder.path()).stream()
-                                .allMatch(list -> list.files().containsKey(LIVE)));
+                        && FileList.in(folder.path())
+                                .map(list -> list.files().containsKey(LIVE))
+                                .orElseGet(() -> Files.exists(folder.file(BLOCKS))));
     }
 
     /** Returns the folder of the simulated run. */

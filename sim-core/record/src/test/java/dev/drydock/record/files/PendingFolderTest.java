@@ -224,6 +224,8 @@ class PendingFolderTest {
 
         assertThat(names()).containsAll(mine);
         assertThat(new LiveFiles(new RunFolder(temp)).live()).isEmpty();
+        Files.delete(temp.resolve(FileList.NAME));
+        assertThat(new LiveFiles(new RunFolder(temp)).live()).isEmpty();
     }
 
     @Test
