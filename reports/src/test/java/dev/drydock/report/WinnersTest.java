@@ -146,7 +146,7 @@ class WinnersTest {
 
         assertThat(text(run))
                 .contains("It is within 10 % of twin.")
-                .contains("3 trials are too few to tell it from wild; try --trials 12.")
+                .contains("3 trials cannot tell it from wild; try --trials 12.")
                 .contains("2 ≈ twin", "3 ? wild", "≈ best and twin", "? best and wild", "? twin and wild")
                 .contains("To decide: " + command);
         assertThat(HtmlReport.render(run).replaceAll("</?span>", ""))
@@ -165,7 +165,7 @@ class WinnersTest {
         variant("b", 30, 10, 20);
 
         assertThat(text(compared(P99)))
-                .contains("a and b are tied so far", "too few to tell a from b")
+                .contains("a and b are tied so far", "cannot tell a from b")
                 .doesNotContain("the same", "no difference");
     }
 

@@ -46,7 +46,7 @@ record Curve(List<Point> points, List<VariantRecord> variants) {
             return summary.mean().samples() > 1 && other.summary.mean().samples() > 1;
         }
 
-        /** Returns true if the difference is noticeable, and significant as one of so many that could have been picked. */
+        /** Returns true if the difference is noticeable, and significant as one of this many that could have been picked. */
         boolean differs(Point other, double tests) {
             return isTestable(other)
                     && Margin.isNoticeable(summary, other.summary)

@@ -191,8 +191,8 @@ public final class RankingAnswer {
                         .map(names -> " It is " + Contests.WITHIN + " of " + names + ".")
                         .orElse("")
                 + those.apply(Relation.TOO_FEW_TRIALS)
-                        .map(names -> " " + (trials == 1 ? "One trial is" : trials + " trials are")
-                                + " too few to tell " + it + " from " + names + "; try "
+                        .map(names -> " " + (trials == 1 ? "One trial" : trials + " trials") + " cannot tell " + it
+                                + " from " + names + "; try "
                                 + MoreTrialsWords.option(
                                         ranking.trialsToDecide().orElseThrow()) + ".")
                         .orElse("")

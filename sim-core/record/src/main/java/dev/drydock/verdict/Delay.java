@@ -27,7 +27,7 @@ public record Delay(
     /** From this share of the time on, a wait says more than the work itself, which the user has set. */
     private static final double LONG_WAIT = 0.25;
 
-    /** The time of the slowest operations stands for an outage if the shorter is at least this share of the longer. */
+    /** The time of the slowest operations explains an outage if the shorter is at least this share of the longer. */
     private static final double OF_OUTAGE = 0.25;
 
     /** A variant's latency is clearly lower if it is at most this share of the other's. */
@@ -178,10 +178,17 @@ public record Delay(
     private static Optional<Delay> alone(Measure measure, VariantRecord variant, TimeSpent time) {
         return time.parts().stream()
                 .map(part -> new Delay(measure, variant, time, part, Optional.empty()))
-                .filter(delay -> time.parts().size() > 1 && delay.nanos() > 0)
+                .filter(delay -> delay.nanos() > 0 && isSplit(time, variant))
                 .max(Comparator.comparing(
                                 (Delay delay) -> !delay.part.cause().is(CauseTrait.WORK) && delay.share() >= LONG_WAIT)
                         .thenComparingDouble(Delay::nanos));
+    }
+
+    /** A single part says nothing, unless other requests of the same owner spent their time on more. */
+    private static boolean isSplit(TimeSpent time, VariantRecord variant) {
+        return variant.times().stream()
+                .anyMatch(other -> other.of().owner().equals(time.of().owner())
+                        && other.parts().size() > 1);
     }
 
     private static Optional<Delay> against(Measure measure, VariantRecord worst, TimeSpent time, VariantRecord best) {

@@ -1,6 +1,8 @@
 package dev.drydock.verdict;
 
+import dev.drydock.record.Measures;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.record.course.OperationMeasures;
 import dev.drydock.verdict.Finding.Kind;
 import dev.drydock.verdict.Finding.Role;
 import java.util.ArrayList;
@@ -21,7 +23,7 @@ public record Selection(List<Finding> results, Optional<Finding> cause, List<Fin
     /** Results in an answer; further measures are among the rest. A sweep has room for only one. */
     private static final int MOST_RESULTS = 2;
 
-    /** A share of lost requests stands for another if it is at least this part of it. */
+    /** A share of lost requests makes another needless if it is at least this part of it. */
     private static final double ALIKE = 0.9;
 
     /** Applies all rules to a question, and chooses among their findings. */
@@ -107,9 +109,17 @@ public record Selection(List<Finding> results, Optional<Finding> cause, List<Fin
         }
         return cause.explanation().orElse(null) instanceof Blame blame
                 && blame.losses()
-                        .filter(lost -> lost.summary().measure().name().equals(other.subject())
+                        .filter(lost -> includes(lost.summary().measure().name(), other.subject())
                                 && lost.share() >= ALIKE * other.weight())
                         .isPresent();
+    }
+
+    private static boolean includes(String losses, String others) {
+        return losses.equals(others)
+                || (losses.equals(Measures.LOST_OPERATIONS)
+                        && Measures.OPERATION_KINDS.stream()
+                                .map(OperationMeasures::lostOf)
+                                .anyMatch(others::equals));
     }
 
     private static boolean isOfLosses(Finding finding) {

@@ -144,7 +144,7 @@ class AgainstNothingTest {
                 folder, "compare", service("{ poisson: 150/s }", ""), "--policies", "round-robin,jsq", "--trials", 1);
 
         assertThat(run.json().at("/comparisons/0/winner").isNull()).isTrue();
-        assertThat(run.answer()).contains("seems to have the lowest", "One trial is too few");
+        assertThat(run.answer()).contains("seems to have the lowest", "One trial cannot tell");
         assertThat(run.page()).contains("too few trials to tell").doesNotContain("≈ best");
     }
 

@@ -12,7 +12,7 @@ public final class OperationMeasures {
     private OperationMeasures() {}
 
     /** Returns the name of the measure with the share of the operations of a kind that were given up. */
-    static String lostOf(String kind) {
+    public static String lostOf(String kind) {
         return kind.equals("all") ? Measures.LOST_OPERATIONS : "lost." + (kind.equals("cas") ? kind : kind + "s");
     }
 

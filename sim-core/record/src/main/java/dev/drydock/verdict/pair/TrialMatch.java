@@ -22,7 +22,7 @@ public final class TrialMatch {
     /** The checks of one trial differ. */
     public record InChecks(VariantTrials.Checks before, VariantTrials.Checks now) implements Difference {}
 
-    /** A value of one trial differs; NaN stands for none. */
+    /** A value of one trial differs; NaN means that it has none. */
     public record InValue(Measure measure, double before, double now) implements Difference {}
 
     /** The values of a measure differ, in a trial that the record does not show. */
