@@ -7,6 +7,7 @@ import dev.drydock.record.TimeSpent;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.cause.CauseTrait;
+import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.QueueMeasures;
 import java.util.Comparator;
 import java.util.List;
@@ -51,6 +52,8 @@ public record Delay(
     public static Optional<Delay> of(Measure measure, List<VariantRecord> variants) {
         return largest(measure, variants)
                 .filter(delay -> !isOwn(delay.part))
+                // This part is all the time that could not be split, which explains nothing.
+                .filter(delay -> !delay.part.cause().name().equals(OperationCause.ANSWER.id()))
                 .filter(delay -> !isPause(measure)
                         || (delay.part.cause().is(CauseTrait.PAUSE) && delay.nanos() >= MOST * delay.mean()));
     }

@@ -94,7 +94,8 @@ final class MaelstromRunsTest {
         assertThat(done.status()).as(done.out()).isZero();
         assertThat(done.out().replaceAll("\\s+", " ")).contains(caveat);
         assertThat(Done.drydock("report", folder.resolve("run")).out().replaceAll("\\s+", " "))
-                .contains("(2 trials). " + caveat);
+                .contains(". " + caveat + " To provoke more races")
+                .doesNotContain("was spent in the network and in the group");
     }
 
     @ParameterizedTest

@@ -145,7 +145,8 @@ class ProgramRunsTest {
         assertThat(run(scenario).err()).contains("status 4").doesNotContain("already stored");
 
         Files.writeString(script, EMPTY_STORE);
+        byte[] stored = Files.readAllBytes(out.resolve(RunFolder.STORED_TRIALS));
         assertThat(run(scenario, "--set", "nodes.program.files=[]").status()).isZero();
-        assertThat(out.resolve(RunFolder.STORED_TRIALS)).doesNotExist();
+        assertThat(out.resolve(RunFolder.STORED_TRIALS)).hasBinaryContent(stored);
     }
 }
