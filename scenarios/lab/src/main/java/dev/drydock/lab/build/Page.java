@@ -42,6 +42,7 @@ final class Page {
     private static final Pattern FOLDER = Pattern.compile("<.* (?:href|src)=\"([^\"]+)/\\*\\.(\\w+)\".*>\n");
     private static final Pattern POLICY = Pattern.compile("script-src [^;\"]*");
     private static final String MODULE = "lab.wasm";
+    private static final String EDITOR = "editor.js";
     private static final String RUNTIME = "org/teavm/backend/wasm/wasm-gc-runtime.min.js";
 
     /** The last script that the single file has as plain text: it starts the simulator, which then loads beside the others. */
@@ -65,7 +66,7 @@ final class Page {
     Page(List<Path> sources, Path library, Path module, String licences) throws IOException {
         this.sources = sources;
         ChartLibrary charts = ChartLibrary.installed();
-        parts.put("editor.js", bytes(text("editor.js")));
+        parts.put(EDITOR, bytes(text(EDITOR)));
         parts.put("scenarios.json", bytes(JsonText.inScript(scenarios(library))));
         parts.put("symptoms.json", Files.readAllBytes(library.resolve("symptoms.json")));
         parts.put("stories.json", bytes(JsonText.inScript(stories(library))));
@@ -264,10 +265,10 @@ final class Page {
         return names.appendTail(text).toString();
     }
 
-    /** Browsers unpack gzip by themselves. For the module, LZMA is worth a script that unpacks it; the scripts use it because it needs no promise. */
+    /** Browsers unpack gzip by themselves. For the module and the editor, LZMA is worth a script that unpacks it; the scripts use it because it needs no promise. */
     private static byte[] packed(String name, byte[] content) throws IOException {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
-        boolean asLzma = name.equals(MODULE) || name.equals(OTHER_SCRIPTS);
+        boolean asLzma = name.equals(MODULE) || name.equals(EDITOR) || name.equals(OTHER_SCRIPTS);
         try (OutputStream out = asLzma ? lzma(packed, content.length) : new GZIPOutputStream(packed)) {
             out.write(content);
         }
