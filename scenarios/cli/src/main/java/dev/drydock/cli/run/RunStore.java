@@ -88,6 +88,7 @@ final class RunStore implements AutoCloseable {
         String attempt = options.store
                 .shard()
                 .map(shard -> "shard-" + shard.number() + "-of-" + shard.count())
+                .or(() -> watched.map(trials -> trials.attempt))
                 .orElse(WHOLE);
         this.restart = options.store.restart && others != null
                 ? Optional.of(new TrialRestart(own(attempt), beside(others)))
@@ -275,10 +276,11 @@ final class RunStore implements AutoCloseable {
     /** Writes the trials of the last run, which is complete, among the other files of its folder. */
     void write(RunFolder files) {
         if (keepsTrials) {
-            last.write(files.file(RunFolder.STORED_TRIALS));
-            if (watched.isEmpty()) {
-                last.spare(home.folder().file(RunFolder.STORED_TRIALS));
-            }
+            Path file = files.file(RunFolder.STORED_TRIALS);
+            last.write(file);
+            watched.ifPresentOrElse(
+                    trials -> trials.spare(home, file),
+                    () -> last.spare(home.folder().file(RunFolder.STORED_TRIALS)));
         }
     }
 

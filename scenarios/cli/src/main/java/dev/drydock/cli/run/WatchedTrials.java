@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.UUID;
 
 /**
  * The trials of the last passes of {@code --watch}, cancelled ones too, so that going back to an earlier value simulates
@@ -30,8 +31,11 @@ final class WatchedTrials implements AutoCloseable {
     /** Those of them that another process has written. */
     private final Set<Path> inherited = new HashSet<>();
 
-    /** The trials that were in a folder which the user has named. */
-    private final Set<Path> foreign = new HashSet<>();
+    /** The {@linkplain #stamp stamps} of the complete files that a pass wrote, or that have been spared. */
+    private final Set<Object> replaceable = new HashSet<>();
+
+    /** Begins the names of the unfinished files of its passes. */
+    final String attempt = "run-watch-" + UUID.randomUUID();
 
     private final boolean ownsFolder;
     private boolean hasBegun;
@@ -42,9 +46,29 @@ final class WatchedTrials implements AutoCloseable {
         this.ownsFolder = ownsFolder;
     }
 
-    /** Returns true for a file with trials from before the first pass, which no pass may remove. */
-    synchronized boolean isForeign(Path file) {
-        return foreign.contains(file);
+    /** Returns true for an unfinished file of another command, which no pass may remove. */
+    boolean isForeign(Path file) {
+        return !ownsFolder && !file.getFileName().toString().startsWith(attempt);
+    }
+
+    /** Keeps the complete trials that another command has stored in the folder, before a pass replaces them with this file. */
+    synchronized void spare(TrialFiles home, Path replacement) {
+        if (!ownsFolder) {
+            home.complete().stream()
+                    .filter(file -> !replaceable.contains(stamp(file)))
+                    .forEach(file ->
+                            home.spare(file, "run").map(WatchedTrials::stamp).ifPresent(replaceable::add));
+            replaceable.add(stamp(replacement));
+        }
+    }
+
+    /** Returns a value that stays equal when a file is moved, but not when it is replaced or cannot be read. */
+    private static Object stamp(Path file) {
+        try {
+            return Files.readAttributes(file, "fileKey,size,lastModifiedTime");
+        } catch (IOException unknown) {
+            return new Object();
+        }
     }
 
     /** Returns the files, the newest first. */
@@ -61,13 +85,8 @@ final class WatchedTrials implements AutoCloseable {
 
     /** Takes the trials that cancelled passes have left in the folder of the run. */
     synchronized void collect(RunFolder home) {
-        if (!hasBegun && !ownsFolder) {
-            TrialFiles files = new TrialFiles(home);
-            files.complete().forEach(file -> files.spare(file, "run"));
-            foreign.addAll(unfinished(home));
-        }
-        for (Path file : unfinished(home)) {
-            if (!foreign.contains(file)) {
+        for (Path file : new TrialFiles(home).unfinished(".+")) {
+            if (!isForeign(file)) {
                 Path copy = keep(file, file.getFileName().toString());
                 if (copy != null && !hasBegun) {
                     inherited.add(copy);
@@ -82,12 +101,7 @@ final class WatchedTrials implements AutoCloseable {
 
     /** Takes the trials of a pass that was saved in the folder. */
     synchronized void completed(RunFolder home, String fingerprint) {
-
         new TrialFiles(home).complete().forEach(file -> keep(file, fingerprint + ".bin"));
-    }
-
-    private static List<Path> unfinished(RunFolder home) {
-        return new TrialFiles(home).unfinished(".+");
     }
 
     /** Returns the copy of a file; null if it is too large, or cannot be written. */

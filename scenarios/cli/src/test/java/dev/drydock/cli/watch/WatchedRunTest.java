@@ -61,6 +61,23 @@ class WatchedRunTest {
     }
 
     @Test
+    void trialsThatAnotherCommandStoresBetweenTwoSavesAreKept() throws IOException {
+        Path other = Files.writeString(folder.resolve("other.yaml"), SERVICE + "seed: 77");
+        try (Saves saves = watched("run")) {
+            saves.answer();
+            assertThat(Done.drydock("run", other, "--out", out, "--no-report").status())
+                    .isZero();
+            byte[] stored = Files.readAllBytes(out.resolve("trials.bin"));
+            after(saves, SERVICE + "seed: 2");
+            after(saves, SERVICE + "seed: 3");
+            // The other command has spared the first pass, and no later pass is left over.
+            assertThat(out.resolve("unfinished").toFile().listFiles())
+                    .hasSize(2)
+                    .anySatisfy(each -> assertThat(each).hasBinaryContent(stored));
+        }
+    }
+
+    @Test
     void itSaysWhatChangedAndSimulatesOnlyThat() throws IOException {
         try (Saves saves = watched("run")) {
             assertThat(saves.answer()).contains("Passed", "Simulated 6 trials").doesNotContain("Since");
