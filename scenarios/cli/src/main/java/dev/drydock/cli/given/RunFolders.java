@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Checks output folders before a long run starts. */
@@ -29,9 +30,13 @@ public final class RunFolders {
 
     /** Like {@link #checkFree}, but returns the user's files. Leaves the folder unchanged. */
     public static List<Path> inTheWay(RunFolder folder, Collection<RunFile> kinds) {
+        return probe(folder, own -> own.inTheWay(kinds));
+    }
+
+    private static <T> T probe(RunFolder folder, Function<OwnFiles, T> question) {
         try (PendingFolder probe = PendingFolder.in(folder, warning -> {})) {
             probe.files().write("probe", out -> out.write(new byte[PROBE]));
-            return probe.inspect(own -> own.inTheWay(kinds));
+            return probe.inspect(question);
         } catch (RecordFileException e) {
             FullDisk.check(folder.path(), e.getCause());
             throw new InputException(e.getMessage() + "; choose another folder with --out");
@@ -39,14 +44,22 @@ public final class RunFolders {
     }
 
     /**
-     * Throws an exception if a scenario reads a file that an earlier command wrote and this one would replace or remove.
+     * Like the other method, but also refuses a scenario that reads a file which this command would replace or remove.
      *
      * @param replaced tests the names of files in the folder
      */
-    public static void checkInputs(RunFolder folder, Predicate<String> replaced, GivenScenario given, ScenarioRun run) {
+    public static void checkFree(
+            RunFolder folder,
+            Collection<RunFile> kinds,
+            Predicate<String> replaced,
+            GivenScenario given,
+            ScenarioRun run) {
         List<Path> inputs = new ArrayList<>(RunInputs.paths(run));
         inputs.add(given.file());
-        OwnFiles own = OwnFiles.in(folder.path());
+        OwnFiles own = probe(folder, files -> {
+            OwnFiles.refuse(files.inTheWay(kinds));
+            return files;
+        });
         for (String name : own.listed()) {
             // A stored run is repeated from its copies, and writes them again.
             boolean goes = replaced.test(name) && !(given.run().isPresent() && RunFile.INPUT.has(name));

@@ -115,6 +115,10 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
             LiveResults beside =
                     LiveComparisons.renew(folder, model, files.files(), Protocols.builtIn(), wanted(measured));
             comparison = beside.comparison().orElseThrow();
+            if (copies) {
+                RunFolder.create(files.files().file(LiveFiles.SIMULATED))
+                        .write(beside.simulated().orElseThrow());
+            }
             Reports.write(measured, Optional.of(beside), files.files())
                     .ifPresent(warning -> Console.warn(spec.commandLine(), warning));
             files.commit(name -> RunFile.FIGURE.has(name) || (copies && RunFile.SIMULATED.has(name)));

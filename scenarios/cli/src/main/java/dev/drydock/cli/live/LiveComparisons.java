@@ -7,7 +7,6 @@ import dev.drydock.record.History;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.files.FileTree;
 import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.live.LiveResults;
@@ -44,8 +43,7 @@ final class LiveComparisons {
     }
 
     /**
-     * Repeats a comparison. Writes {@value LiveFiles#COMPARISON}, and copies a simulated run from another folder to
-     * {@value LiveFiles#SIMULATED}. The caller writes the page.
+     * Repeats a comparison, and writes {@value LiveFiles#COMPARISON}. The caller writes the other files.
      *
      * @param folder of the live run, which contains {@value LiveFiles#LIVE}
      * @param simulated folder of the simulated run
@@ -64,11 +62,7 @@ final class LiveComparisons {
                 live,
                 WorldModel.assumed(RecordedScenario.of(model, simulated, protocols)));
         LiveComparison comparison = LiveComparer.of(both, tolerances);
-        LiveFiles renewed = new LiveFiles(to);
-        renewed.write(comparison);
-        if (!FileTree.isSame(simulated.path(), files.simulated().path())) {
-            RunFolder.create(renewed.simulated().path()).write(model);
-        }
+        new LiveFiles(to).write(comparison);
         return new LiveResults(live, Optional.of(model), Optional.of(comparison));
     }
 }

@@ -169,9 +169,7 @@ public final class RunPlace {
         if (!RunInputs.paths(scenario).isEmpty()) {
             kinds.add(RunFile.INPUT);
         }
-        RunFolder home = home();
-        RunFolders.checkFree(home, kinds);
-        RunFolders.checkInputs(home, RunFile::goesWithRun, given, scenario);
+        RunFolders.checkFree(home(), kinds, RunFile::goesWithRun, given, scenario);
     }
 
     /** Starts writing the files of the run. */

@@ -54,8 +54,7 @@ record TrialReplay(int variant, int trial, TraceFilter filter, Optional<OutputFi
 
     /** Refuses a folder in which the trace would replace a file of the user, or an input. */
     static void checkFree(RunFolder folder, GivenScenario given, ScenarioRun scenario) {
-        RunFolders.checkFree(folder, List.of(RunFile.TRACE));
-        RunFolders.checkInputs(folder, RunFile.TRACE::has, given, scenario);
+        RunFolders.checkFree(folder, List.of(RunFile.TRACE), RunFile.TRACE::has, given, scenario);
     }
 
     /**
