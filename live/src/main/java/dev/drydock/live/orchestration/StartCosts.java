@@ -3,7 +3,6 @@ package dev.drydock.live.orchestration;
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.orchestration.ContainerEvent.What;
 import dev.drydock.live.placed.StandIn;
-import dev.drydock.record.LiveRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -77,15 +76,6 @@ public record StartCosts(List<Long> create, List<Long> start, List<Long> boot, L
     /** Returns the median. */
     public static long median(List<Long> ascending) {
         return ascending.get(ascending.size() / 2);
-    }
-
-    /** Returns the times from the request to start a container until its process is ready, for the record of a run. */
-    public LiveRecord.Sampled sampled() {
-        List<Long> both = new ArrayList<>();
-        for (int i = 0; i < start.size(); i++) {
-            both.add(start.get(i) + median(boot));
-        }
-        return new LiveRecord.Sampled(LiveRecord.Kind.START, "container", both.size(), both);
     }
 
     /** A group of containers that are started and stopped together. */

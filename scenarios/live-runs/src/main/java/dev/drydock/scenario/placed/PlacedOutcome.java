@@ -5,7 +5,6 @@ import dev.drydock.live.orchestration.PlacementEngine.Capacity;
 import dev.drydock.live.orchestration.StartCosts;
 import dev.drydock.live.orchestration.TimelineComparison;
 import dev.drydock.live.orchestration.UpdateProgress;
-import dev.drydock.record.LiveRecord;
 import java.util.List;
 
 /**
@@ -61,10 +60,5 @@ public record PlacedOutcome(
         return update.measured()
                 .map(UpdateProgress.State.COMPLETED::equals)
                 .orElse(!placement.swarm() && update.total().measured().isPresent());
-    }
-
-    /** The measurements that a calibration uses. */
-    public LiveRecord record() {
-        return new LiveRecord(engine.name(), List.of(), List.of(costs.sampled()), List.of(), placement.notes());
     }
 }

@@ -158,12 +158,6 @@ final class SchedulerLoop implements StateWatcher {
         debounce = timers.after(spec.debounce(), this::schedule);
     }
 
-    void stop() {
-        if (debounce != null) {
-            debounce.cancel();
-        }
-    }
-
     private void schedule() {
         List<Assignment> assignments = new ArrayList<>();
         for (SwarmTask task : preassigned.values()) {
