@@ -32,7 +32,8 @@ interface GoalState {
 interface PlayState { lastFrame: number, script: string, goal: GoalState | null }
 interface ChapterText { title: string, script: string, unanswered: string, hasGoal: boolean }
 interface Opened extends PlayState {
-  chapters: ChapterText[], story: { title: string, about: string, parts: Part[] }, steps: number[], warnings: string[],
+  chapters: ChapterText[], story: { title: string, about: string, parts: Part[] }, steps: number[],
+  warnings: { text: string, line: number }[],
 }
 interface AnyPicture { kind: string, frame: number, step: number, text?: string[], now?: number }
 interface LogEntry { index: number, label: string, epoch: string, text: string, progress: string }

@@ -91,7 +91,7 @@ export class Lecture {
       await this.#show(false);
       show('lecture', { focus: true });
       if (session.warnings.length) {
-        say(`The story has a command that does nothing: ${session.warnings[0]}`);
+        say(`The story has a command that does nothing: ${session.warnings[0].text}`);
       }
       if (session.source.running && !isStill()) {
         this.#run();

@@ -24,9 +24,10 @@ async function checkStory(desk, script, scenario) {
       warnings.push(...opened.warnings);
     }
     const expectations = script.match(/^\$\s*expect\b/gm)?.length ?? 0;
-    const checked = expectations ? `all ${expectations} expect lines hold` : 'it has no expect line, so its text is not checked';
-    return warnings.length ? { text: `It plays, but ${warnings[0]}`, line: Number(/\d+/.exec(warnings[0])), plays: true }
-      : { text: `It plays to its end; ${checked.replace('all 1 expect lines hold', 'its expect line holds')}.`, line: 0, plays: true };
+    const checked = expectations === 1 ? 'its expect line holds'
+      : expectations ? `all ${expectations} expect lines hold` : 'it has no expect line, so its text is not checked';
+    return warnings.length ? { text: `It plays, but ${warnings[0].text}`, line: warnings[0].line, plays: true }
+      : { text: `It plays to its end; ${checked}.`, line: 0, plays: true };
   } catch (error) {
     return { text: adviceFor(error, 'play'), line: error instanceof Refusal ? error.line : 0, plays: false };
   }

@@ -12,6 +12,7 @@ import static j2html.TagCreator.p;
 import static j2html.TagCreator.section;
 import static j2html.TagCreator.text;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.text.WebLinks;
 import dev.drydock.report.wording.LimitNotes;
@@ -83,7 +84,7 @@ final class AboutSection {
 
     private static String trials(RunRecord run) {
         int variants = run.variants().size();
-        String each = VariantWords.trialsEach(run).replaceFirst(" trials?$", "")
+        String each = VariantWords.trialsEach(run, CountText::grouped)
                 + (run.interrupted() ? " of " + Quantities.count(run.trialsPlanned()) : "");
         return variants == 1 ? each : each + " for each of " + variants + " variants";
     }

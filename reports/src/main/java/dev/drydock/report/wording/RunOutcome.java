@@ -108,7 +108,7 @@ public final class RunOutcome {
         if (run.search() != null) {
             parts.add(CountText.grouped(run.variants().size(), "point was", "points were") + " tried");
         } else if (!expectations.isEmpty()) {
-            parts.add(part(expectations, "expectation", "met"));
+            parts.add(part(expectations, "expectation", CountText.form(expectations.size(), "was met", "were met")));
         }
         if (expected > 0) {
             parts.add(CountText.grouped(expected, "check") + " failed as expected");
@@ -148,9 +148,7 @@ public final class RunOutcome {
         long held = statuses.stream().filter(Verdict.Status.HELD::equals).count();
         String nouns = CountText.noun(all, noun);
         if (held == all) {
-            return (every(all) + nouns + " " + CountText.form(all, "was", "were") + " " + good)
-                    .replace("was held", "held")
-                    .replace("were held", "held");
+            return every(all) + nouns + " " + good;
         }
         long undecided =
                 statuses.stream().filter(Verdict.Status.UNDECIDED::equals).count();

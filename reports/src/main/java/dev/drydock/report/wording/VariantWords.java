@@ -4,6 +4,7 @@ import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /** Describes the variants of a run in a few words. */
 public final class VariantWords {
@@ -30,15 +31,17 @@ public final class VariantWords {
 
     /** Returns the finished trials of each variant, such as {@code 10 trials} or {@code 10 to 40 trials}. */
     public static String trialsEach(RunRecord run) {
-        int fewest = run.variants().stream()
+        return trialsEach(run, most -> CountText.grouped(most, "trial"));
+    }
+
+    /** Returns the same with the largest number as {@code last} writes it. */
+    public static String trialsEach(RunRecord run, IntFunction<String> last) {
+        int[] done = run.variants().stream()
                 .mapToInt(VariantRecord::trialsDone)
-                .min()
-                .orElse(0);
-        int most = run.variants().stream()
-                .mapToInt(VariantRecord::trialsDone)
-                .max()
-                .orElse(0);
-        return (fewest == most ? "" : Quantities.count((long) fewest) + " to ") + CountText.grouped(most, "trial");
+                .sorted()
+                .toArray();
+        int most = done.length == 0 ? 0 : done[done.length - 1];
+        return (most == 0 || done[0] == most ? "" : Quantities.count((long) done[0]) + " to ") + last.apply(most);
     }
 
     /** Returns the end of a caption, such as {@code warm-up 2 s, seed 1, Drydock 0.4.0}. */

@@ -8,6 +8,7 @@ import dev.drydock.player.scene.Course;
 import dev.drydock.player.scene.Overview;
 import dev.drydock.player.story.Story;
 import dev.drydock.player.story.StoryJson;
+import dev.drydock.player.story.WrongLine;
 import dev.drydock.player.tape.Tape;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.text.CountText;
@@ -86,7 +87,8 @@ final class PlayByHand implements Play {
         overview.put("remarks", play.remarks());
         overview.put("mistake", play.mistake().map(StoryJson::of).orElse(null));
         overview.put("cuts", cuts());
-        overview.put("warnings", play.warnings());
+        overview.put(
+                "warnings", play.warnings().stream().map(WrongLine::getMessage).toList());
         overview.put("story", story.parts().isEmpty() ? null : StoryJson.of(story));
         overview.put("goal", play.attempt().map(StoryJson::of).orElse(null));
         return overview;

@@ -25,12 +25,13 @@ record GradeTable(Points points, List<Check> checks, List<Grade> grades) {
 
     /** Returns "graded", "not built", or "unfinished" if its grading was stopped or the teacher must look at it. */
     static String status(Grade grade) {
-        if (grade.build().status() == Outcome.Status.NOT_RUN
+        return isUnfinished(grade) ? "unfinished" : grade.build().isPassed() ? "graded" : "not built";
+    }
+
+    static boolean isUnfinished(Grade grade) {
+        return grade.build().status() == Outcome.Status.NOT_RUN
                 || misfit(grade).isPresent()
-                || grade.marks().stream().anyMatch(mark -> mark.outcome().obstacle() == Outcome.Obstacle.WAITING)) {
-            return "unfinished";
-        }
-        return grade.build().isPassed() ? "graded" : "not built";
+                || grade.marks().stream().anyMatch(mark -> mark.outcome().obstacle() == Outcome.Obstacle.WAITING);
     }
 
     private List<Points.Part> parts() {

@@ -147,7 +147,7 @@ record GradeText(Feedback feedback) {
         List<Mark> optional = grade().marks(true).stream().filter(Mark::counts).toList();
         int counted = (int) grade().marks().stream().filter(Mark::counts).count();
         boolean isPart = counted < grade().points().checks().size();
-        String state = GradeTable.status(grade()).equals("unfinished") ? ", not graded to the end: " : ": ";
+        String state = GradeTable.isUnfinished(grade()) ? ", not graded to the end: " : ": ";
         return feedback.words(grade().points().title() + state + grade().total().text() + " points"
                         + (isPart ? " in " + CountText.of(counted, "check") : "")
                         + (optional.isEmpty()

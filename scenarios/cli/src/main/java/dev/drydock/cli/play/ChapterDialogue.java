@@ -1,6 +1,7 @@
 package dev.drydock.cli.play;
 
 import dev.drydock.player.story.Attempt;
+import dev.drydock.player.story.WrongLine;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,7 +27,7 @@ interface ChapterDialogue extends Dialogue {
     Optional<Attempt> attempt();
 
     /** The lines of the script that do nothing. */
-    List<String> warnings();
+    List<WrongLine> warnings();
 
     /** Returns what can be written for a word of a usage, such as NODE. */
     List<String> values(String word);

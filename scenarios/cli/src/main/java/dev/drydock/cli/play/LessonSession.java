@@ -8,6 +8,7 @@ import dev.drydock.player.story.Attempt;
 import dev.drydock.player.story.Chapter;
 import dev.drydock.player.story.Lesson;
 import dev.drydock.player.story.Passage;
+import dev.drydock.player.story.WrongLine;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
 import java.io.PrintWriter;
@@ -15,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 
 /**
  * Plays the chapters of a script in turn, and keeps the commands that were given in each. If no person types, it shows
@@ -26,7 +27,7 @@ final class LessonSession implements Dialogue {
     private final String text;
     private final Screen screen;
     private final PrintWriter out;
-    private final UnaryOperator<String> located;
+    private final Function<WrongLine, String> located;
     private final Consumer<String> warn;
 
     /** Each chapter with the commands so far. A goal is never lost from it. */
@@ -42,7 +43,8 @@ final class LessonSession implements Dialogue {
      * @param text of the lesson
      * @param located adds the file to a message about a line
      */
-    LessonSession(GivenLesson given, String text, Screen screen, UnaryOperator<String> located, Consumer<String> warn) {
+    LessonSession(
+            GivenLesson given, String text, Screen screen, Function<WrongLine, String> located, Consumer<String> warn) {
         this.given = given;
         this.text = text;
         this.screen = screen;
@@ -100,8 +102,8 @@ final class LessonSession implements Dialogue {
             Player player = new Player(given.protocols(), file -> file);
             player.open(new Situation.OfScript(name, script, Optional.empty(), wanted), given.scenarios());
             return new Session(player, screen);
-        } catch (InputException wrong) {
-            throw PlayCommand.reworded(wrong, located);
+        } catch (WrongLine wrong) {
+            throw new InputException(located.apply(wrong), wrong);
         }
     }
 

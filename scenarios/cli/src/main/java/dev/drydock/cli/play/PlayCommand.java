@@ -13,6 +13,7 @@ import dev.drydock.player.Player;
 import dev.drydock.player.Situation;
 import dev.drydock.player.homework.Grade;
 import dev.drydock.player.story.Lesson;
+import dev.drydock.player.story.WrongLine;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.scenario.Protocols;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -188,8 +188,8 @@ public final class PlayCommand implements Callable<Integer> {
         }
         try {
             return check.run(given, submissions, spec.commandLine());
-        } catch (InputException wrong) {
-            throw reworded(wrong, this::located);
+        } catch (WrongLine wrong) {
+            throw new InputException(located(wrong), wrong);
         }
     }
 
@@ -228,8 +228,8 @@ public final class PlayCommand implements Callable<Integer> {
     private GivenLesson lesson(String name, String text, Protocols protocols) {
         try {
             return new GivenLesson(name, Lesson.read(text), protocols, Opening.scenarios(name), plugins());
-        } catch (InputException wrong) {
-            throw reworded(wrong, this::located);
+        } catch (WrongLine wrong) {
+            throw new InputException(located(wrong), wrong);
         }
     }
 
@@ -293,19 +293,10 @@ public final class PlayCommand implements Callable<Integer> {
     }
 
     /** Says which file or option a message about a line belongs to. */
-    private String located(String message) {
-        if (!message.startsWith("line ")) {
-            return message;
-        }
+    private String located(WrongLine wrong) {
         return script == null
-                ? Opening.named(source) + ", " + message
-                : "--script, " + message.replaceFirst("^line (\\d+): \\$ ", "command $1: ");
-    }
-
-    /** Returns a problem with another message, or itself if that is the same. */
-    static InputException reworded(InputException wrong, UnaryOperator<String> change) {
-        String message = change.apply(wrong.getMessage());
-        return message.equals(wrong.getMessage()) ? wrong : new InputException(message, wrong);
+                ? Opening.named(source) + ", " + wrong.getMessage()
+                : "--script, " + wrong.amongCommands();
     }
 
     /** Returns the script that is to be played; empty if it is a scenario. */

@@ -2,6 +2,7 @@ package dev.drydock.cli.play;
 
 import dev.drydock.player.story.Attempt;
 import dev.drydock.player.story.Playable;
+import dev.drydock.player.story.WrongLine;
 import dev.drydock.protocol.InputException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -199,7 +200,7 @@ final class ServiceSession implements ChapterDialogue {
     }
 
     @Override
-    public List<String> warnings() {
+    public List<WrongLine> warnings() {
         return play.warnings();
     }
 

@@ -4,6 +4,7 @@ import dev.drydock.player.Player;
 import dev.drydock.player.own.OwnPlay;
 import dev.drydock.player.story.Attempt;
 import dev.drydock.player.story.Regression;
+import dev.drydock.player.story.WrongLine;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.report.text.TextStyle;
@@ -147,7 +148,7 @@ final class Session implements ChapterDialogue {
     }
 
     @Override
-    public List<String> warnings() {
+    public List<WrongLine> warnings() {
         return player.own().map(OwnPlay::warnings).orElse(List.of());
     }
 

@@ -183,7 +183,9 @@ public record RecordForm<R>(
         if (entry.isPresent()) {
             if (entry.get().isNothing() && !key.form().acceptsNothing()) {
                 map.mistakeAtKey(
-                        key.name(), "has no value; expected " + key.form().expected());
+                        key.name(),
+                        "has no value; expected " + key.form().expected()
+                                + entry.get().commentAdvice());
                 return false;
             }
             Optional<T> read = key.form().read(entry.get());

@@ -11,7 +11,7 @@ record AnyForm() implements Form<Object> {
 
     @Override
     public Optional<Object> read(YamlValue value) {
-        return value.isNothing() ? value.mistake("has no value") : Optional.of(value.plain());
+        return value.isNothing() ? value.mistake("has no value" + value.commentAdvice()) : Optional.of(value.plain());
     }
 
     @Override

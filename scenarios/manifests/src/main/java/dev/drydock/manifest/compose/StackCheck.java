@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Checks a file like {@code docker stack deploy} before it sends anything to a Swarm (docker/cli, cli/compose/loader
@@ -59,7 +60,7 @@ final class StackCheck {
         Optional<KeyShape> fitting =
                 choices(shape).stream().filter(choice -> fits(tree, choice)).findFirst();
         if (fitting.isEmpty()) {
-            wrong(tree, shape, path, key);
+            findings.error(tree.spot(), path, COMMAND + " " + correction(tree, choices(shape), key));
             return;
         }
         switch (fitting.get()) {
@@ -172,13 +173,8 @@ final class StackCheck {
         }
     }
 
-    private void wrong(Tree tree, KeyShape shape, String path, String key) {
-        String wanted =
-                choices(shape).stream().map(StackCheck::described).distinct().collect(Collectors.joining(" or "));
-        findings.error(tree.spot(), path, COMMAND + " " + correction(tree, wanted, key));
-    }
-
-    private static String correction(Tree tree, String wanted, String key) {
+    private static String correction(Tree tree, List<KeyShape> choices, String key) {
+        String wanted = choices.stream().map(StackCheck::described).distinct().collect(Collectors.joining(" or "));
         if (tree instanceof Tree.Nothing) {
             return "needs " + wanted + " here: add one, or remove the key";
         }
@@ -186,13 +182,14 @@ final class StackCheck {
             return "accepts only a list of names: Swarm does not wait for conditions";
         }
         if (tree instanceof Tree.Text text && text.form() != Tree.Form.FILLED) {
-            if (wanted.startsWith("a duration") && Scalars.fits(text.text(), "whole")) {
+            if (choices.getFirst().equals(new Named("duration")) && Scalars.fits(text.text(), "whole")) {
                 return "needs a duration with its unit: write " + text.text() + "s";
             }
-            if (wanted.startsWith("a text") && kind(text) != Kind.TEXT) {
+            if (choices.getFirst().equals(new Named("text")) && kind(text) != Kind.TEXT) {
                 return "needs a text here: put " + text.text() + " in quotes";
             }
-            if (wanted.matches(".*(number|true).*") && kind(text) != Kind.of(text.text())) {
+            if (Stream.of("number", "whole", "truth").map(Named::new).anyMatch(choices::contains)
+                    && kind(text) != Kind.of(text.text())) {
                 return "needs " + wanted + " here: write " + text.text() + " without quotes";
             }
         }

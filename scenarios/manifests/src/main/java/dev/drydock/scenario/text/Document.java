@@ -170,16 +170,22 @@ public final class Document {
         }
         int line = mark.get().getLine();
         int column = mark.get().getColumn();
-        List<String> around = otherLines.getOrDefault(source, lines);
-        String excerpt = line < around.size() ? around.get(line) : "";
-        if (excerpt.length() > LONGEST_EXCERPT || excerpt.length() < column) {
-            excerpt = "";
-        }
-        if (reason.startsWith("has no value") && excerpt.indexOf(" #", column) >= 0) {
-            message += "; the text after # is a comment: put it in quotes if it is the value";
-        }
+        String excerpt = excerpt(mark.get());
         int width = width(node, line, column, excerpt);
         mistakes.add(new Mistake(source, line + 1, column + 1, width, path, message, excerpt.replace('\t', ' ')));
+    }
+
+    /** Returns the line of a mark; empty if it is too long to show. */
+    private String excerpt(Mark mark) {
+        List<String> around = otherLines.getOrDefault(mark.getName(), lines);
+        String line = mark.getLine() < around.size() ? around.get(mark.getLine()) : "";
+        return line.length() > LONGEST_EXCERPT || line.length() < mark.getColumn() ? "" : line;
+    }
+
+    boolean precedesComment(Node node) {
+        return node.getStartMark()
+                .filter(mark -> !isOption(mark.getName()) && excerpt(mark).indexOf(" #", mark.getColumn()) >= 0)
+                .isPresent();
     }
 
     private static int width(Node node, int line, int column, String excerpt) {

@@ -33,6 +33,13 @@ public final class YamlValue {
         return Optional.empty();
     }
 
+    /** Returns what to add to an error about a missing value if a comment stands in its place; otherwise nothing. */
+    public String commentAdvice() {
+        return document.precedesComment(node)
+                ? "; the text after # is a comment: put it in quotes if it is the value"
+                : "";
+    }
+
     /** The key, such as {@code nodes.group.count}. */
     public String path() {
         return path;

@@ -34,7 +34,7 @@ public final class ServicesPlay implements Playable {
     private final Commands commands;
     private final List<Played> played = new ArrayList<>();
     private final List<Frame> frames = new ArrayList<>();
-    private final List<String> warnings = new ArrayList<>();
+    private final List<WrongLine> warnings = new ArrayList<>();
 
     /** The text after the last command. */
     private Passage end;
@@ -111,7 +111,7 @@ public final class ServicesPlay implements Playable {
         }
         frames.add(variants.size() == 1 ? Frame.FIRST : Frame.FIRST.with(choice));
         played.add(new Played(first, 0));
-        simulator.written().remarks().forEach(remark -> warnings.add("line " + first.line() + ": " + remark));
+        simulator.written().remarks().forEach(remark -> warnings.add(new WrongLine(first.line(), remark.toString())));
     }
 
     private void pursue(Goal goal) {
@@ -255,7 +255,7 @@ public final class ServicesPlay implements Playable {
     }
 
     @Override
-    public List<String> warnings() {
+    public List<WrongLine> warnings() {
         return List.copyOf(warnings);
     }
 }

@@ -5,6 +5,7 @@ import dev.drydock.player.story.Attempt;
 import dev.drydock.player.story.Chapter;
 import dev.drydock.player.story.Lesson;
 import dev.drydock.player.story.Playable;
+import dev.drydock.player.story.WrongLine;
 import dev.drydock.protocol.InputException;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.text.ScenarioText;
@@ -57,7 +58,8 @@ public record ChapterCheck(
 
     private static ChapterCheck of(int number, Chapter chapter, Function<Chapter, Playable> player) {
         Playable play = player.apply(chapter);
-        List<String> problems = new ArrayList<>(play.warnings());
+        List<String> problems = new ArrayList<>(
+                play.warnings().stream().map(WrongLine::getMessage).toList());
         play.attempt()
                 .filter(attempt -> !chapter.answer().isEmpty() && !attempt.isReached())
                 .ifPresent(attempt -> problems.add("line " + attempt.goal().line()

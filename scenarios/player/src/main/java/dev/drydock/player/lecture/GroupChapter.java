@@ -5,6 +5,7 @@ import dev.drydock.player.own.OwnPlay;
 import dev.drydock.player.story.Attempt;
 import dev.drydock.player.story.Playable;
 import dev.drydock.player.story.Story;
+import dev.drydock.player.story.WrongLine;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,7 +77,7 @@ record GroupChapter(OwnPlay play, String counterexample) implements Playable {
     }
 
     @Override
-    public List<String> warnings() {
+    public List<WrongLine> warnings() {
         return play.warnings();
     }
 }

@@ -53,7 +53,11 @@ public final class LectureDesk {
                     IntStream.rangeClosed(0, played.lastFrame())
                             .mapToObj(played::stepOf)
                             .toList());
-            json.put("warnings", played.warnings());
+            json.put(
+                    "warnings",
+                    played.warnings().stream()
+                            .map(each -> JsonMap.of("text", each.getMessage(), "line", each.line()))
+                            .toList());
             return json;
         });
     }

@@ -10,6 +10,7 @@ import dev.drydock.player.story.Narration;
 import dev.drydock.player.story.Passage;
 import dev.drydock.player.story.Regression;
 import dev.drydock.player.story.Story;
+import dev.drydock.player.story.WrongLine;
 import dev.drydock.player.tape.Tape;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.SeededMistake;
@@ -32,7 +33,7 @@ public final class OwnPlay {
     private final Lesson lesson;
     private final Chapter chapter;
     private final List<Played> played = new ArrayList<>();
-    private final List<String> warnings = new ArrayList<>();
+    private final List<WrongLine> warnings = new ArrayList<>();
 
     /** The text after the last command. */
     private Passage end;
@@ -121,7 +122,7 @@ public final class OwnPlay {
             if (strict) {
                 throw wrong;
             }
-            warnings.add(passage.located(wrong).getMessage());
+            warnings.add(passage.atLine(wrong));
         }
     }
 
@@ -385,7 +386,7 @@ public final class OwnPlay {
     }
 
     /** The commands that do nothing, in a script that may have such; each sentence begins with the line. */
-    public List<String> warnings() {
+    public List<WrongLine> warnings() {
         return List.copyOf(warnings);
     }
 

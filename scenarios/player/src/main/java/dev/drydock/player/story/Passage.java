@@ -39,9 +39,12 @@ public record Passage(
 
     /** Returns a problem with the command, together with its line if it has one. */
     public InputException located(InputException wrong) {
-        return line == 0 || wrong instanceof WrongLine
-                ? wrong
-                : new WrongLine(line, "$ " + command + ": " + wrong.getMessage(), wrong);
+        return line == 0 || wrong instanceof WrongLine ? wrong : atLine(wrong);
+    }
+
+    /** Returns a problem with a command that has a line. */
+    public WrongLine atLine(InputException wrong) {
+        return new WrongLine(line, true, command + ": " + wrong.getMessage(), wrong);
     }
 
     /** Returns the lines of a script that give these passages. */

@@ -48,7 +48,7 @@ public interface Playable {
     }
 
     /** Lines that were accepted although they do nothing, each as a sentence that begins with its number. */
-    default List<String> warnings() {
+    default List<WrongLine> warnings() {
         return List.of();
     }
 }

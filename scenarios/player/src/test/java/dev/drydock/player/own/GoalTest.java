@@ -213,7 +213,9 @@ class GoalTest {
     void aCommandThatDoesNothingIsAnErrorBesideAnExpectationAndOtherwiseAWarning() {
         String problem = "line 10: $ deliver n1 n2: no message is under way from n1 to n2";
         assertThatThrownBy(() -> open("$ deliver n1 n2\n$ expect n1 up")).hasMessage(problem);
-        assertThat(open("$ deliver n1 n2").warnings()).containsExactly(problem);
+        assertThat(open("$ deliver n1 n2").warnings())
+                .extracting(Throwable::getMessage)
+                .containsExactly(problem);
         assertThatThrownBy(() -> open("$ timeout n2 elction")).hasMessageContaining("did you mean 'election'");
     }
 }
