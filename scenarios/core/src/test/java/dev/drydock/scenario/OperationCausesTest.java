@@ -57,6 +57,15 @@ class OperationCausesTest {
         return "faults: [ { at: 1s, " + what + " } ]";
     }
 
+    @ParameterizedTest
+    @CsvSource({"raft, 5s", "multi-paxos, 5s", "raft, 2s"})
+    void aLeaderThatThawsIsBlamedForWhatItTurnsAwayOrDrops(String protocol, String timeout) {
+        TrialRecord trial = InlineTrials.trial(scenario(
+                RAFT.replace("raft", protocol), WRITES + ", timeout: " + timeout, fault("pause: leader, for: 900ms")));
+
+        assertThat(trial.times().getFirst().largest().cause().name()).isEqualTo("node-frozen");
+    }
+
     static Stream<Case> losses() {
         String paxos = "group: { protocol: multi-paxos, count: 5, leader: n1 }, multi-paxos: { @ }";
         String bridge = "faults: [ { at: 1s, isolate: n5 }, { at: 1s, oneWay: { from: n1, to: [n3, n4] } },"

@@ -107,7 +107,11 @@ public final class Diagnosis {
 
     /** Returns what a node made an attempt wait for before it turned it away; null if it did so promptly. */
     OperationCause ofRefusal(AttemptTrace attempt, long now) {
-        if (attempt.handled >= 0
+        if (attempt.node >= 0
+                && 2 * causes.condition().absent(attempt.node, attempt.sent, now) > now - attempt.sent
+                && causes.condition().absence(attempt.node) == OperationCause.NODE_FROZEN) {
+            return OperationCause.NODE_FROZEN;
+        } else if (attempt.handled >= 0
                 && 2 * attempt.withheld > now - attempt.sent
                 && 2 * nodes.get(attempt.node).held(now - attempt.handled) > attempt.withheld) {
             return isStalled(attempt, now)

@@ -212,6 +212,11 @@ final class OperationTrace {
         } else if (answerer >= 0 && current.node == answerer && current.answered >= 0) {
             diagnosis.times.split(current, all, now);
         } else if (answerer >= 0) {
+            // The answer fits no open attempt, as when a node that thaws both turns a request away and answers it.
+            OperationCause silence = current.node < 0 ? null : condition.silence(current.node, current.sent, now);
+            if (silence != null) {
+                all.spend(silence, now);
+            }
             all.giveUp(now);
         }
         answerer = -1;

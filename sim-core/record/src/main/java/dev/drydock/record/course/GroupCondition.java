@@ -220,7 +220,10 @@ public final class GroupCondition implements Connectivity {
         } else if (2 * absent(node, since, now) > now - since) {
             return asked.absence.cause;
         } else if (asked.lostOfficeAt <= since) {
-            return null;
+            // A leader that was replaced in its absence takes requests until it learns of that, and may never answer
+            // them.
+            boolean replaced = absent(node, since, now) > 0 && asked.lostOfficeAt >= asked.absence.from && !leads(node);
+            return replaced ? asked.absence.cause : null;
         }
         // Once the leader is deposed, only the client's timeout ends the wait, however soon another is elected.
         boolean abandoned = isDeposition(asked.lostOfficeBy) && 2 * (now - asked.lostOfficeAt) > now - since;
