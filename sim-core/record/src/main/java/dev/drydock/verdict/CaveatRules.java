@@ -128,11 +128,7 @@ record CaveatRules(Question question, VariantRecord variant) {
                         ? Stream.of(found(
                                 verdict.status() == Verdict.Status.HELD ? Kind.REPEATABLE : Kind.NOT_REPEATABLE,
                                 verdict.name()))
-                        : verdict
-                                .caveat()
-                                .filter(any -> question.asks(Kind.CHECKS))
-                                .map(any -> found(Kind.WEAK_PASS, verdict.name()))
-                                .stream());
+                        : verdict.caveat().map(any -> found(Kind.WEAK_PASS, verdict.name())).stream());
     }
 
     /** Finds expectations that were neither met nor broken, and the duration that would decide them. */

@@ -8,6 +8,7 @@ import dev.drydock.record.Checks;
 import dev.drydock.record.Exchange;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.Verdict;
+import dev.drydock.report.answer.Answer;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.trial.Trials;
@@ -95,6 +96,23 @@ class LogsAndTransactionsTest {
                 .contains("No send overlapped");
         assertThat(verdict(trial(two.formatted("1500ms", "a"), "none")).caveat().orElseThrow())
                 .contains("No send overlapped");
+    }
+
+    @Test
+    void aWeakPassIsToldEvenIfTheQuestionIsAboutAMeasure() {
+        String text = """
+                scenario: x
+                duration: 2s
+                nodes: { group: { protocol: store, count: 3 } }
+                workload: { kind: kafka, requests: [{ at: 1s, to: n2, send: send a 1 }, { at: 1500ms, to: n3, send: send a 2 }] }
+                measure: { trials: 1 }
+                answer: throughput
+                """;
+
+        assertThat(Answer.of(ScenarioRun.of(new ScenarioText("x.yaml", text), List.of(), PROTOCOLS)
+                                .run())
+                        .orElseThrow())
+                .contains("throughput", "send overlapped");
     }
 
     @Test
