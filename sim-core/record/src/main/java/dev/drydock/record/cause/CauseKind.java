@@ -13,12 +13,23 @@ public sealed interface CauseKind
      * @param name empty for a detail, and to take that of the first argument that has one; likewise the title
      * @param reason short and without brackets. It follows "because", or for a part of the time, "spent"
      * @param key {@code key}, {@code key: value} or {@code key of service}; empty to take that of the last argument that has one
+     * @param parameters the names of the placeholders, in the order in which they first appear
      */
-    record Row(String table, String name, String title, String reason, String key, List<CauseTrait> traits) {
-        /** Returns the names of the placeholders, in the order in which they first appear. */
-        public List<String> parameters() {
+    record Row(
+            String table,
+            String name,
+            String title,
+            String reason,
+            String key,
+            List<CauseTrait> traits,
+            List<String> parameters) {
+        Row(String table, String name, String title, String reason, String key, List<CauseTrait> traits) {
+            this(table, name, title, reason, key, traits, placeholders(name, title, reason, key));
+        }
+
+        private static List<String> placeholders(String... templates) {
             List<String> found = new ArrayList<>();
-            for (String template : List.of(name, title, reason, key)) {
+            for (String template : templates) {
                 for (int at = template.indexOf('{'); at >= 0; at = template.indexOf('{', at + 1)) {
                     String parameter = TermText.before(template.substring(at + 1, template.indexOf('}', at)), ":");
                     if (!found.contains(parameter)) {
@@ -26,7 +37,7 @@ public sealed interface CauseKind
                     }
                 }
             }
-            return found;
+            return List.copyOf(found);
         }
     }
 
