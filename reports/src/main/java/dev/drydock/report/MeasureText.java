@@ -174,7 +174,7 @@ final class MeasureText {
                 Failure.of(run).stream().map(Failure::variant).distinct().toList();
         List<Integer> urgent = urgent(first, failing);
         Optional<Block.Table> grid = matrix.map(section -> section.table(Column.Kind.NUMBER_OF, variant -> {
-                    Cell cell = Cells.mean(run.variants().get(variant), first.name(), false);
+                    Cell cell = Cells.rounded(run.variants().get(variant), first.name());
                     return failing.contains(variant) ? Cells.judged(Verdict.Status.BROKEN, cell) : cell;
                 }))
                 .filter(table -> Shortened.columns(table, style).equals(table));

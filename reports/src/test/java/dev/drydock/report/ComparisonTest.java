@@ -100,7 +100,7 @@ class ComparisonTest {
 
         assertThat(text(twins, 100))
                 .contains(
-                        "jsq and jsq {itself: true} have the same 99th percentile of the sojourn time: 49.4 ms",
+                        "jsq and jsq {itself: true} have the same p99 sojourn time: 49.4 ms",
                         "≈ jsq and jsq {itself: true}: no difference was observed")
                 .doesNotContain("more trials");
     }

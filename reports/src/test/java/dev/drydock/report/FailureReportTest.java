@@ -74,7 +74,7 @@ class FailureReportTest {
     void anUnmetBoundIsDrawnBesideTheMeasuredValue() {
         assertThat(PAGE)
                 .contains("aria-label=\"Expected less than 200 ms, measured 245.4 ms\"")
-                .contains("99th percentile of the write latency was 245.4 ms");
+                .contains("p99 write latency was 245.4 ms");
     }
 
     @Test

@@ -120,7 +120,7 @@ class HtmlReportTest {
                         "<h1>A leader crash under load, five regions</h1>",
                         "Look for the gap in the throughput",
                         "1 of 4 expectations failed; all 5 checks held.",
-                        LineBreaks.unbroken("The 99th percentile of the write latency was 245 ms"),
+                        LineBreaks.unbroken("The p99 write latency was 245 ms"),
                         "95 % confidence interval, 20 trials",
                         "Election Safety",
                         "<code id=\"command\">./drydock run leader-crash-five-regions --seed 42</code>",

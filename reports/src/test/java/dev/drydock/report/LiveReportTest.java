@@ -40,7 +40,7 @@ class LiveReportTest {
         String page = page(comparison(Status.OUTSIDE, Verdict.Status.HELD));
         assertThat(page)
                 .contains("Drydock live run", "Simulated, trial 1", "Measured, trial 1", "live-cdf", "live-data")
-                .contains("The simulation is off for the 99th percentile of the write latency.")
+                .contains("The simulation is off for the p99 write latency.")
                 .contains("0 of 1 measures are within their tolerance, 1 outside.")
                 .contains("× 1.80", "× 1.60 – × 2.00", "± 35 %", "Write latency, p99")
                 .contains("random ahead of two", "opposite, not significant")
@@ -55,7 +55,7 @@ class LiveReportTest {
 
         assertThat(LiveAnswer.of(SampleRuns.leaderCrash(), comparison))
                 .contains(
-                        "The 99th percentile of the write latency was 18.0 ms live, 80.0 % more than the 10.0 ms of the"
+                        "The p99 write latency was 18.0 ms live, 80.0 % more than the 10.0 ms of the"
                                 + " simulation (95 % interval +60.0 to +100.0 %). Whether the variants rank the same is undecided.");
         assertThat(LiveAnswer.of(run, comparison)).as("nothing in common").isEmpty();
         Map<Circumstance, String> etcd = Map.of(Circumstance.SYSTEM, "etcd 3.4.23");

@@ -74,7 +74,7 @@ class LiveVerdictTest {
         assertThat(text)
                 .contains("1 more measure was compared; outside the tolerance: Bytes without a leader.")
                 .contains("drydock compare-live 'runs/my run'")
-                .endsWith("✓ The simulation is within tolerance for the 99th percentile of the write latency.\n");
+                .endsWith("✓ The simulation is within tolerance for the p99 write latency.\n");
     }
 
     @Test

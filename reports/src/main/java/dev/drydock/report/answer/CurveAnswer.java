@@ -1,7 +1,6 @@
 package dev.drydock.report.answer;
 
 import dev.drydock.record.Measure;
-import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
@@ -64,7 +63,9 @@ final class CurveAnswer {
             return Optional.empty();
         }
         List<String> clauses = new ArrayList<>();
-        for (Curve curve : flatLast(described)) {
+        Optional<String> both = alike(described);
+        both.ifPresent(clauses::add);
+        for (Curve curve : both.isPresent() ? List.<Curve>of() : flatLast(described)) {
             String with = curve.variants().size() == run.variants().size() ? "" : "with " + name(curve) + ", ";
             clauses.add(with + (clauses.isEmpty() ? "the " + measure.phrase() : "it") + " "
                     + course(curve, clauses.isEmpty()));
@@ -85,13 +86,35 @@ final class CurveAnswer {
         clauses.addAll(new SweepAnswer(run, measure).gaps(true));
         boolean single = run.variants().stream().allMatch(variant -> variant.trialsDone() == 1);
         Curve last = flatLast(described).getLast();
-        boolean endsAtAPoint = clauses.size() == described.size()
+        boolean endsAtAPoint = both.isEmpty()
+                && clauses.size() == described.size()
                 && last.plateau().isEmpty()
                 && (curves.size() > 1 || last.steepest().isEmpty());
         return Optional.of(new Statement(
                 (single ? "in single trials, " : "") + String.join("; ", clauses),
                 details,
                 endsAtAPoint ? List.of(last.points().getLast().variant()) : List.of()));
+    }
+
+    /** Describes two curves in one clause, if both clearly rise or both clearly fall between the same two places. */
+    private Optional<String> alike(List<Curve> described) {
+        List<String> openings = new ArrayList<>();
+        List<String> ranges = new ArrayList<>();
+        for (Curve curve : flatLast(described)) {
+            List<Curve.Point> stops = curve.stops(curves.size());
+            Curve.Point from = stops.getFirst();
+            Curve.Point to = stops.getLast();
+            if (stops.size() == 2 && to.differs(from, curves.size())) {
+                openings.add("from " + axis.name() + " = " + place(from) + " to " + place(to) + ", the "
+                        + measure.phrase() + (to.mean() > from.mean() ? " rose " : " fell "));
+                ranges.add("from " + MeasureWords.value(from.summary()) + partial(from)
+                        + (curve.plateau().isPresent() ? " to a plateau of " : " to ")
+                        + MeasureWords.value(to.summary()) + partial(to) + " with " + name(curve));
+            }
+        }
+        return openings.size() == 2 && openings.getFirst().equals(openings.getLast())
+                ? Optional.of(openings.getFirst() + String.join(", and ", ranges))
+                : Optional.empty();
     }
 
     /** Puts the curves that do not change, or far less than another, behind the rest. */
@@ -156,11 +179,13 @@ final class CurveAnswer {
     }
 
     private String stated(Curve.Point point, String key) {
-        MeasureSummary summary = point.summary();
+        return MeasureWords.value(point.summary()) + " at " + key + place(point) + partial(point);
+    }
+
+    private static String partial(Curve.Point point) {
         int trials = point.variant().trialsDone();
-        int values = summary.mean().samples();
-        return MeasureWords.value(summary) + " at " + key + place(point)
-                + (values < trials ? " (in the " + values + " of " + trials + " trials that had a value)" : "");
+        int values = point.summary().mean().samples();
+        return values < trials ? " (in the " + values + " of " + trials + " trials that had a value)" : "";
     }
 
     private String place(Curve.Point point) {

@@ -212,9 +212,11 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
             return "";
         }
 
-        return continues(finding)
-                ? (finding.kind().role() == Finding.Role.CAUSE ? "there, " : "in that case, ")
-                : new SettingWords(run).with(finding.variants());
+        String named = new SettingWords(run).with(finding.variants());
+        // A name of one word is no longer, and leaves no doubt about which value a cause explains.
+        boolean brief =
+                finding.kind().role() == Finding.Role.CAUSE && named.strip().split(" ", -1).length == 2;
+        return continues(finding) && !brief ? "in that case, " : named;
     }
 
     private List<String> said(Finding finding, String clause) {

@@ -35,6 +35,14 @@ public final class Cells {
                 .orElse(Cell.of("–"));
     }
 
+    /** Like {@link #mean}, with three digits, for a grid whose cells are read against each other. */
+    public static Cell rounded(VariantRecord variant, String measure) {
+        Cell cell = mean(variant, measure, false);
+        return Variants.summary(variant, measure)
+                .map(found -> cell.shownAs(Means.rounded(variant, found)))
+                .orElse(cell);
+    }
+
     /** Returns a cell with the star of the best. */
     public static Cell best(Cell cell) {
         return cell.shownAs(BEST + text(cell)).withMark();

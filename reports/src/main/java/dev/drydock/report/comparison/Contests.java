@@ -73,7 +73,10 @@ final class Contests {
     static boolean showsLosses(Contest contest) {
         Measure measure = contest.comparison().orElseThrow().measure();
         return !measure.is(Traits.Kind.LOSS)
-                && contest.rows().stream().anyMatch(row -> row.lost() > LeftOut.notable(measure));
+                && contest.rows().stream().anyMatch(row -> row.lost() > LeftOut.notable(measure))
+                // Errors are often all the losses.
+                && contest.rows().stream()
+                        .anyMatch(row -> Math.abs(row.lost() - row.mean().value()) > 1e-9);
     }
 
     /** Says why a variant is not compared with the best; empty if it is. */

@@ -57,7 +57,8 @@ public final class MatrixSection {
         for (Measure measure : measures.shown()) {
             blocks.add(new Block.Heading(measure.title()));
             blocks.add(table(
-                    Column.Kind.NUMBER_OF, variant -> Cells.mean(run.variants().get(variant), measure.name(), false)));
+                    Column.Kind.NUMBER_OF,
+                    variant -> Cells.rounded(run.variants().get(variant), measure.name())));
         }
         blocks.addAll(Cells.notes(Means.notesOfAll(run, measures.shown())));
         blocks.addAll(measures.note());

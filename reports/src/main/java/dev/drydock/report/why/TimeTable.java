@@ -10,12 +10,10 @@ import dev.drydock.record.TimeSpent;
 import dev.drydock.report.wording.CauseWords;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
-/** The table of where one population's time went. Of a sweep it shows the slowest percent only, with a row for each key of a part. */
+/** The table of where one population's time went. Of a sweep it shows the slowest percent only. */
 final class TimeTable {
     private TimeTable() {}
 
@@ -37,12 +35,10 @@ final class TimeTable {
         columns.addAll(single ? List.of(Column.number("median"), Column.number("slowest 1 %")) : variants.columns());
         columns.add(Column.text("key"));
         List<List<Cell>> rows = new ArrayList<>();
-        List<Cause> parts = single
-                ? times.parts()
-                : times.parts().stream()
-                        .flatMap(part -> byKey(run, times, part))
-                        .toList();
-        for (Cause part : parts) {
+        for (Cause part : times.parts()) {
+            if (!single && amongSlowest(run, times, part).findAny().isEmpty()) {
+                continue;
+            }
             List<Cell> row = new ArrayList<>(List.of(Cell.of(part.title()).withDetail(part.reason())));
             if (single) {
                 TimeSpent time = times.in(run.variants().getFirst()).orElseThrow();
@@ -54,32 +50,33 @@ final class TimeTable {
             } else {
                 row.addAll(variants.cells(
                         variant -> times.in(variant)
-                                .map(time -> hasKey(time, part) ? time.nanos(part, true) : 0)
+                                .map(time -> time.nanos(part, true))
                                 .orElse(Double.NaN),
                         Unit.NANOSECONDS));
             }
-            row.add(Cell.of(part.keyInWords()));
+            row.add(Cell.of(single ? part.keyInWords() : keys(run, times, part)));
             rows.add(row);
         }
         return new Block.Table(columns, rows);
     }
 
-    /** Returns a part once for each of its keys, as the variant whose slowest percent spent most on it has it. */
-    private static Stream<Cause> byKey(RunRecord run, Times times, Cause cause) {
-        Map<String, Cause> byKey = new LinkedHashMap<>();
-        run.variants().stream()
+    /** Returns a part as each variant has it whose slowest percent spent time on it, the most first. */
+    private static Stream<Cause> amongSlowest(RunRecord run, Times times, Cause cause) {
+        return run.variants().stream()
                 .flatMap(variant -> times.in(variant).stream())
                 .flatMap(time -> time.parts().stream())
                 .filter(part -> part.cause().name().equals(cause.name()) && part.slowestNanos() != 0)
                 .sorted(Comparator.comparingDouble(part -> -part.slowestNanos()))
-                .forEach(part -> byKey.putIfAbsent(part.cause().keyInWords(), part.cause()));
-        return byKey.values().stream();
+                .map(TimeSpent.Part::cause);
     }
 
-    private static boolean hasKey(TimeSpent time, Cause cause) {
-        return time.parts().stream()
-                .map(TimeSpent.Part::cause)
-                .anyMatch(own ->
-                        own.name().equals(cause.name()) && own.keyInWords().equals(cause.keyInWords()));
+    private static String keys(RunRecord run, Times times, Cause part) {
+        return String.join(
+                ", ",
+                amongSlowest(run, times, part)
+                        .map(Cause::keyInWords)
+                        .filter(key -> !key.isEmpty())
+                        .distinct()
+                        .toList());
     }
 }

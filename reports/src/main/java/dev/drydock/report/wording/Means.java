@@ -60,6 +60,14 @@ public final class Means {
                 Quantities.value(summary.mean(), summary.measure().unit()));
     }
 
+    /** Like {@link #value}, without the further digits that only make sense beside an interval. */
+    public static String rounded(VariantRecord variant, MeasureSummary summary) {
+        return marked(
+                variant,
+                summary,
+                Quantities.format(summary.mean().value(), summary.measure().unit()));
+    }
+
     /** Like {@link #value}, with half the interval, such as {@code 61.2 ±1.1 ms}. */
     public static String plusMinus(VariantRecord variant, MeasureSummary summary) {
         return summary.hasLowerBounds()

@@ -64,7 +64,7 @@ class HeadlineTest {
                     consumers: { work: 1ms, faults: [ { at: 10s, for: 1s, crash: s1 } ] }
                 """);
 
-        assertThat(run.answer()).startsWith("The 99th percentile of the sojourn time in jobs was");
+        assertThat(run.answer()).startsWith("The p99 sojourn time in jobs was");
         assertThat(run.text()).contains("jobs: Lag, max");
         assertThat(run.text()).contains("handled again", "jobs: Duplicates", "jobs: Dead letters");
     }
@@ -154,7 +154,7 @@ class HeadlineTest {
         assertThat(alone.answer())
                 .matches("The expectation sojourn.p99 < 300ms was not met: .* 9\\d.\\d % of the requests failed.*");
         assertThat(run(scenario + "answer: sojourn.p99").answer())
-                .matches("Counting successes only, the 99th .*\\. 9\\d.\\d % of the requests failed because .*");
+                .matches("Counting successes only, the p99 .*\\. 9\\d.\\d % of the requests failed because .*");
         assertThat(alone.measure("sojourn.p99").path("leftOut").doubleValue()).isGreaterThan(0.9);
         assertThat(alone.status()).isEqualTo(1);
         assertThat(accepted.expectations().findFirst().orElseThrow())
@@ -247,8 +247,7 @@ class HeadlineTest {
                 + "sweep: { network.latency: [5ms, 50ms], nodes.raft.maxPending: [5000, 9000] }");
 
         assertThat(run.answer())
-                .startsWith(
-                        "The 99th percentile of the write latency was 20.0 ms with latency = 5ms and 200 ms with 50ms.");
+                .startsWith("The p99 write latency was 20.0 ms with latency = 5ms and 200 ms with 50ms.");
         assertThat(run.cause().key()).isEqualTo("network.latency");
         assertThat(run.why()).contains("maxPending does not change it.", "With latency = 5ms, ", "to 10.0 ms.");
     }
@@ -368,7 +367,7 @@ class HeadlineTest {
             """);
 
         assertThat(run.status()).isZero();
-        assertThat(run.answer()).startsWith("The 99th percentile of the sojourn time in messages was 1.");
+        assertThat(run.answer()).startsWith("The p99 sojourn time in messages was 1.");
     }
 
     @Test
@@ -381,7 +380,7 @@ class HeadlineTest {
                         "balancer: { policy: round-robin }, servers: { count: 4, faults: [ { at: 1s,"
                                 + " blackHole: s1 } ] }"));
 
-        assertThat(run.answer()).contains("99th percentile", "% of the requests failed");
+        assertThat(run.answer()).contains("p99", "% of the requests failed");
         assertThat(run.text()).doesNotContain("group", "gap", "livelock");
     }
 
@@ -481,7 +480,7 @@ class HeadlineTest {
             faults: [ { at: 2s, slowDisk: all, factor: 1500, for: 2s } ]
             """);
 
-        assertThat(run.answer()).contains("outlasted the outage: the 99th percentile of the write latency was");
+        assertThat(run.answer()).contains("outlasted the outage: the p99 write latency was");
     }
 
     @Test

@@ -89,9 +89,7 @@ class RankingHeadlineTest {
                 "duration: 10s\nmeasure: { trials: 6 }\n"
                         + service("300/s", "balancer: { policy: [random, jsq] }, servers: { count: 4 }"));
 
-        assertThat(run.answer())
-                .startsWith("jsq has the lowest 99th percentile")
-                .contains("(95 % interval ");
+        assertThat(run.answer()).startsWith("jsq has the lowest p99").contains("(95 % interval ");
         assertThat(run.text()).contains("1 ★ jsq", "gap closed");
     }
 
@@ -146,10 +144,9 @@ class RankingHeadlineTest {
                                         + " servers: { count: 4 }"));
 
         assertThat(run.answer())
-                .startsWith(
-                        "Best by 99th percentile of the sojourn time: jsq with faults = none; round-robin with faults ="
-                                + " sinkhole. Variants that lose more requests are ranked last: with faults = sinkhole,"
-                                + " jsq loses 45.0 % and round-robin loses 25.0 %.");
+                .startsWith("Best by p99 sojourn time: jsq with faults = none; round-robin with faults ="
+                        + " sinkhole. Variants that lose more requests are ranked last: with faults = sinkhole,"
+                        + " jsq loses 45.0 % and round-robin loses 25.0 %.");
     }
 
     @Test

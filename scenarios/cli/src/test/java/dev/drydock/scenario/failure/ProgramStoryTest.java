@@ -103,7 +103,7 @@ class ProgramStoryTest {
 
         Done done = run(Files.writeString(folder.resolve("s.yaml"), alone), "out", "0s");
 
-        assertThat(done.out()).startsWith("A\nEvery id was unique").doesNotContain("percentile of", "in the protocol");
+        assertThat(done.out()).startsWith("A\nEvery id was unique").doesNotContain("The p99", "in the protocol");
     }
 
     private ShortStory story(String time) throws IOException {

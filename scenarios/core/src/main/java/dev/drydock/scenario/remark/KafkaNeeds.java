@@ -88,13 +88,14 @@ final class KafkaNeeds extends BrokerNeeds {
             return Optional.empty();
         }
         boolean assignor = working < kafka.allPartitions();
+        // Without numbers, the variants of a sweep share one remark.
         String cure = assignor
                 ? "set assignor to " + kafka.evenAssignor().key()
                         + (members > kafka.allPartitions() ? " and add partitions" : "")
-                : "set partitions to at least " + (members + kafka.topics() - 1) / kafka.topics();
+                : "add partitions until each consumer has one";
         return Optional.of(new Remark(
                 service.serversKey(),
-                "has " + members + " consumers, of which only " + working + " can have a partition of Kafka"
+                "has consumers that get no partition of Kafka"
                         + (assignor ? ", because the assignor range shares out each topic by itself" : ""),
                 cure + ", unless the others are meant to stand by"));
     }

@@ -52,20 +52,20 @@ class RemarksTest {
 
         assertThat(remarks(topics(assignors + ", queues.feeds.consumers.work: [1ms, 2ms]")))
                 .singleElement()
-                .hasToString(
-                        "queues.feeds.consumers has 5 consumers, of which only 2 can have a partition of Kafka, because"
-                                + " the assignor range shares out each topic by itself (with assignor = range); set assignor to"
-                                + " roundrobin, unless the others are meant to stand by.");
+                .hasToString("queues.feeds.consumers has consumers that get no partition of Kafka, because"
+                        + " the assignor range shares out each topic by itself (with assignor = range); set assignor to"
+                        + " roundrobin, unless the others are meant to stand by.");
         assertThat(remarks(topics(assignors + ", queues.feeds.consumers.count: [2, 7]")))
                 .extracting(Remark::toString)
                 .satisfiesExactly(
                         range -> assertThat(range)
-                                .contains(
-                                        "only 2",
-                                        "(with count = 7, assignor = range)",
-                                        "roundrobin and add partitions"),
+                                .contains("(with count = 7, assignor = range)", "roundrobin and add partitions"),
                         sticky -> assertThat(sticky)
-                                .contains("only 6", "(with count = 7, assignor = sticky)", "partitions to at least 3"));
+                                .contains("(with count = 7, assignor = sticky)", "add partitions until"));
+        assertThat(remarks(topics("queues.feeds.consumers.count: [2, 3, 4, 5]")))
+                .singleElement()
+                .asString()
+                .contains("(with count = 3, 4 or 5)");
         assertThat(remarks(topics("queues.feeds.consumers.work: [1ms, 2ms]")))
                 .singleElement()
                 .asString()

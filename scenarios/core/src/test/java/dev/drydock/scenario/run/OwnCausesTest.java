@@ -162,14 +162,14 @@ class OwnCausesTest {
     void variantsAreToldApartByTheirCause() throws IOException {
         assertThat(told(run("sweep={gate.locked: [0, 47, 40]}")))
                 .contains(
-                        "at 47. There, visitors failed because =the gate was locked.",
+                        "at 47. In that case, visitors failed because =the gate was locked.",
                         "With locked = 0, visitors at a <locked> gate fall from 4.70 % to 0.");
     }
 
     @Test
     void aVariantThatOnlyTradesOneCauseForAnotherIsNoCure() throws IOException {
         assertThat(told(run("sweep={gate: {shut: {locked: 50}, open: {locked: 0, full: 48}}}")))
-                .contains("with shut. There, visitors failed because")
+                .contains("with shut. In that case, visitors failed because")
                 .doesNotContain("fall from");
     }
 
@@ -232,7 +232,7 @@ class OwnCausesTest {
     }
 
     @Test
-    void aPartOfTheTimeHasARowForEachOfItsKeys() {
+    void aPartOfTheTimeHasOneRowWithAllItsKeys() {
         RunRecord run = ScenarioRun.of(new ScenarioText("x.yaml", """
                         scenario: x
                         duration: 30s
@@ -245,8 +245,7 @@ class OwnCausesTest {
                         """)).run();
 
         assertThat(TextReport.render(run, TextStyle.PLAIN))
-                .containsPattern("(?m)^failing calls +[\\d.]+ s +0 +servers.faults")
-                .containsPattern("(?m)^failing calls +0 +[\\d.]+ s +backOff");
+                .containsPattern("(?m)^failing calls +[\\d.]+ s +[\\d.]+ s +servers.faults of db, backOff");
     }
 
     @Test

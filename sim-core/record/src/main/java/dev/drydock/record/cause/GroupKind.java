@@ -245,7 +245,7 @@ public enum GroupKind implements CauseKind {
     UNHEARD(": the nodes did not hear from each other in time", ""),
 
     // Why nodes were missing.
-    DOWN(": too many nodes were down or frozen", "faults"),
+    DOWN("", "faults"),
     CONTAINERS_DOWN(": too many containers were down or frozen", ""),
     NEVER_STARTED(": too many nodes were never started", "nodes.group.down"),
     DISK_FULL(": nodes halt when their disk is full", "nodes.disk.capacity"),

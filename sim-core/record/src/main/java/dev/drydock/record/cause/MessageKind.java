@@ -33,7 +33,7 @@ public enum MessageKind implements CauseKind {
     UNACKNOWLEDGED("not-acknowledged", "lost acknowledgements", "a consumer did not acknowledge its message", ""),
     HUNG("consumer-hung", "hung consumers", "a handler hung", ""),
     FROZEN("consumer-frozen", "frozen consumers", "a consumer froze or was cut off", "", CauseTrait.PAUSE),
-    CRASH("consumer-crashed", "crashed consumers", "a consumer crashed", "", CauseTrait.PAUSE),
+    CRASH("consumer-crashed", "crashed consumers", "one or more consumers crashed", "", CauseTrait.PAUSE),
     MACHINE("machine-died", "dead machines", "a consumer's machine died", "", CauseTrait.PAUSE),
     MEMORY("out-of-memory", "the memory limit", "a consumer ran out of memory", "memoryLimit"),
     STOPPED("consumer-stopped", "stopped consumers", "a consumer was stopped", "", CauseTrait.PAUSE),

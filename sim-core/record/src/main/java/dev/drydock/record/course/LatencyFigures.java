@@ -89,7 +89,7 @@ final class LatencyFigures {
             case "mean" -> "mean ";
             case "max" -> "maximum ";
             case "p50" -> "median ";
-            default -> percentile(figure);
+            default -> figure.replace("p999", "p99.9") + " ";
         };
     }
 
