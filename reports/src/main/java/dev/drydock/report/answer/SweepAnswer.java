@@ -61,7 +61,7 @@ final class SweepAnswer {
             Effect.Kind strongest = KeyEffects.strongest(run, measure);
             (strongest.compareTo(Effect.Kind.UNDECIDED) < 0 ? clauses : details).addAll(effects);
             if (strongest == Effect.Kind.UNDECIDED) {
-                clauses.add("the trials are too few to be sure");
+                clauses.add("that may be chance");
             }
             last = results.getLast().variants();
         }
