@@ -115,6 +115,11 @@ public abstract class ForwardingProvider<S, M extends Message, O extends Record>
     }
 
     @Override
+    public boolean readsMayBeStale(O options) {
+        return provider.readsMayBeStale(options);
+    }
+
+    @Override
     public boolean servesAnywhere() {
         return provider.servesAnywhere();
     }

@@ -127,6 +127,15 @@ public interface ProtocolProvider<S, M extends Message, O extends Record> {
         return Tuning.NONE;
     }
 
+    /**
+     * Returns true if, with these options, any node answers reads from its own state, which may be out of date. Such a
+     * read need only return a value that was written, and trials measure how stale it was. Writes and compare-and-sets
+     * must still be linearizable.
+     */
+    default boolean readsMayBeStale(O options) {
+        return false;
+    }
+
     /** Returns true if any node can serve any request, so that clients should contact the nearest one. */
     default boolean servesAnywhere() {
         return false;
