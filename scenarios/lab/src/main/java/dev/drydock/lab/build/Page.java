@@ -42,7 +42,7 @@ final class Page {
     private static final Pattern FOLDER = Pattern.compile("<.* (?:href|src)=\"([^\"]+)/\\*\\.(\\w+)\".*>\n");
     private static final Pattern POLICY = Pattern.compile("script-src [^;\"]*");
     private static final String MODULE = "lab.wasm";
-    private static final String EDITOR = "editor.js";
+
     private static final String RUNTIME = "org/teavm/backend/wasm/wasm-gc-runtime.min.js";
 
     /** The last script that the single file has as plain text: it starts the simulator, which then loads beside the others. */
@@ -53,6 +53,9 @@ final class Page {
     /** Gives the other scripts back to the parser, so that they run in the same order, and before the page has loaded. */
     private static final String WRITE_OTHER_SCRIPTS =
             "document.write(new TextDecoder().decode(unpack(unpackedText(part('" + OTHER_SCRIPTS + "').text))));\n";
+
+    /** The parts that are read before the script for LZMA has loaded, and the charts, which are compressed already. */
+    private static final List<String> AS_GZIP = List.of("runtime.js", "worker.js", "helper.js", "charts.json");
 
     private final List<Path> sources;
     private final Map<String, byte[]> parts = new LinkedHashMap<>();
@@ -66,7 +69,7 @@ final class Page {
     Page(List<Path> sources, Path library, Path module, String licences) throws IOException {
         this.sources = sources;
         ChartLibrary charts = ChartLibrary.installed();
-        parts.put(EDITOR, bytes(text(EDITOR)));
+        parts.put("editor.js", bytes(text("editor.js")));
         parts.put("scenarios.json", bytes(JsonText.inScript(scenarios(library))));
         parts.put("symptoms.json", Files.readAllBytes(library.resolve("symptoms.json")));
         parts.put("stories.json", bytes(JsonText.inScript(stories(library))));
@@ -265,11 +268,10 @@ final class Page {
         return names.appendTail(text).toString();
     }
 
-    /** Browsers unpack gzip by themselves. For the module and the editor, LZMA is worth a script that unpacks it; the scripts use it because it needs no promise. */
+    /** Browsers unpack gzip by themselves, but LZMA is smaller, and needs no promise. */
     private static byte[] packed(String name, byte[] content) throws IOException {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
-        boolean asLzma = name.equals(MODULE) || name.equals(EDITOR) || name.equals(OTHER_SCRIPTS);
-        try (OutputStream out = asLzma ? lzma(packed, content.length) : new GZIPOutputStream(packed)) {
+        try (OutputStream out = AS_GZIP.contains(name) ? new GZIPOutputStream(packed) : lzma(packed, content.length)) {
             out.write(content);
         }
         return packed.toByteArray();
@@ -279,6 +281,7 @@ final class Page {
         LZMA2Options options = new LZMA2Options(LZMA2Options.PRESET_MAX);
         options.setLcLp(4, 0);
         options.setPb(0);
+        options.setNiceLen(LZMA2Options.NICE_LEN_MAX);
         return new LZMAOutputStream(packed, options, size);
     }
 }
