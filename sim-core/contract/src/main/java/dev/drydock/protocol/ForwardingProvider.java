@@ -153,4 +153,14 @@ public abstract class ForwardingProvider<S, M extends Message, O extends Record>
     public Optional<String> whyNotRepeatable(O options) {
         return provider.whyNotRepeatable(options);
     }
+
+    @Override
+    public Optional<Hold> hold(O options, S state) {
+        return provider.hold(options, state);
+    }
+
+    @Override
+    public String retentionKey() {
+        return provider.retentionKey();
+    }
 }

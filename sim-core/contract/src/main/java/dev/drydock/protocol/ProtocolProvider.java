@@ -136,6 +136,19 @@ public interface ProtocolProvider<S, M extends Message, O extends Record> {
         return false;
     }
 
+    /**
+     * Returns why a node in this state holds back writes, so that a report can name that wait. A simulated trial asks after each
+     * request, and after every step while there is a hold, so this should be quick and return constants.
+     */
+    default Optional<Hold> hold(O options, S state) {
+        return Optional.empty();
+    }
+
+    /** Returns the option that keeps more of the log after a snapshot, as the cure for a snapshot loop; empty if there is none. */
+    default String retentionKey() {
+        return "";
+    }
+
     /** Returns true if any node can serve any request, so that clients should contact the nearest one. */
     default boolean servesAnywhere() {
         return false;
