@@ -94,6 +94,11 @@ public sealed interface RaftMessage extends Message {
         public int bytes() {
             return 44 + LogEntry.bytes(entries);
         }
+
+        @Override
+        public int carriedEntries() {
+            return entries.size();
+        }
     }
 
     /** A follower's reply to a message from the leader. */

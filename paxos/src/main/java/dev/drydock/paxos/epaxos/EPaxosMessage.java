@@ -17,6 +17,11 @@ public sealed interface EPaxosMessage extends Message {
         public int bytes() {
             return 16 + command.bytes() + attributes.bytes();
         }
+
+        @Override
+        public int carriedEntries() {
+            return 1;
+        }
     }
 
     /** Phase 1: the command is pre-accepted with these attributes. */
@@ -33,6 +38,11 @@ public sealed interface EPaxosMessage extends Message {
         public int bytes() {
             return 28 + value.bytes();
         }
+
+        @Override
+        public int carriedEntries() {
+            return 1;
+        }
     }
 
     /** Phase 2: the value is accepted. */
@@ -48,6 +58,11 @@ public sealed interface EPaxosMessage extends Message {
         @Override
         public int bytes() {
             return 16 + value.bytes();
+        }
+
+        @Override
+        public int carriedEntries() {
+            return 1;
         }
     }
 
@@ -78,6 +93,11 @@ public sealed interface EPaxosMessage extends Message {
         @Override
         public int bytes() {
             return 28 + command.bytes() + attributes.bytes();
+        }
+
+        @Override
+        public int carriedEntries() {
+            return 1;
         }
     }
 

@@ -40,6 +40,11 @@ public sealed interface FastMessage extends Message {
             }
             return bytes;
         }
+
+        @Override
+        public int carriedEntries() {
+            return votes.size();
+        }
     }
 
     /** What an acceptor has accepted for a slot. */
@@ -70,6 +75,11 @@ public sealed interface FastMessage extends Message {
         public int bytes() {
             return 9 + value.bytes();
         }
+
+        @Override
+        public int carriedEntries() {
+            return 1;
+        }
     }
 
     /** Phase 2a of a classic round: the coordinator's value for a slot. */
@@ -78,6 +88,11 @@ public sealed interface FastMessage extends Message {
         public int bytes() {
             return 22 + value.bytes();
         }
+
+        @Override
+        public int carriedEntries() {
+            return 1;
+        }
     }
 
     /** Phase 2b: the acceptor has accepted a value. Sent to the coordinator and to the node that proposed it. */
@@ -85,6 +100,11 @@ public sealed interface FastMessage extends Message {
         @Override
         public int bytes() {
             return 9 + vote.bytes();
+        }
+
+        @Override
+        public int carriedEntries() {
+            return 1;
         }
     }
 
@@ -101,6 +121,11 @@ public sealed interface FastMessage extends Message {
         @Override
         public int bytes() {
             return message.bytes();
+        }
+
+        @Override
+        public int carriedEntries() {
+            return message.carriedEntries();
         }
     }
 }

@@ -25,6 +25,11 @@ public sealed interface LogMessage extends Message {
             }
             return bytes;
         }
+
+        @Override
+        public int carriedEntries() {
+            return values.size();
+        }
     }
 
     /** The sender has all slots before this one and requests those that follow. */

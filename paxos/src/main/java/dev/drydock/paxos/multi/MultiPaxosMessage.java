@@ -48,6 +48,11 @@ public sealed interface MultiPaxosMessage extends Message {
             }
             return bytes;
         }
+
+        @Override
+        public int carriedEntries() {
+            return chosen.size() + accepted.size();
+        }
     }
 
     /**
@@ -69,6 +74,11 @@ public sealed interface MultiPaxosMessage extends Message {
         @Override
         public int bytes() {
             return 44 + Value.bytes(values);
+        }
+
+        @Override
+        public int carriedEntries() {
+            return values.size();
         }
     }
 
@@ -125,6 +135,11 @@ public sealed interface MultiPaxosMessage extends Message {
         @Override
         public int bytes() {
             return 16 + Value.bytes(values);
+        }
+
+        @Override
+        public int carriedEntries() {
+            return values.size();
         }
     }
 

@@ -35,6 +35,11 @@ public sealed interface SynodMessage extends Message {
         public int bytes() {
             return 21 + value.bytes();
         }
+
+        @Override
+        public int carriedEntries() {
+            return 1;
+        }
     }
 
     /**
@@ -64,6 +69,11 @@ public sealed interface SynodMessage extends Message {
         @Override
         public int bytes() {
             return message.bytes();
+        }
+
+        @Override
+        public int carriedEntries() {
+            return message.carriedEntries();
         }
     }
 }

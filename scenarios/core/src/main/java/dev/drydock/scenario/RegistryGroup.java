@@ -82,6 +82,7 @@ public final class RegistryGroup {
     }
 
     private static DiskSpec blocking(DiskSpec disk) {
-        return new DiskSpec(disk.write(), disk.sync(), disk.bytesPerSecond(), disk.capacityBytes(), true);
+        return new DiskSpec(
+                disk.write(), disk.sync(), disk.bytesPerSecond(), disk.capacityBytes(), true, disk.groupCommit());
     }
 }

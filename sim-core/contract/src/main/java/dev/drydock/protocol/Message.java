@@ -5,4 +5,9 @@ public interface Message {
 
     /** Returns the approximate size on the wire, in bytes, for the bandwidth model; at least 1. */
     int bytes();
+
+    /** Returns the number of log entries or commands in it. Each costs its sender and its receiver {@code nodes.cpu.perEntry}. */
+    default int carriedEntries() {
+        return 0;
+    }
 }

@@ -117,6 +117,11 @@ public final class Abd implements Protocol<Abd.State, Abd.AbdMessage> {
                 case Ack ack -> 28;
             };
         }
+
+        @Override
+        default int carriedEntries() {
+            return this instanceof Query || this instanceof Ack ? 0 : 1;
+        }
     }
 
     /** Passes a client's write to the only writer. */

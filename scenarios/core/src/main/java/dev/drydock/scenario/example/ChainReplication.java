@@ -56,6 +56,11 @@ public final class ChainReplication implements Protocol<ChainReplication.State, 
         public int bytes() {
             return request.bytes();
         }
+
+        @Override
+        public int carriedEntries() {
+            return 1;
+        }
     }
 
     /** To the successor: these writes follow the first {@code after} of the history. */
@@ -63,6 +68,11 @@ public final class ChainReplication implements Protocol<ChainReplication.State, 
         @Override
         public int bytes() {
             return 8 + writes.stream().mapToInt(ClientRequest::bytes).sum();
+        }
+
+        @Override
+        public int carriedEntries() {
+            return writes.size();
         }
     }
 

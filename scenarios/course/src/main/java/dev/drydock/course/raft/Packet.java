@@ -16,6 +16,11 @@ record Packet(Rpc rpc, boolean extra) implements Message {
         return 24 + (rpc instanceof AppendEntries request ? bytes(request.entries()) : 0);
     }
 
+    @Override
+    public int carriedEntries() {
+        return rpc instanceof AppendEntries request ? request.entries().size() : 0;
+    }
+
     static int bytes(List<Entry> entries) {
         int bytes = 0;
         for (Entry entry : entries) {

@@ -15,6 +15,7 @@ import dev.drydock.sim.network.Network;
 import dev.drydock.sim.network.Place;
 import dev.drydock.sim.node.ForwardingObserver;
 import dev.drydock.sim.node.Membership;
+import dev.drydock.sim.node.NodeHost;
 import dev.drydock.sim.node.NodeLinks;
 import dev.drydock.sim.node.NodeObserver;
 import dev.drydock.sim.node.Replicas;
@@ -23,6 +24,7 @@ import dev.drydock.sim.node.SimNode;
 import dev.drydock.sim.node.Surroundings;
 import dev.drydock.sim.operator.Agenda;
 import dev.drydock.sim.operator.Operator;
+import dev.drydock.sim.processor.Processor;
 import dev.drydock.sim.trace.Tracing;
 import dev.drydock.sim.workload.Clients;
 import dev.drydock.sim.workload.ConnectionResets;
@@ -103,6 +105,11 @@ final class Cluster<S, M extends Message> {
                 .orElse(null);
         observer = topology == null ? observer : new ForwardingObserver<>(observer, topology);
         addNodes(group, protocol, around, resident == null ? observer : resident.hearing(observer));
+        if (group.containers().isEmpty() && spec.cpu().sharedMillicores().isPresent()) {
+            Processor host = new Processor(world, spec.cpu().sharedMillicores().getAsLong());
+            nodes.forEach(
+                    node -> node.runIn(new NodeHost(host.add(1, Optional.empty()), 1, (throttled, starved) -> {})));
+        }
         if (resident != null) {
             if (sessions != null) {
                 resident.nodesStopWithoutQuorum();

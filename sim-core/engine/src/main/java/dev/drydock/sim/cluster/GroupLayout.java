@@ -167,6 +167,13 @@ final class GroupLayout implements GroupCondition.Layout {
         addIfSet(cpu.perMessage(), "nodes.cpu.perMessage", work);
         addIfSet(cpu.perApply(), "nodes.cpu.perApply", work);
         addIfSet(cpu.perSnapshot(), "nodes.cpu.perSnapshot", work);
+        addIfSet(cpu.perSend(), "nodes.cpu.perSend", work);
+        addIfSet(cpu.perEntry(), "nodes.cpu.perEntry", work);
+        addIfSet(cpu.perKiB(), "nodes.cpu.perKiB", work);
+        addIfSet(cpu.perSync(), "nodes.cpu.perSync", work);
+        if (spec.group().containers().isEmpty()) {
+            name(rules, OperationCause.CORES_SHARED, "nodes.cpu.sharedCores");
+        }
         name(rules, OperationCause.PROCESSOR, work.size() == 1 ? work.getFirst() : "nodes.cpu");
         boolean syncs =
                 spec.disk().sync().isPresent() && spec.disk().bytesPerSecond().isEmpty();

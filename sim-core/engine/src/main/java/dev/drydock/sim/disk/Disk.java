@@ -17,7 +17,8 @@ import java.util.List;
 
 /**
  * A disk that holds one journal. Appended records are written and synced together; records that are appended during a
- * write go together into the next one (group commit). A crash loses records that waited in memory, and the disk may
+ * write go together into the next one (group commit), unless they are {@linkplain #keepApart kept apart}.
+ * A crash loses records that waited in memory, and the disk may
  * have taken part of the current write: a prefix of random length survives.
  */
 public final class Disk extends Entity {
@@ -37,10 +38,16 @@ public final class Disk extends Entity {
     private final Simulation simulation;
     private final DiskSpec spec;
     private final RandomStream random;
-    private final boolean instant;
     private final long capacity;
     private final List<JournalRecord> journal = new ArrayList<>();
     private Owner owner;
+    private boolean instant;
+
+    /** Whether the next write starts by itself when one is done. */
+    private boolean continues = true;
+
+    /** Without group commit: the numbers of records at which a write must end, in order. */
+    private final Deque<Integer> ends = new ArrayDeque<>(0);
 
     /** Number of records before the first one that is kept. All counts of records include these. */
     private int dropped;
@@ -60,6 +67,7 @@ public final class Disk extends Entity {
     private int epoch;
     private long bytes;
     private long syncs;
+    private long busyNanos;
     private long journalBytes;
     private long checkpointBytes;
     private double factor = 1;
@@ -88,6 +96,20 @@ public final class Disk extends Entity {
     /** Sets the listener that is notified when records are durable. */
     public void attach(Owner listener) {
         owner = listener;
+    }
+
+    /** Lets only {@link #flush} start a write, because its owner has to prepare each. No record is then durable at once. */
+    public void writeOnlyOnFlush() {
+        continues = false;
+        instant = false;
+    }
+
+    /** Without group commit, keeps the records after this number out of the writes of all earlier and later ones. */
+    public void keepApart(int after) {
+        if (!spec.groupCommit() && !instant && after < appended()) {
+            ends.addLast(after);
+            ends.addLast(appended());
+        }
     }
 
     /** Stores records in the journal that are durable from the start. */
@@ -136,7 +158,10 @@ public final class Disk extends Entity {
             syncs++;
             return;
         }
-        underWay = appended();
+        while (!ends.isEmpty() && ends.getFirst() <= durable) {
+            ends.removeFirst();
+        }
+        underWay = ends.isEmpty() ? appended() : ends.getFirst();
         writingSince = simulation.now();
         completeIn(batchNanos());
     }
@@ -186,17 +211,25 @@ public final class Disk extends Entity {
         return syncs;
     }
 
+    /** Returns for how long it has been writing so far. */
+    public long busyNanos() {
+        return busyNanos + (underWay > 0 ? simulation.now() - writingSince : 0);
+    }
+
     @Override
     protected void handle(int kind, long argument, Object payload) {
         if (argument != epoch) {
             return;
         }
+        busyNanos = busyNanos();
         durable = underWay;
         mend();
         dropCheckpointed();
         underWay = 0;
         syncs++;
-        flush();
+        if (continues) {
+            flush();
+        }
         owner.durable(durable);
     }
 
@@ -207,6 +240,8 @@ public final class Disk extends Entity {
      */
     public void crash(boolean torn) {
         epoch++;
+        busyNanos = busyNanos();
+        ends.clear();
         int kept = underWay > durable ? (int) random.nextBetween(durable, underWay) : durable;
         boolean tears = torn && kept < underWay;
         truncate(kept);

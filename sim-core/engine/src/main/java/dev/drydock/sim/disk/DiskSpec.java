@@ -43,14 +43,31 @@ public record DiskSpec(
                 value = "Whether a node sends nothing while its disk writes, not even heartbeats, as in etcd. A leader"
                         + " whose disk stalls is then replaced.",
                 byDefault = "false")
-        boolean blocking) {
+        boolean blocking,
+
+        @About(
+                value =
+                        "Whether one sync covers all appends that wait. If false, a node syncs for each message from"
+                                + " another node alone, as in hashicorp/raft; clients' requests that wait are still one append.",
+                byDefault = "true")
+        boolean groupCommit) {
 
     /** Every write is durable at once. */
     public static final DiskSpec INSTANT =
             new DiskSpec(Optional.empty(), Optional.empty(), OptionalLong.empty(), OptionalLong.empty());
 
     public DiskSpec {
-        Bounds.check(DiskSpec.class, write, sync, bytesPerSecond, capacityBytes, blocking);
+        Bounds.check(DiskSpec.class, write, sync, bytesPerSecond, capacityBytes, blocking, groupCommit);
+    }
+
+    /** Creates a disk with group commit. */
+    public DiskSpec(
+            Optional<Distribution> write,
+            Optional<Distribution> sync,
+            OptionalLong bytesPerSecond,
+            OptionalLong capacityBytes,
+            boolean blocking) {
+        this(write, sync, bytesPerSecond, capacityBytes, blocking, true);
     }
 
     /** Creates a disk that does not block its node. */

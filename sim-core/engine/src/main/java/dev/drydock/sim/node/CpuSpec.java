@@ -42,7 +42,35 @@ public record CpuSpec(
                 example = "100MB/s",
                 unit = Unit.BYTES_PER_SECOND)
         @Range(min = 1)
-        OptionalLong snapshotBytesPerSecond) {
+        OptionalLong snapshotBytesPerSecond,
+
+        @About(
+                value = "Time to send a message to another node, or a reply to a client. Default: none.",
+                example = "5us")
+        Optional<Distribution> perSend,
+
+        @About(
+                value =
+                        "Further time for each log entry in a message, at its sender and at its receiver. Default: none.",
+                example = "2us")
+        Optional<Distribution> perEntry,
+
+        @About(value = "Further time for each KiB that a node sends or receives. Default: none.", example = "1us")
+        Optional<Distribution> perKiB,
+
+        @About(
+                value = "Time to hand a batch of writes to the disk. A busy node forms larger batches. Default: none.",
+                example = "300us")
+        Optional<Distribution> perSync,
+
+        @About(
+                value =
+                        "Cores of one machine that all nodes share; a node uses at most one. Default: each has its own.",
+                key = "sharedCores",
+                example = "1.5",
+                unit = Unit.MILLICORES)
+        @Range(min = 1)
+        OptionalLong sharedMillicores) {
 
     /** Everything is handled at once. */
     public static final CpuSpec INSTANT = new CpuSpec(Optional.empty(), Optional.empty());
@@ -56,7 +84,36 @@ public record CpuSpec(
                 perApply,
                 perSnapshot,
                 perRestore,
-                snapshotBytesPerSecond);
+                snapshotBytesPerSecond,
+                perSend,
+                perEntry,
+                perKiB,
+                perSync,
+                sharedMillicores);
+    }
+
+    /** Creates a processor with a core of its own, on which sending and writing take no time. */
+    public CpuSpec(
+            Optional<Distribution> perMessage,
+            Optional<Distribution> perRequest,
+            Optional<Distribution> start,
+            Optional<Distribution> perApply,
+            Optional<Distribution> perSnapshot,
+            Optional<Distribution> perRestore,
+            OptionalLong snapshotBytesPerSecond) {
+        this(
+                perMessage,
+                perRequest,
+                start,
+                perApply,
+                perSnapshot,
+                perRestore,
+                snapshotBytesPerSecond,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                OptionalLong.empty());
     }
 
     /** Creates a processor whose state machine takes no time. */
@@ -74,7 +131,7 @@ public record CpuSpec(
     /** True if any work of a node that is up takes time. */
     public boolean takesTime() {
         return stateMachineTakesTime()
-                || Stream.of(perMessage, perRequest)
+                || Stream.of(perMessage, perRequest, perSend, perEntry, perKiB, perSync)
                         .anyMatch(time -> time.isPresent() && time.get().mean() > 0);
     }
 

@@ -20,6 +20,8 @@ final class NodeInbox {
     static final int UNBLOCK = 6;
     static final int NEW_PERIOD = 7;
     static final int REPLY = 8;
+    static final int SEND = 9;
+    static final int WRITE = 10;
 
     /** @param lostBefore the losses of the processor that have not delayed the event */
     private record Waiting(int kind, long argument, Object payload, long since, long lostBefore) {}
@@ -93,7 +95,7 @@ final class NodeInbox {
         // What follows a step belongs to it: a late reading of the clock would lengthen a lease.
         if (paused || kind == FOLLOW) {
             return paused;
-        } else if (kind != PROCESS) {
+        } else if (kind != PROCESS && kind != SEND && kind != WRITE) {
             processor.checkQuota();
         }
         return processor.isBlocked();
@@ -131,6 +133,16 @@ final class NodeInbox {
             case FOLLOW -> {
                 if (argument == node.downs()) {
                     steps.follow(payload);
+                }
+            }
+            case SEND -> {
+                if (argument == node.downs()) {
+                    steps.outbox.send(lost);
+                }
+            }
+            case WRITE -> {
+                if (argument == node.downs()) {
+                    steps.outbox.write(lost);
                 }
             }
             case ARRIVAL -> admit((int) argument, payload, waited, lost);

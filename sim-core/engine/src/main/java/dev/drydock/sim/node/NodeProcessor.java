@@ -16,6 +16,9 @@ import java.util.Optional;
  * <p>Work is timed by the clock of the simulation, or in a container by that of its {@link NodeThread}.
  */
 final class NodeProcessor {
+    /** Null if moving data takes no time. */
+    final TransferCosts costs;
+
     private final Simulation simulation;
     private final SimNode<?, ?> node;
     private final CpuSpec cpu;
@@ -57,6 +60,7 @@ final class NodeProcessor {
         this.node = node;
         this.cpu = cpu;
         this.random = random;
+        this.costs = TransferCosts.of(cpu, simulation, node.name());
         this.perMessage = cpu.perMessage().orElse(null);
         this.perRequest = cpu.perRequest().orElse(null);
     }
@@ -141,22 +145,31 @@ final class NodeProcessor {
      */
     boolean admit(int from, Object message, long lost) {
         Distribution cost = message instanceof ClientRequest ? perRequest : perMessage;
-        long busy = busyFor();
-        if (cost == null && busy == 0) {
+        long content = costs == null ? 0 : costs.ofReceiving(message);
+        if (cost == null && content == 0 && busyFor() == 0) {
             return false;
         }
-        long nanos = cost == null ? 0 : cost.sample(random);
+        long nanos = content + (cost == null ? 0 : cost.sample(random));
+        enqueue(nanos, NodeInbox.PROCESS, ((long) node.downs() << 32) | from, message, lost);
+        return true;
+    }
+
+    /** Queues work, after which the node gets an event with the number of times that it has gone down. */
+    void enqueue(long nanos, int kind) {
+        enqueue(nanos, kind, node.downs(), null, 0);
+    }
+
+    private void enqueue(long nanos, int kind, long argument, Object message, long lost) {
+        long busy = busyFor();
         long slowed = slowness == speed ? nanos : Math.min((long) (nanos * slowness / speed), Distribution.LONGEST);
         long delay = Math.min(busy + slowed, Distribution.LONGEST);
         workUntil(clock() + delay);
-        long argument = ((long) node.downs() << 32) | from;
         if (thread == null) {
-            simulation.schedule(node, delay, NodeInbox.PROCESS, argument, message);
+            simulation.schedule(node, delay, kind, argument, message);
         } else {
             idealFreeAt = Math.max(idealFreeAt, simulation.now() - lost) + delay - busy;
-            thread.schedule(delay, idealFreeAt, NodeInbox.PROCESS, argument, message);
+            thread.schedule(delay, idealFreeAt, kind, argument, message);
         }
-        return true;
     }
 
     /** Gives the node an event when the state machine has done its work, with the number of times that it has gone down. */

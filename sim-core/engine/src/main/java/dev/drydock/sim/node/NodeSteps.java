@@ -23,6 +23,9 @@ final class NodeSteps<S, M extends Message> {
     final NodeEffects<M> effects;
     final Tracing tracing;
 
+    /** Null if sending and writing take no processor time. */
+    final NodeOutbox outbox;
+
     /** Null unless requests are followed. */
     NodeWaits waits;
 
@@ -62,6 +65,7 @@ final class NodeSteps<S, M extends Message> {
         this.replicas = replicas;
         this.world = new SimNodeWorld<>(node, this, around, timers, processor, replicas);
         this.effects = new NodeEffects<>(world);
+        this.outbox = processor.costs == null ? null : new NodeOutbox(simulation, this, processor, disk);
     }
 
     S state() {
@@ -83,6 +87,9 @@ final class NodeSteps<S, M extends Message> {
     /** Discards the timers, the state machine, and all that was to follow from earlier steps. */
     void forget() {
         following = 0;
+        if (outbox != null) {
+            outbox.clear();
+        }
         timers.cancelAll();
         effects.resetUnobserved(machines.apply(node.index()));
     }
@@ -159,14 +166,21 @@ final class NodeSteps<S, M extends Message> {
             waits.releases();
         }
         for (long write; waits != null && (write = waits.nextDurable(durable, lost)) >= 0; ) {
+            if (outbox != null) {
+                outbox.reassign(waits);
+            }
             effects.release(write);
         }
         effects.release(durable);
         events.released(durable);
+        if (outbox != null) {
+            outbox.written();
+        }
     }
 
     private void step(Input<M> input) {
         S before = state;
+        int appended = disk.appended();
         int blocking = disk.blocksUntil();
         effects.holdUntil(blocking);
         if (blocking > 0 && waits != null) {
@@ -181,6 +195,9 @@ final class NodeSteps<S, M extends Message> {
             // The protocol has met a state that it may take for impossible; a real process would panic.
             effects.halt("its protocol cannot go on after a disk lost confirmed writes: " + thrown.getMessage());
         }
+        if (input instanceof Input.Receive) {
+            disk.keepApart(appended);
+        }
         String reason = endStep();
         // Also if the node halts in this step: the effects before the halt are on their way.
         events.stepped(input, before, state);
@@ -188,7 +205,11 @@ final class NodeSteps<S, M extends Message> {
     }
 
     private String endStep() {
-        disk.flush();
+        if (outbox == null) {
+            disk.flush();
+        } else {
+            outbox.flush();
+        }
         return effects.endStep();
     }
 

@@ -165,6 +165,14 @@ public final class NodeWaits extends Wait {
         }
     }
 
+    /** Continues earlier work, whose message has been in the processor's queue since this time. */
+    void continues(Wait earlier, long since, long lost) {
+        set(earlier);
+        long waited = simulation.now() - Math.max(since, resumedAt);
+        processor += waited;
+        processorLost += Math.min(lost, waited);
+    }
+
     /** Begins work that has not waited. */
     void begins(int from, Object message) {
         if (processor + disk > 0) {

@@ -79,7 +79,23 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
 
     @Override
     public void send(NodeId to, M message) {
-        network.send(index, to.number() - 1, message.bytes(), message);
+        int receiver = to.number() - 1;
+        if (steps.outbox == null || !steps.outbox.add(receiver, message, message.bytes(), message.carriedEntries())) {
+            sendNow(receiver, message);
+        }
+    }
+
+    /** Sends a message or a reply whose work the processor has done. */
+    void sendQueued(int to, Object message) {
+        if (message instanceof ClientReply reply) {
+            replyNow(reply);
+        } else {
+            sendNow(to, (Message) message);
+        }
+    }
+
+    private void sendNow(int to, Message message) {
+        network.send(index, to, message.bytes(), message);
         if (steps.waits != null) {
             steps.waits.sends(message);
         }
@@ -87,10 +103,16 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
 
     @Override
     public void reply(RequestId request, Reply reply) {
-        if (steps.waits != null) {
-            steps.waits.observer.replied(request, reply, steps.waits);
-        }
         ClientReply message = new ClientReply(request, reply);
+        if (steps.outbox == null || !steps.outbox.add(-1, message, message.bytes(), 0)) {
+            replyNow(message);
+        }
+    }
+
+    private void replyNow(ClientReply message) {
+        if (steps.waits != null) {
+            steps.waits.observer.replied(message.request(), message.reply(), steps.waits);
+        }
         if (processor.mayStayBlocked()) {
             processor.whenUnblocked(NodeInbox.REPLY, message);
         } else {
