@@ -16,6 +16,7 @@
   cases:
     - { latency: -> 5ms, jitter: -> 1ms, bandwidth: -> 1Mb/s, loss: -> 10%, duplicate: -> 10%, reorder: -> 30% }
     - { latency: 1ms..120ms, ordered: -> true }
+    - { loss: 10%, connections: -> true }
     - links: [{ from: here -> n1, to: here -> n2, latency: 5ms -> 9ms, loss: -> 50%, bandwidth: -> 1Mb/s }]
 - given: { nodes.group.place: [dallas, dallas, london] }
   cases:

@@ -54,6 +54,24 @@ class PresetsTest {
     }
 
     @Test
+    void presetsChooseConnectionsUnlessTheScenarioSaysOtherwise() throws Mistakes {
+        assertThat(cluster().network().connections()).isTrue();
+        assertThat(cluster(ZOOKEEPER, "network.latency=1ms").network().connections())
+                .isTrue();
+        assertThat(cluster("network.connections=false").network().connections()).isFalse();
+        assertThat(cluster("network.ordered=false").network().connections()).isFalse();
+        assertThat(load("network.duplicate=1%", "faults=[{ at: 5s, for: 1s, network: { reorder: 5% } }]")
+                        .remarks()
+                        .toString())
+                .contains("each message once", "keep their order");
+        ScenarioLoader loader = new ScenarioLoader(PROTOCOLS);
+        ScenarioLoader.Loaded swept = load("nodes={ group: { protocol: raft } }", "sweep.nodes.like=[etcd, zookeeper]");
+        assertThat(loader.load(new ScenarioText("resolved.yaml", loader.print(swept)), List.of())
+                        .variants())
+                .isEqualTo(swept.variants());
+    }
+
+    @Test
     void anotherProtocolIsRefused() {
         assertThatThrownBy(() -> load("nodes.group.protocol=multi-paxos"))
                 .hasMessageContaining("set nodes.group.protocol to raft");

@@ -5,12 +5,14 @@ import static dev.drydock.scenario.keys.TimeForms.DISTRIBUTION;
 import dev.drydock.scenario.form.Forms;
 import dev.drydock.scenario.form.MapOf;
 import dev.drydock.scenario.form.RecordForm;
+import dev.drydock.scenario.text.YamlValue;
 import dev.drydock.sim.network.LinkSpec;
 import dev.drydock.sim.network.NamedTopology;
 import dev.drydock.sim.network.NetworkSpec;
 import dev.drydock.sim.network.Topology;
 import dev.drydock.sim.random.Distribution;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The keys under {@code network}. {@link NetworkSpec} defines all but those of its topology. */
@@ -46,6 +48,21 @@ final class NetworkKeys {
             .build(NetworkKeys::topology);
 
     static final RecordForm<NetworkSpec> FORM = OptionKeys.of(NetworkSpec.class);
+
+    /** Returns the defaults that a scenario's {@code nodes.like} gives to its network: real systems use TCP. */
+    static Map<String, ?> preset(YamlValue scenario) {
+        boolean unordered = scenario.under("network")
+                .flatMap(network -> network.under("ordered"))
+                .flatMap(YamlValue::text)
+                .filter("false"::equalsIgnoreCase)
+                .isPresent();
+        return !unordered
+                        && scenario.under("nodes")
+                                .flatMap(nodes -> nodes.under("like"))
+                                .isPresent()
+                ? Map.of("network", Map.of("connections", true))
+                : Map.of();
+    }
 
     private static Topology topology(MapOf map) {
         List<String> given =

@@ -282,7 +282,7 @@ public final class ScenarioKeys {
                         provider.summary() + " Default: none.",
                         "{}",
                         scenario -> Optional.ofNullable(scenario.parts().get(key))));
-        RecordForm<Scenario> form = keys.build(map -> scenario(map, protocols));
+        RecordForm<Scenario> form = keys.build(map -> scenario(map, protocols)).presetting(NetworkKeys::preset);
         protocols.parts().keySet().forEach(key -> {
             if (form.keys().stream().filter(each -> each.name().equals(key)).count() > 1
                     || List.of(SweepForm.POINTS, VariantNames.POINT).contains(key)) {

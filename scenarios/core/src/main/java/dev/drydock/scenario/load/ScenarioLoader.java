@@ -379,6 +379,13 @@ public final class ScenarioLoader {
         Object tree = form.print(loaded.scenario());
         for (Variant variant : loaded.variants()) {
             if (!like(variant.scenario()).equals(like(loaded.scenario()))) {
+                if (variant.scenario().network().connections()
+                        != loaded.scenario().network().connections()) {
+                    under(tree, "network").remove("connections");
+                    if (!loaded.scenario().network().ordered()) {
+                        under(tree, "network").remove("ordered");
+                    }
+                }
                 Object other = form.print(variant.scenario());
                 for (Preset preset : Preset.values()) {
                     preset.defaults().forEach((part, defaults) -> {

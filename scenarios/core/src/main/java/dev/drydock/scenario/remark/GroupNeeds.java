@@ -27,6 +27,16 @@ final class GroupNeeds implements RemarkRule {
                             || raft.watchConnections(),
                     "nodes do not watch their connections",
                     "set nodes.raft.watchConnections to true"),
+            Need.of(
+                    "network.duplicate faults[].network.duplicate",
+                    view -> !cluster(view).network().connections(),
+                    "connections deliver each message once",
+                    "set network.connections to false"),
+            new Need<>(
+                    "network.reorder faults[].network.reorder",
+                    view -> !cluster(view).network().connections(),
+                    "only delays messages: connections keep their order",
+                    "set network.connections to false"),
             leases("raft"),
             leases("multi-paxos"),
             Need.of(

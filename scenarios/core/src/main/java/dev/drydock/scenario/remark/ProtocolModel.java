@@ -38,18 +38,22 @@ final class ProtocolModel {
 
     private List<Remark> of(ClusterSpec cluster) {
         NetworkSpec network = cluster.network();
-        if (channels.ordered() && !network.ordered()) {
-            add("network.ordered", "is false, so messages can overtake each other", "set it to true");
-        }
-        check("network.", network.loss(), network.duplicate(), network.reorder());
-        for (int i = 0; i < network.links().size(); i++) {
-            check("network.links[" + i + "].", network.links().get(i).loss().orElse(0), 0, 0);
+        if (!network.connections()) {
+            if (channels.ordered() && !network.ordered()) {
+                add("network.ordered", "is false, so messages can overtake each other", "set it to true");
+            }
+            check("network.", network.loss(), network.duplicate(), network.reorder());
+            for (int i = 0; i < network.links().size(); i++) {
+                check("network.links[" + i + "].", network.links().get(i).loss().orElse(0), 0, 0);
+            }
         }
         for (int i = 0; i < cluster.faults().size(); i++) {
             String key = "faults[" + i + "]";
             for (Fault fault : faults(cluster.faults().get(i))) {
                 if (fault instanceof Fault.Network some) {
-                    check(key, some.loss(), some.duplicate(), some.reorder());
+                    if (!network.connections()) {
+                        check(key, some.loss(), some.duplicate(), some.reorder());
+                    }
                 } else if (fault.traits().onRealNodes() == FaultTraits.OnRealNodes.WITH_PROXIES) {
                     // All other faults that act on links cut them.
                     check(key, 1, 0, 0);

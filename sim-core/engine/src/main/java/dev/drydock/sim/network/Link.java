@@ -1,5 +1,6 @@
 package dev.drydock.sim.network;
 
+import dev.drydock.engine.node.ReliableLink;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
 
@@ -14,13 +15,20 @@ final class Link {
     final double loss;
     private final long bitsPerSecond;
     private long freeAt;
-    private long lastArrival;
+    private long passages;
+private long lastArrival;
 
     /** The longest time that a message has needed to pass the bottleneck. */
     long longestPassage;
 
     /** Number of faults that cut the link. */
     int cuts;
+
+    /** What waits at the sender's card; null until something does. */
+    Card.Queue unsent;
+
+    /** Null until a message is sent over a connection. */
+    ReliableLink<Object> connection;
 
     /**
      * Creates a link.
@@ -46,7 +54,11 @@ final class Link {
         return freeAt;
     }
 
-    double meanLatency() {
+    long busyNanos(long now) {
+return passages - Math.max(0, freeAt - now);
+}
+
+double meanLatency() {
         return oneWay.mean() + (jitter == null ? 0 : jitter.mean());
     }
 
@@ -65,7 +77,8 @@ final class Link {
         }
         long passage = Network.transmissionNanos(bytes, bitsPerSecond);
         longestPassage = Math.max(longestPassage, passage);
-        freeAt = Math.max(entersAt, freeAt) + passage;
+        passages += passage;
+freeAt = Math.max(entersAt, freeAt) + passage;
         return freeAt;
     }
 

@@ -1,5 +1,6 @@
 package dev.drydock.sim.network;
 
+import dev.drydock.engine.node.ReliableLink;
 import dev.drydock.engine.node.Witness;
 import dev.drydock.engine.node.guest.ServiceCall;
 import dev.drydock.record.MessageLoss;
@@ -13,8 +14,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The network between nodes, and between clients and nodes: store and forward. A message leaves its sender's network
- * card when everything sent before it has left, passes the bottleneck of its link in the same way, and then takes the
+ * The network between nodes, and between clients and nodes: store and forward. A message leaves its sender's
+ * {@link Card}, passes the bottleneck of its link after all that were sent before it, and then takes the
  * link's latency. It is lost if its link is cut when it leaves or when it arrives. Messages are never altered. Only
  * messages between nodes are duplicated: a client gets at most one answer to each attempt, and repeats its requests
  * itself.
@@ -31,11 +32,15 @@ public final class Network extends Entity {
          */
         void receive(int from, Object message);
 
-        /** Called when the network has lost a message from or to a client. */
+        /** Called when the network has lost a message from or to a client, or holds it for a retransmission. */
         default void lost(Object message) {}
+
+        /** Called when it is known that a message from or to a client arrives this much later because of losses. */
+        default void delayed(Object message, long nanos) {}
     }
 
     private static final int ARRIVAL = 0;
+    private static final int RESEND = 1;
 
     private final Simulation simulation;
     private final NetworkSpec spec;
@@ -44,9 +49,12 @@ public final class Network extends Entity {
     private final int nodes;
     private final Link[] links;
     private final Receiver[] receivers;
-    private final long[] cardFreeAt;
-    private final long bitsPerSecond;
+
+    /** By node; empty without a bandwidth. */
+    private final Card[] cards;
+
     private final boolean ordered;
+    private final boolean connections;
 
     /** By node: when a message to or from another node was last lost by chance, by the clock of the trial. */
     private final long[] lostAt;
@@ -57,7 +65,6 @@ public final class Network extends Entity {
     private final Tracing tracing;
     private final Witness witness;
     private Impairment now;
-    private long longestAtCard;
     private Runnable beforeCut = () -> {};
     private final Traffic traffic = new Traffic();
 
@@ -74,8 +81,11 @@ public final class Network extends Entity {
         this.nodes = endpoints.nodes().size();
         this.links = endpoints.links(spec);
         this.receivers = new Receiver[count];
-        this.cardFreeAt = new long[nodes];
-        this.bitsPerSecond = spec.bitsPerSecond().orElse(0);
+        this.cards = new Card[spec.bitsPerSecond().isPresent() ? nodes : 0];
+        for (int node = 0; node < cards.length; node++) {
+            cards[node] = new Card(simulation, this, spec.bitsPerSecond().getAsLong(), count);
+        }
+        this.connections = spec.connections();
         this.ordered = spec.ordered();
         this.lostAt = new long[nodes];
         Arrays.fill(lostAt, Long.MIN_VALUE);
@@ -166,7 +176,27 @@ public final class Network extends Entity {
             witness.sent(simulation.main().now(), number(from), number(to), message);
         }
         tracing.hash().fold(((long) size << 32) | (from * count + to));
-        long left = link.leaves(leavesCard(from, size), size) + delayNanos;
+        if (from < cards.length) {
+            cards[from].send(link, size, message, delayNanos);
+        } else {
+            leave(link, size, message, delayNanos);
+        }
+    }
+
+    /** Puts a message that has left its sender on its link. */
+    void leave(Link link, int size, Object message, long delayNanos) {
+        int from = link.from;
+        int to = link.to;
+        long left = link.leaves(simulation.now(), size) + delayNanos;
+        if (connections && link.cuts == 0) {
+            if (link.connection == null) {
+                link.connection = new Connection(link);
+            }
+            if (!link.connection.send(message, left)) {
+                noteLoss(link, message);
+            }
+            return;
+        }
         if (link.cuts > 0 || chance(link.loss) || chance(now.loss())) {
             drop(link, message);
             return;
@@ -178,6 +208,26 @@ public final class Network extends Entity {
                 witness.duplicated(simulation.main().now(), number(from), number(to), message);
             }
             carry(link, left, message);
+        }
+    }
+
+    /** Loses what a node that goes down has not sent yet, and breaks its connections. */
+    public void goesDown(int node) {
+        if (node < cards.length) {
+            cards[node].clear();
+        }
+        for (int other = 0; other < count; other++) {
+            disconnect(links[node * count + other], MessageLoss.SENDER_DOWN);
+            disconnect(links[other * count + node], MessageLoss.RECEIVER_DOWN);
+        }
+        if (services != null) {
+            services.goesDown(node);
+        }
+    }
+
+    private void disconnect(Link link, MessageLoss why) {
+        if (link != null && link.connection != null) {
+            link.connection.reset(message -> report(link, message, why));
         }
     }
 
@@ -206,7 +256,9 @@ public final class Network extends Entity {
     @Override
     protected void handle(int kind, long argument, Object payload) {
         Link link = links[(int) argument];
-        if (link.cuts > 0) {
+        if (kind == RESEND) {
+            link.connection.resend(simulation.now());
+        } else if (link.cuts > 0) {
             drop(link, payload);
         } else {
             if (witness != null && link.to >= nodes) {
@@ -220,6 +272,7 @@ public final class Network extends Entity {
     public void cut(int from, int to) {
         beforeCut.run();
         links[from * count + to].cuts++;
+        disconnect(links[from * count + to], MessageLoss.CUT_LINK);
     }
 
     /** Undoes one cut of a link. */
@@ -234,6 +287,7 @@ public final class Network extends Entity {
         for (Link link : links) {
             if (link != null && (link.from == endpoint || link.to == endpoint)) {
                 link.cuts += off ? 1 : -1;
+                disconnect(link, MessageLoss.CUT_LINK);
             }
         }
     }
@@ -265,21 +319,47 @@ public final class Network extends Entity {
                 slowest = Math.max(slowest, link.highLatency() + link.longestPassage);
             }
         }
-        return 2 * slowest + (double) nodes * longestAtCard;
+        long longestAtCard = 0;
+        for (Card card : cards) {
+            longestAtCard = Math.max(longestAtCard, card.longestNanos);
+        }
+        return 2 * slowest + (double) count * longestAtCard;
     }
 
     /** Returns the time until all that a node has sent has left its network card and its fullest link. */
     public long backlog(int node) {
-        long freeAt = cardFreeAt[node];
+        long freeAt = 0;
         for (int other = 0; other < nodes; other++) {
             freeAt = other == node ? freeAt : Math.max(freeAt, links[node * count + other].freeAt());
         }
-        return Math.max(0, freeAt - simulation.now());
+        return Math.max(cardBacklog(node), freeAt - simulation.now());
     }
 
     /** Returns the time until all that a node has sent has left its network card. */
     public long cardBacklog(int node) {
-        return bitsPerSecond == 0 ? 0 : Math.max(0, cardFreeAt[node] - simulation.now());
+        return node < cards.length ? cards[node].backlog(null) : 0;
+    }
+
+    /** Returns the time until all that a node has sent to one endpoint has left its card and their link. */
+public long cardWait(int node, int endpoint) {
+Link link = links[node * count + endpoint];
+return link == null ? 0 : Math.max(node < cards.length ? cards[node].backlog(link) : 0, link.freeAt() - simulation.now());
+}
+
+/** Returns for how long a link has been sending so far; 0 if it has no bandwidth of its own. */
+public long linkBusyNanos(int from, int to) {
+Link link = links[from * count + to];
+return link == null ? 0 : link.busyNanos(simulation.now());
+}
+
+    /** Returns for how long the card of a node has been sending so far; 0 without a bandwidth. */
+    public long cardBusyNanos(int node) {
+        return node < cards.length ? cards[node].busyNanos() : 0;
+    }
+
+    /** Returns the size of all messages whose last bit has left the card of a node; 0 without a bandwidth. */
+    public long sentBytes(int node) {
+        return node < cards.length ? cards[node].sentBytes : 0;
     }
 
     /** True if a message between this node and another was lost by chance since a time of the trial. */
@@ -334,28 +414,71 @@ public final class Network extends Entity {
         now = Impairment.together(all);
     }
 
-    private long leavesCard(int from, int size) {
-        if (from >= nodes || bitsPerSecond == 0) {
-            return simulation.now();
-        }
-        long nanos = transmissionNanos(size, bitsPerSecond);
-        longestAtCard = Math.max(longestAtCard, nanos);
-        cardFreeAt[from] = Math.max(simulation.now(), cardFreeAt[from]) + nanos;
-        return cardFreeAt[from];
-    }
-
     private void carry(Link link, long left, Object message) {
-        long latency = link.drawLatency(random);
-        if (now.slower() != 1) {
-            latency = (long) (latency * now.slower());
-        }
+        long latency = drawLatency(link);
         long arrival = left + latency;
         if (chance(now.reorder())) {
-            arrival += random.nextBetween(0, NetworkSpec.REORDER_FACTOR * Math.max(latency, 1));
+            arrival += drawDetour(latency);
         } else if (ordered) {
             arrival = link.inOrder(arrival);
         }
-        simulation.schedule(this, arrival - simulation.now(), ARRIVAL, link.from * count + link.to, message);
+        schedule(link, ARRIVAL, arrival, message);
+    }
+
+    private long drawLatency(Link link) {
+        long latency = link.drawLatency(random);
+        return now.slower() == 1 ? latency : (long) (latency * now.slower());
+    }
+
+    private long drawDetour(long latency) {
+        return random.nextBetween(0, NetworkSpec.REORDER_FACTOR * Math.max(latency, 1));
+    }
+
+    private void schedule(Link link, int kind, long time, Object message) {
+        simulation.schedule(this, time - simulation.now(), kind, link.from * count + link.to, message);
+    }
+
+    private final class Connection extends ReliableLink<Object> {
+        private final Link link;
+
+        Connection(Link link) {
+            this.link = link;
+        }
+
+        @Override
+        protected long transmit() {
+            if (chance(link.loss) || chance(now.loss())) {
+                return LOST;
+            }
+            long latency = drawLatency(link);
+            return chance(now.reorder()) ? latency + drawDetour(latency) : latency;
+        }
+
+        @Override
+        protected long roundTrip() {
+            return Network.this.roundTrip(link.from, link.to);
+        }
+
+        @Override
+        protected void wakeAt(long time) {
+            schedule(link, RESEND, time, null);
+        }
+
+        @Override
+        protected void deliver(Object message, long arrival, long delay) {
+            int client = Math.max(link.from, link.to);
+            if (delay > 0 && client < nodes) {
+                noteLoss(link, message);
+            } else if (delay > 0 && receivers[client] != null) {
+                receivers[client].delayed(message, delay);
+            }
+            schedule(link, ARRIVAL, arrival, message);
+        }
+
+        @Override
+        protected void giveUp(Object message) {
+            drop(link, message);
+        }
     }
 
     private boolean chance(double probability) {
@@ -363,11 +486,19 @@ public final class Network extends Entity {
     }
 
     private void drop(Link link, Object message) {
+        report(link, message, link.cuts > 0 ? MessageLoss.CUT_LINK : MessageLoss.CHANCE);
+        noteLoss(link, message);
+    }
+
+    /** Reports a message that will never arrive to the trace and the witness. */
+    void report(Link link, Object message, MessageLoss why) {
         tracing.tell(What.DROP, name(link.from), name(link.to), message);
         if (witness != null) {
-            MessageLoss why = link.cuts > 0 ? MessageLoss.CUT_LINK : MessageLoss.CHANCE;
             witness.lost(simulation.main().now(), number(link.from), number(link.to), message, why);
         }
+    }
+
+    private void noteLoss(Link link, Object message) {
         int client = Math.max(link.from, link.to);
         if (client >= nodes && receivers[client] != null) {
             receivers[client].lost(message);

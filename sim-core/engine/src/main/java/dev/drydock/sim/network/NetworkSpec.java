@@ -25,7 +25,8 @@ public record NetworkSpec(
         Optional<Distribution> jitter,
 
         @About(
-                value = "Outgoing bandwidth of each node's network card. Default: unlimited.",
+                value =
+                        "Outgoing bandwidth of each node's network card, shared equally by the links that have something to send. Default: unlimited.",
                 key = "bandwidth",
                 example = "1Gb/s",
                 unit = Unit.BITS_PER_SECOND)
@@ -41,8 +42,13 @@ public record NetworkSpec(
         @About(value = "Share of messages delayed so that later ones overtake them.", unit = Unit.SHARE)
         double reorder,
 
-        @About("Whether the other messages of a link arrive in order, as over TCP; otherwise as over UDP.")
-        boolean ordered) {
+        @About("Whether the other messages of a link arrive in order; a lost one stays lost.")
+        boolean ordered,
+
+        @About(
+                "Whether links are connections, as over TCP: messages arrive once and in order, and a lost one is sent again"
+                        + " while those behind it wait. nodes.like turns it on, unless you write ordered: false.")
+        boolean connections) {
 
     /** The longest delay of a reordered message, in further latencies. */
     public static final int REORDER_FACTOR = 3;
@@ -52,7 +58,30 @@ public record NetworkSpec(
 
     public NetworkSpec {
         links = List.copyOf(links);
-        Bounds.check(NetworkSpec.class, topology, links, jitter, bitsPerSecond, loss, duplicate, reorder, ordered);
+        Bounds.check(
+                NetworkSpec.class,
+                topology,
+                links,
+                jitter,
+                bitsPerSecond,
+                loss,
+                duplicate,
+                reorder,
+                ordered,
+                connections);
+    }
+
+    /** Creates a network without connections. */
+    public NetworkSpec(
+            Topology topology,
+            List<LinkSpec> links,
+            Optional<Distribution> jitter,
+            OptionalLong bitsPerSecond,
+            double loss,
+            double duplicate,
+            double reorder,
+            boolean ordered) {
+        this(topology, links, jitter, bitsPerSecond, loss, duplicate, reorder, ordered, false);
     }
 
     /** Returns a network without jitter, bandwidth limits or losses, in which messages may overtake each other. */

@@ -1,5 +1,6 @@
 package dev.drydock.sim.network;
 
+import dev.drydock.engine.node.ReliableLink;
 import dev.drydock.engine.node.guest.ServiceCall;
 import dev.drydock.engine.node.guest.SharedServices;
 import dev.drydock.record.TraceEvent.What;
@@ -15,6 +16,7 @@ import dev.drydock.sim.trace.Tracing;
 final class ServiceLinks extends Entity {
     private static final int AT_SERVICE = 0;
     private static final int AT_NODE = 1;
+    private static final int RESEND = 2;
 
     private final Simulation simulation;
     private final Network network;
@@ -39,7 +41,52 @@ final class ServiceLinks extends Entity {
         for (int node = 0; node < there.length; node++) {
             there[node] = endpoints.link(node, 0, spec, null);
             back[node] = endpoints.link(0, node, spec, null);
+            if (spec.connections()) {
+                connect(there[node], AT_SERVICE, node);
+                connect(back[node], AT_NODE, node);
+            }
         }
+    }
+
+    private void connect(Link link, int kind, int node) {
+        link.connection = new ReliableLink<>() {
+            @Override
+            protected long transmit() {
+                return network.tryPacket(link, random);
+            }
+
+            @Override
+            protected long roundTrip() {
+                return (long) (there[node].meanLatency() + back[node].meanLatency());
+            }
+
+            @Override
+            protected void wakeAt(long time) {
+                simulation.schedule(ServiceLinks.this, time - simulation.now(), RESEND, node, link);
+            }
+
+            @Override
+            protected void deliver(Object message, long arrival, long delay) {
+                simulation.schedule(ServiceLinks.this, arrival - simulation.now(), kind, node, message);
+            }
+
+            @Override
+            protected void giveUp(Object message) {
+                drop(node, message);
+            }
+        };
+    }
+
+    /** Breaks the connections of a node. */
+    void goesDown(int node) {
+        if (there[node].connection != null) {
+            there[node].connection.reset(message -> drop(node, message));
+            back[node].connection.reset(message -> drop(node, message));
+        }
+    }
+
+    private void drop(int node, Object message) {
+        tracing.tell(What.DROP, "n" + (node + 1), "services", message);
     }
 
     /** Sends a message that holds a call. */
@@ -51,6 +98,10 @@ final class ServiceLinks extends Entity {
         network.traffic().add(message, size);
         tracing.tell(What.SEND, from, to, message);
         tracing.hash().fold(((long) size << 32) | node);
+        if (link.connection != null) {
+            link.connection.send(message, simulation.now());
+            return;
+        }
         long latency = network.tryPacket(link, random);
         if (latency < 0) {
             tracing.tell(What.DROP, from, to, message);
@@ -64,7 +115,10 @@ final class ServiceLinks extends Entity {
     @Override
     protected void handle(int kind, long argument, Object payload) {
         int node = (int) argument;
-        if (kind == AT_NODE) {
+        if (kind == RESEND) {
+            ((Link) payload).connection.resend(simulation.now());
+            return;
+        } else if (kind == AT_NODE) {
             network.receiver(node).receive(node, payload);
             return;
         }

@@ -38,6 +38,7 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
     private final String name;
     private final Membership membership;
     private final NodeEvents<S> events;
+    private final Network network;
     private final Disk disk;
     private final NodeClock clock;
     private final double driftPpm;
@@ -94,7 +95,8 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         this.steps = new NodeSteps<>(this, protocol, around, timers, processor, replicas);
         this.inbox = new NodeInbox(simulation, this, timers, processor, steps);
         this.startTime = around.cpu().start().orElse(null);
-        around.network().attach(index(), this);
+        this.network = around.network();
+        network.attach(index(), this);
     }
 
     /** Returns the index, from 0: one less than the number in the name. */
@@ -385,6 +387,7 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         inbox.clear();
         steps.forget();
         disk.crash(torn);
+        network.goesDown(index());
         closeGuest();
     }
 }

@@ -54,9 +54,9 @@ class NetworkTest {
         assertThat(network.meanLatency(0, 1)).isCloseTo(12e6, within(1e3));
     }
 
-    /** A card of 1 Gb/s transmits 1,024 bytes in 8,192 ns, one message after the other, whatever their receivers. */
+    /** A card of 1 Gb/s transmits 1,024 bytes in 8,192 ns, and in twice that time if two receivers share it. */
     @Test
-    void oneCardSendsOneMessageAfterTheOther() {
+    void receiversShareOneCard() {
         Spec spec = spec(Distribution.constant(MILLI));
         spec.bits = OptionalLong.of(1_000_000_000);
         Network network = network(spec.build());
@@ -66,7 +66,7 @@ class NetworkTest {
         simulation.run();
         assertThat(arrivals)
                 .containsExactlyInAnyOrder(
-                        new Arrival(MILLI + 8_192, 0, "a"),
+                        new Arrival(MILLI + 2 * 8_192, 0, "a"),
                         new Arrival(MILLI + 2 * 8_192, 0, "b"),
                         new Arrival(MILLI + 8_192, 1, "c"));
     }
@@ -211,6 +211,137 @@ class NetworkTest {
         assertThat(network.traffic().messages()).isZero();
     }
 
+    /** A card that sends 1,000 bytes in a millisecond, and links without latency. */
+    private Network carded() {
+        Spec spec = spec(Distribution.constant(0));
+        spec.bits = OptionalLong.of(8_000_000);
+        return network(spec.build());
+    }
+
+    @Test
+    void aBacklogForOnePeerOnlyHalvesTheRateOfAnother() {
+        Network network = carded();
+        network.send(0, 1, 100_000, "bulk");
+        network.send(0, 1, 1_000, "behind");
+        simulation.runUntil(10 * MILLI);
+        network.send(0, 2, 1_000, "beside");
+        assertThat(network.cardWait(0, 2)).isEqualTo(2 * MILLI);
+        assertThat(network.cardBacklog(0)).isEqualTo(92 * MILLI);
+        simulation.run();
+        assertThat(arrivals)
+                .containsExactly(
+                        new Arrival(12 * MILLI, 0, "beside"),
+                        new Arrival(101 * MILLI, 0, "bulk"),
+                        new Arrival(102 * MILLI, 0, "behind"));
+    }
+
+    @Test
+    void aCardSendsEveryByteAndNeverIdlesWithABacklog() {
+        Network network = carded();
+        var random = simulation.stream("test");
+        long bytes = 0;
+        long freeAt = 0;
+        for (int i = 0; i < MANY; i++) {
+            simulation.runFor(random.nextBetween(0, i < MANY / 2 ? 2 * MILLI : 999));
+            int size = (int) random.nextBetween(1, 1_500);
+            network.send(0, (int) random.nextBetween(1, 2), size, i);
+            bytes += size;
+            freeAt = Math.max(freeAt, simulation.now()) + 1_000L * size;
+        }
+        simulation.run();
+        assertThat(arrivals).hasSize(MANY);
+        assertThat(arrivals.getLast().at()).isEqualTo(freeAt);
+        assertThat(network.sentBytes(0)).isEqualTo(bytes);
+        assertThat(network.cardBusyNanos(0)).isEqualTo(1_000 * bytes);
+    }
+
+    @Test
+    void whatHasNotLeftDiesWithItsSender() {
+        Network network = carded();
+        network.send(0, 1, 1_000, "left");
+        network.send(0, 1, 9_000, "begun");
+        network.send(0, 1, 9_000, "queued");
+        simulation.runUntil(2 * MILLI);
+        network.goesDown(0);
+        network.send(0, 1, 1_000, "restarted");
+        simulation.run();
+        assertThat(arrivals).containsExactly(new Arrival(MILLI, 0, "left"), new Arrival(3 * MILLI, 0, "restarted"));
+    }
+
+    private Network connected(double loss) {
+        Spec spec = spec(Distribution.constant(MILLI));
+        spec.connections = true;
+        spec.loss = loss;
+        return network(spec.build());
+    }
+
+    private void sendInVain(Network network, long millis) {
+        Impairment gone = new Impairment(1, 0, 0, 1);
+        network.impair(gone);
+        network.send(0, 1, 1, "lost");
+        simulation.runFor(millis * MILLI);
+        network.repair(gone);
+    }
+
+    @Test
+    void aConnectionDeliversOnceAndInOrderAndKeepsUp() {
+        Network network = connected(0.3);
+        network.impair(new Impairment(0, 0.3, 0.3, 1));
+        List<Object> sent = new ArrayList<>();
+        for (int i = 0; i < 10_000; i++) {
+            network.send(0, 1, 1, i);
+            sent.add(i);
+            simulation.runFor(MILLI / 10);
+        }
+        assertThat(arrivals.size()).isGreaterThan(9_700);
+        simulation.run();
+        assertThat(arrivals.stream().map(Arrival::message).toList()).isEqualTo(sent);
+    }
+
+    @Test
+    void aLaterMessageShowsALossAfterOneRoundTrip() {
+        Network network = connected(0);
+        sendInVain(network, 5);
+        network.send(0, 1, 1, "behind");
+        simulation.run();
+        assertThat(arrivals).containsExactly(new Arrival(8 * MILLI, 0, "lost"), new Arrival(8 * MILLI, 0, "behind"));
+    }
+
+    /** The k-th timeout is reached with probability p^k and lasts 2^(k-1) T, which adds up to T p / (1 - 2 p). */
+    @Test
+    void loneMessagesWaitForTimeoutsThatDouble() {
+        Network network = connected(0.1);
+        double total = 0;
+        for (int i = 0; i < MANY; i++) {
+            long sent = simulation.now();
+            network.send(0, 1, 1, i);
+            simulation.run();
+            total += arrivals.get(i).at() - sent;
+        }
+        assertThat(total / MANY / MILLI).isCloseTo(1 + 202 * 0.1 / 0.8, within(1.2));
+    }
+
+    @Test
+    void cutsCrashesAndEndlessLossBreakAConnection() {
+        Network network = connected(0);
+        for (Runnable fault : List.<Runnable>of(
+                () -> network.goesDown(0),
+                () -> network.goesDown(1),
+                () -> {
+                    network.cut(0, 1);
+                    network.join(0, 1);
+                },
+                () -> sendInVain(network, 930_000))) {
+            arrivals.clear();
+            sendInVain(network, 5);
+            fault.run();
+            Arrival prompt = new Arrival(simulation.now() + MILLI, 0, "new");
+            network.send(0, 1, 1, "new");
+            simulation.run();
+            assertThat(arrivals).containsExactly(prompt);
+        }
+    }
+
     private static LinkSpec latency(String from, String to, long nanos) {
         return new LinkSpec(
                 from, to, Optional.of(Distribution.constant(nanos)), OptionalDouble.empty(), OptionalLong.empty());
@@ -245,9 +376,10 @@ class NetworkTest {
         private double duplicate;
         private double reorder;
         private boolean ordered;
+        private boolean connections;
 
         NetworkSpec build() {
-            return new NetworkSpec(topology, links, jitter, bits, loss, duplicate, reorder, ordered);
+            return new NetworkSpec(topology, links, jitter, bits, loss, duplicate, reorder, ordered, connections);
         }
     }
 }
