@@ -148,6 +148,11 @@ public sealed interface RaftMessage extends Message {
             this(term, success, matchIndex, prevLogIndex, conflictTerm, conflictIndex, sequence, Optional.empty());
         }
 
+        @Override
+        public boolean asksAgain() {
+            return !success;
+        }
+
         /** Returns this reply with the sender's doubt, if any. */
         AppendEntriesReply from(Optional<Doubt> present) {
             return present.isEmpty()

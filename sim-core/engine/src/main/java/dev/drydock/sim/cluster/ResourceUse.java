@@ -19,6 +19,13 @@ final class ResourceUse {
             journal += node.disk().journalBytes();
             checkpoints += node.disk().checkpointBytes();
         }
-        return new Cost(traffic.messages(), traffic.bytes(), traffic.byType(), syncs, journal, checkpoints);
+        return new Cost(
+                traffic.messages(),
+                traffic.bytes(),
+                traffic.byType(),
+                syncs,
+                journal,
+                checkpoints,
+                traffic.outOfOrder());
     }
 }

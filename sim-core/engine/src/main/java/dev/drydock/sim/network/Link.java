@@ -16,13 +16,16 @@ final class Link {
     private final long bitsPerSecond;
     private long freeAt;
     private long passages;
-private long lastArrival;
+    private long lastArrival;
 
     /** The longest time that a message has needed to pass the bottleneck. */
     long longestPassage;
 
     /** Number of faults that cut the link. */
     int cuts;
+
+    /** Number of messages in the other direction that overtook one and have not been rejected. */
+    int early;
 
     /** What waits at the sender's card; null until something does. */
     Card.Queue unsent;
@@ -55,10 +58,10 @@ private long lastArrival;
     }
 
     long busyNanos(long now) {
-return passages - Math.max(0, freeAt - now);
-}
+        return passages - Math.max(0, freeAt - now);
+    }
 
-double meanLatency() {
+    double meanLatency() {
         return oneWay.mean() + (jitter == null ? 0 : jitter.mean());
     }
 
@@ -78,7 +81,7 @@ double meanLatency() {
         long passage = Network.transmissionNanos(bytes, bitsPerSecond);
         longestPassage = Math.max(longestPassage, passage);
         passages += passage;
-freeAt = Math.max(entersAt, freeAt) + passage;
+        freeAt = Math.max(entersAt, freeAt) + passage;
         return freeAt;
     }
 

@@ -3,6 +3,7 @@ package dev.drydock.sim.network;
 import dev.drydock.engine.node.ReliableLink;
 import dev.drydock.engine.node.Witness;
 import dev.drydock.engine.node.guest.ServiceCall;
+import dev.drydock.protocol.Message;
 import dev.drydock.record.MessageLoss;
 import dev.drydock.record.TraceEvent.What;
 import dev.drydock.sim.Entity;
@@ -341,16 +342,18 @@ public final class Network extends Entity {
     }
 
     /** Returns the time until all that a node has sent to one endpoint has left its card and their link. */
-public long cardWait(int node, int endpoint) {
-Link link = links[node * count + endpoint];
-return link == null ? 0 : Math.max(node < cards.length ? cards[node].backlog(link) : 0, link.freeAt() - simulation.now());
-}
+    public long cardWait(int node, int endpoint) {
+        Link link = links[node * count + endpoint];
+        return link == null
+                ? 0
+                : Math.max(node < cards.length ? cards[node].backlog(link) : 0, link.freeAt() - simulation.now());
+    }
 
-/** Returns for how long a link has been sending so far; 0 if it has no bandwidth of its own. */
-public long linkBusyNanos(int from, int to) {
-Link link = links[from * count + to];
-return link == null ? 0 : link.busyNanos(simulation.now());
-}
+    /** Returns for how long a link has been sending so far; 0 if it has no bandwidth of its own. */
+    public long linkBusyNanos(int from, int to) {
+        Link link = links[from * count + to];
+        return link == null ? 0 : link.busyNanos(simulation.now());
+    }
 
     /** Returns for how long the card of a node has been sending so far; 0 without a bandwidth. */
     public long cardBusyNanos(int node) {
@@ -421,8 +424,21 @@ return link == null ? 0 : link.busyNanos(simulation.now());
             arrival += drawDetour(latency);
         } else if (ordered) {
             arrival = link.inOrder(arrival);
+        } else if (link.from < nodes && link.to < nodes) {
+            countOvertaking(link, arrival, message);
         }
         schedule(link, ARRIVAL, arrival, message);
+    }
+
+    /** Counts rejections only as far as overtaking explains them, and not where the scenario loses or reorders messages. */
+    private void countOvertaking(Link link, long arrival, Object message) {
+        if (link.inOrder(arrival) > arrival && link.loss + now.loss() + now.reorder() == 0) {
+            links[link.to * count + link.from].early++;
+        }
+        if (link.early > 0 && message instanceof Message reply && reply.asksAgain()) {
+            link.early--;
+            traffic.outOfOrder++;
+        }
     }
 
     private long drawLatency(Link link) {

@@ -14,6 +14,8 @@ public final class Traffic implements Leadership.Sent {
     private long messages;
     private long bytes;
 
+    long outOfOrder;
+
     /** The messages of one class. */
     private static final class Count {
         private final Class<?> type;
@@ -41,6 +43,11 @@ public final class Traffic implements Leadership.Sent {
     @Override
     public long bytes() {
         return bytes;
+    }
+
+    /** Returns the number of messages that overtook another and were rejected. */
+    public long outOfOrder() {
+        return outOfOrder;
     }
 
     /** Returns the traffic by the name of the message type, such as {@code AppendEntries}. */

@@ -2,6 +2,7 @@ package dev.drydock.record.course;
 
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
+import dev.drydock.record.Traits;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -15,6 +16,7 @@ import java.util.SortedMap;
  * @param syncs number of disk syncs of all nodes
  * @param journalBytes bytes appended to the journals of all nodes
  * @param checkpointBytes bytes of the checkpoints written by all nodes
+ * @param outOfOrder number of messages that overtook another and were rejected
  */
 public record Cost(
         long messages,
@@ -22,8 +24,20 @@ public record Cost(
         SortedMap<String, OfType> byType,
         long syncs,
         long journalBytes,
-        long checkpointBytes) {
+        long checkpointBytes,
+        long outOfOrder) {
     private static final OfType NOTHING = new OfType(0, 0);
+
+    /** Creates a cost without rejected messages. */
+    public Cost(
+            long messages,
+            long bytes,
+            SortedMap<String, OfType> byType,
+            long syncs,
+            long journalBytes,
+            long checkpointBytes) {
+        this(messages, bytes, byType, syncs, journalBytes, checkpointBytes, 0);
+    }
 
     /**
      * Cost of one type of message.
@@ -50,6 +64,9 @@ public record Cost(
         measures.put(Measures.BYTES_SENT, size);
         measures.put(Measures.JOURNAL_BYTES, (double) (journalBytes - before.journalBytes));
         measures.put(Measures.CHECKPOINT_BYTES, (double) (checkpointBytes - before.checkpointBytes));
+        if (outOfOrder > before.outOfOrder) {
+            measures.put(Measures.OUT_OF_ORDER, (double) (outOfOrder - before.outOfOrder));
+        }
         if (succeeded > 0) {
             double count = succeeded;
             measures.put(Measures.MESSAGES_PER_OPERATION, sent / count);
@@ -69,6 +86,12 @@ public record Cost(
                 "Cost",
                 Measure.count(Measures.MESSAGES, "Messages", "Number of messages between nodes.")
                         .phrased("number of messages"),
+                Measure.count(
+                                Measures.OUT_OF_ORDER,
+                                "Rejected out of order",
+                                "Number of messages between nodes that were rejected after varying latencies had let them overtake another.")
+                        .phrased("number of messages rejected out of order")
+                        .with(traits -> traits.kind(Traits.Kind.MESSAGES)),
                 Measure.bytes(Measures.BYTES_SENT, "Bytes", "Total size of the messages between nodes.")
                         .phrased("size of all messages"),
                 Measure.count(
