@@ -2,8 +2,10 @@ package dev.drydock.live.node;
 
 import dev.drydock.engine.node.NodeClock;
 import dev.drydock.live.process.ControlPort;
+import dev.drydock.live.process.ProcessorTime;
 import dev.drydock.live.transport.Transport;
 import dev.drydock.live.transport.Transport.Impairment;
+import dev.drydock.record.LiveCounters;
 import dev.drydock.record.LiveRecord.Sampled;
 import dev.drydock.sim.fault.Damage;
 import dev.drydock.sim.fault.DriftLimits;
@@ -16,10 +18,14 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.ObjLongConsumer;
+import org.HdrHistogram.Histogram;
 import tools.jackson.databind.JsonNode;
 
 /** The commands of the run's controller to a node. */
 final class NodeControl<M> {
+    private static final long SHORTEST_BUCKET_NANOS = 125_000;
+    private static final long LONGEST_BUCKET_NANOS = 256_000_000;
+
     private final NodeProcess<?, ?> node;
     private final NodeEnvironment environment;
     private final Transport<M> transport;
@@ -115,6 +121,13 @@ final class NodeControl<M> {
         sampled.addAll(environment.sampled());
         SortedMap<String, Long> counters = node.counters().all();
         counters.putAll(environment.counters());
+        ProcessorTime.of(ProcessHandle.current()).ifPresent(nanos -> counters.put(LiveCounters.PROCESSOR, nanos));
+        Histogram syncs = environment.syncs();
+        counters.put(LiveCounters.SYNCS, syncs.getTotalCount());
+        counters.put(LiveCounters.SYNC_TIME, Math.round(syncs.getMean() * syncs.getTotalCount()));
+        for (long nanos = SHORTEST_BUCKET_NANOS; nanos <= LONGEST_BUCKET_NANOS; nanos *= 2) {
+            counters.put(LiveCounters.SYNCS_WITHIN + nanos, syncs.getCountBetweenValues(0, nanos));
+        }
         return Map.of("sampled", sampled, "counters", counters);
     }
 

@@ -6,6 +6,8 @@ import dev.drydock.live.plan.EtcdPlan;
 import dev.drydock.live.plan.SystemPart;
 import dev.drydock.protocol.Role;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +51,13 @@ record EtcdSystem(EtcdPlan plan) implements RealSystem {
     @Override
     public String version(Address node) throws IOException {
         return status(node).path("version").asString("");
+    }
+
+    @Override
+    public Map<String, Long> counters(Address node) throws IOException {
+        try (InputStream metrics = SystemHttp.request("GET", node, "/metrics", PATIENCE_NANOS).stream()) {
+            return StoreMetrics.ofEtcd(new String(metrics.readAllBytes(), StandardCharsets.UTF_8));
+        }
     }
 
     private static JsonNode status(Address node) throws IOException {

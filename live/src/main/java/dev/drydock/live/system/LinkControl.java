@@ -2,7 +2,6 @@ package dev.drydock.live.system;
 
 import dev.drydock.live.process.ControlPort;
 import dev.drydock.live.transport.StreamProxy;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -22,7 +21,6 @@ final class LinkControl {
             links.slow(body.path("slower").asDouble(1));
             return null;
         });
-        control.register("/control/measured", body -> Map.of("sampled", links.sampled()));
         control.register("/control/forget", body -> {
             links.forget();
             return null;

@@ -121,6 +121,10 @@ public final class Program {
         return news;
     }
 
+    ProcessHandle handle() {
+        return child.toHandle();
+    }
+
     boolean isKilled() {
         return killed;
     }

@@ -3,11 +3,15 @@ package dev.drydock.live.system;
 import dev.drydock.live.plan.SystemPart;
 import dev.drydock.live.process.LiveEvent.What;
 import dev.drydock.live.process.ProcessContext;
+import dev.drydock.live.process.ProcessorTime;
 import dev.drydock.protocol.Role;
+import dev.drydock.record.LiveCounters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** One life of a real system's program, from its start to its end. Reports the roles that it takes. */
 final class ProgramLife {
@@ -95,6 +99,19 @@ final class ProgramLife {
         } catch (IOException e) {
             return Optional.empty();
         }
+    }
+
+    /** Returns the program's own counters, its processor time, and that of this process. */
+    Map<String, Long> counters() {
+        Map<String, Long> counters = new TreeMap<>();
+        try {
+            counters.putAll(system.counters(part.at().client()));
+        } catch (IOException e) {
+            // The operating system still knows its processor time.
+        }
+        ProcessorTime.of(program.handle()).ifPresent(nanos -> counters.putIfAbsent(LiveCounters.PROCESSOR, nanos));
+        ProcessorTime.of(ProcessHandle.current()).ifPresent(nanos -> counters.put(LiveCounters.RELAY, nanos));
+        return counters;
     }
 
     /** No event follows the kill. */

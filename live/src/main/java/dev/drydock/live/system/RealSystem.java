@@ -5,10 +5,12 @@ import dev.drydock.live.fleet.Installation;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.SystemPart;
 import dev.drydock.protocol.Role;
+import dev.drydock.record.LiveCounters;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /** What a live run must know to run a program that is not Drydock's. */
 public interface RealSystem {
@@ -45,6 +47,14 @@ public interface RealSystem {
     /** Asks the node with this address for clients for its version, such as {@code 3.4.23}; empty if it has none. */
     default String version(Address node) throws IOException {
         return "";
+    }
+
+    /**
+     * Asks the node with this address for clients what it has counted since it started. {@link LiveCounters} has the names
+     * from which costs are fitted; others are only stored.
+     */
+    default Map<String, Long> counters(Address node) throws IOException {
+        return Map.of();
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.drydock.live.system;
 
 import dev.drydock.live.fleet.Installation;
+import dev.drydock.live.plan.StorePlan;
 import dev.drydock.live.plan.SystemPart;
 import dev.drydock.live.process.ControlPort;
 import dev.drydock.live.process.ProcessContext;
@@ -29,7 +30,7 @@ public final class SystemProcess implements AutoCloseable {
     private final SystemPart part;
     private final RealSystem system;
     private final List<String> command;
-    private ProgramLife life;
+    private volatile ProgramLife life;
     private Optional<StreamProxy> links = Optional.empty();
     private boolean closed;
 
@@ -61,13 +62,21 @@ public final class SystemProcess implements AutoCloseable {
         });
         control.register("/control/begin", body -> null);
         control.register("/control/forget", body -> null);
-        control.register("/control/measured", body -> null);
+        control.register("/control/measured", body -> process.measured());
         control.register(ControlPort.ALIVE, body -> true);
         control.register(
                 VERSION,
                 body -> Map.of("version", process.system.version(part.at().client())));
         process.links.ifPresent(links -> LinkControl.register(control, links));
         return process;
+    }
+
+    private Map<String, Object> measured() {
+        return Map.of(
+                "sampled",
+                links.map(StreamProxy::sampled).orElse(List.of()),
+                "counters",
+                part.system() instanceof StorePlan ? life.counters() : Map.of());
     }
 
     private synchronized ProgramLife startProgram() throws IOException {

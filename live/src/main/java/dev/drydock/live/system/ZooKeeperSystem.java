@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -84,7 +85,7 @@ record ZooKeeperSystem(ZooKeeperPlan plan) implements RealSystem {
                 "maxClientCnxns=0",
                 "standaloneEnabled=false",
                 "admin.enableServer=false",
-                "4lw.commands.whitelist=srvr"));
+                "4lw.commands.whitelist=srvr,mntr"));
         for (int i = 0; i < part.nodes().size(); i++) {
             SystemPart.Ports node = part.nodes().get(i);
             lines.add(
@@ -96,7 +97,7 @@ record ZooKeeperSystem(ZooKeeperPlan plan) implements RealSystem {
     /** The term is the epoch, which is the upper half of a transaction's number. */
     @Override
     public Standing standing(Address node) throws IOException {
-        Matcher mode = MODE.matcher(status(node));
+        Matcher mode = MODE.matcher(ask(node, "srvr"));
         if (!mode.find()) {
             return new Standing(Role.CANDIDATE, 0);
         }
@@ -107,15 +108,20 @@ record ZooKeeperSystem(ZooKeeperPlan plan) implements RealSystem {
 
     @Override
     public String version(Address node) throws IOException {
-        Matcher version = VERSION.matcher(status(node));
+        Matcher version = VERSION.matcher(ask(node, "srvr"));
         return version.find() ? version.group(1) : "";
     }
 
-    private static String status(Address node) throws IOException {
+    @Override
+    public Map<String, Long> counters(Address node) throws IOException {
+        return StoreMetrics.ofZooKeeper(ask(node, "mntr"));
+    }
+
+    private static String ask(Address node, String command) throws IOException {
         try (Socket socket = new Socket()) {
             socket.connect(node.socketAddress(), PATIENCE_MILLIS);
             socket.setSoTimeout(PATIENCE_MILLIS);
-            socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
+            socket.getOutputStream().write(command.getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
         }
     }

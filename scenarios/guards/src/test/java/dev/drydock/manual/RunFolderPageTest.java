@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.cli.Done;
 import dev.drydock.record.LiveComparison;
+import dev.drydock.record.LiveCounters;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TraceEvent;
@@ -132,7 +133,7 @@ class RunFolderPageTest {
     @Test
     void componentsOfStoredRecords() {
         Set<Class<?>> types = new LinkedHashSet<>();
-        Stream.of(RunRecord.class, LiveRecord.class, LiveComparison.class, TraceEvent.class)
+        Stream.of(RunRecord.class, LiveRecord.class, LiveCounters.class, LiveComparison.class, TraceEvent.class)
                 .forEach(root -> collect(root, types));
 
         for (Class<?> type : types) {

@@ -209,6 +209,7 @@ record LiveRun(
         PendingFolder files = place.begin(results::warnAlways);
         LiveFiles live = new LiveFiles(files.files());
         seen.record().ifPresent(live::write);
+        seen.counters().ifPresent(live::write);
         seen.writeConfigurations(live);
         live.write(seen.blocks(), record.warmupNanos(), record.durationNanos());
         Records.write(record, place.fingerprint(), runner.firstHistory(), files.files());

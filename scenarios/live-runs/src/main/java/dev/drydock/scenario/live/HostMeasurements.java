@@ -7,6 +7,7 @@ import dev.drydock.live.outcome.TrialData;
 import dev.drydock.live.proxy.ProxySystem.Configuration;
 import dev.drydock.record.Circumstance;
 import dev.drydock.record.LatencyBlock;
+import dev.drydock.record.LiveCounters;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.TraceEvent;
 import dev.drydock.record.files.LiveFiles;
@@ -29,6 +30,7 @@ public final class HostMeasurements {
     private final Map<Circumstance, String> realSystem = new TreeMap<>();
     private final Set<String> warnings = new LinkedHashSet<>();
     private final List<LiveRecord> records = new ArrayList<>();
+    private final List<LiveCounters.Period> periods = new ArrayList<>();
     private final List<BusyMachine> machines = new ArrayList<>();
     private final List<LatencyBlock> blocks = new ArrayList<>();
     private final Map<Integer, List<Configuration>> configurations = new TreeMap<>();
@@ -44,6 +46,15 @@ public final class HostMeasurements {
         machines.add(machine);
         records.add(record);
         blocks.addAll(latencies);
+    }
+
+    synchronized void counted(LiveCounters.Period period) {
+        periods.add(period);
+    }
+
+    /** What the nodes of a group counted; empty if no trial had a steady period. */
+    public synchronized Optional<LiveCounters> counters() {
+        return periods.isEmpty() ? Optional.empty() : Optional.of(new LiveCounters(periods));
     }
 
     /** Keeps the configurations of a trial's real proxies if it is the first of its variant. */

@@ -9,6 +9,7 @@ import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.ProcessFleet;
 import dev.drydock.live.outcome.LatencyBlocks;
 import dev.drydock.live.outcome.LiveOutcome;
+import dev.drydock.live.outcome.SteadyPeriod;
 import dev.drydock.live.outcome.TrialData;
 import dev.drydock.live.outcome.TrialData.Attempted;
 import dev.drydock.live.plan.Security;
@@ -151,12 +152,14 @@ public final class LiveTrials implements TrialRunner {
             seen.noted(measured.notes());
             measured.javaCores().ifPresent(seen::javaUsed);
             LiveRecord measurements = plan.measurements(collected);
-            BusyMachine machine = new BusyMachine(
-                    measurements,
-                    collected.use(),
-                    material.window(),
-                    medianLatency(outcome),
-                    Runtime.getRuntime().availableProcessors());
+            int cores = Runtime.getRuntime().availableProcessors();
+            List<LiveRecord.Usage> generators = measurements.usage().stream()
+                    .filter(used -> collected.results().containsKey(used.process()))
+                    .toList();
+            SteadyPeriod.of(seen.variant(spec), material, generators, collected.use(), cores)
+                    .ifPresent(seen::counted);
+            BusyMachine machine =
+                    new BusyMachine(measurements, collected.use(), material.window(), medianLatency(outcome), cores);
             seen.add(measurements, machine, LatencyBlocks.of(seen.variant(spec), material));
             return isCut ? undecided(outcome) : outcome;
         } catch (InterruptedException e) {

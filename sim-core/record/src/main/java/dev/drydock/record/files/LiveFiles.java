@@ -2,6 +2,7 @@ package dev.drydock.record.files;
 
 import dev.drydock.record.LatencyBlock;
 import dev.drydock.record.LiveComparison;
+import dev.drydock.record.LiveCounters;
 import dev.drydock.record.LiveRecord;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -31,6 +32,7 @@ import tools.jackson.databind.JsonNode;
  * <tr><td>{@value #LIVE}</td><td>the {@link LiveRecord}</td></tr>
  * <tr><td>{@value #BLOCKS}</td><td>latencies of parts of trials, in HdrHistogram's log format, tagged
  * {@code v1/t1/write} and so on</td></tr>
+ * <tr><td>{@value #COUNTERS}</td><td>the {@link LiveCounters} of a group</td></tr>
  * <tr><td>{@value #PROXY}</td><td>a folder with the configurations of real proxies</td></tr>
  * <tr><td>{@value #SIMULATED}</td><td>the folder of the same scenario's simulated run</td></tr>
  * <tr><td>{@value #COMPARISON}</td><td>the {@link LiveComparison} of both</td></tr>
@@ -39,6 +41,7 @@ import tools.jackson.databind.JsonNode;
 public record LiveFiles(RunFolder folder) {
     public static final String LIVE = "live.json";
     public static final String BLOCKS = "blocks.hlog";
+    public static final String COUNTERS = "counters.json";
     public static final String PROXY = "proxy";
     public static final String SIMULATED = "simulated";
     public static final String COMPARISON = "comparison.json";
@@ -67,6 +70,15 @@ public record LiveFiles(RunFolder folder) {
      */
     public void write(LiveRecord live) {
         writeJson(LIVE, live);
+    }
+
+    /**
+     * Writes {@value #COUNTERS}.
+     *
+     * @throws RecordFileException if it cannot be written
+     */
+    public void write(LiveCounters counters) {
+        writeJson(COUNTERS, counters);
     }
 
     /**
@@ -149,6 +161,15 @@ public record LiveFiles(RunFolder folder) {
      */
     public Optional<LiveRecord> live() {
         return isLive() ? readJson(LIVE, LiveRecord.class, LaterComponents::fillLive) : Optional.empty();
+    }
+
+    /**
+     * Reads {@value #COUNTERS}; without periods if the run has no such file.
+     *
+     * @throws RecordFileException if it cannot be read or is damaged
+     */
+    public LiveCounters counters() {
+        return readJson(COUNTERS, LiveCounters.class, tree -> {}).orElse(new LiveCounters(List.of()));
     }
 
     /**

@@ -32,7 +32,7 @@ public enum RunFile {
             MonitorFiles.TARGETS,
             MonitorFiles.TOKEN,
             MonitorFiles.DASHBOARD),
-    LIVE("", LiveFiles.LIVE, LiveFiles.BLOCKS),
+    LIVE("", LiveFiles.LIVE, LiveFiles.BLOCKS, LiveFiles.COUNTERS),
     PROXY(LiveFiles.PROXY, Pattern.compile("v\\d+-b\\d+-[^/]+")),
     COMPARISON("", LiveFiles.COMPARISON),
     SIMULATED(
