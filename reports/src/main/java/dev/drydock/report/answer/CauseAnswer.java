@@ -145,7 +145,8 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
     }
 
     private String who(Delay delay) {
-        String things = new CauseWords(run).things(delay.time().of());
+        String things = new CauseWords(run).things(delay.time().of())
+                + delay.time().place().map(place -> " from " + place).orElse("");
         return switch (delay.band()) {
             case ALL -> things;
             case MEDIAN -> "typical " + things;

@@ -99,6 +99,7 @@ public final class FailureAnswer {
             case Checks.CONSISTENT -> "the transactions broke their level of consistency";
             case ClientProgress.NAME -> "clients made no progress";
             case Checks.CATCHES_UP -> "a node did not catch up (" + Checks.CATCHES_UP + ")";
+            case Checks.CAPACITY -> "a node did more than its resources allow";
             case Checks.ACCOUNTED -> "not all requests are accounted for";
             case Completeness.NAME -> "not everything happened that was planned";
             default -> failure.what() + " was violated";

@@ -56,6 +56,7 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
                                 run, Questions.checks(run), chosen.results().size() == 1));
             case CAUSE -> cause(finding).sentences();
             case BOTTLENECK -> bottleneck(finding);
+            case GROUP_LIMIT -> BottleneckAnswer.of(run, finding.variants());
             case DISK_LOSS ->
                 said(
                         finding,

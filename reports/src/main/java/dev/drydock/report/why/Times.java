@@ -29,6 +29,7 @@ record Times(Population of, String measure, List<Cause> parts) {
         Map<List<Object>, List<TimeSpent>> all = new LinkedHashMap<>();
         run.variants().stream()
                 .flatMap(variant -> variant.times().stream())
+                .filter(time -> time.place().isEmpty())
                 .forEach(time -> all.computeIfAbsent(List.of(time.of(), time.measure()), key -> new ArrayList<>())
                         .add(time));
         return all.values().stream()

@@ -30,6 +30,9 @@ public final class Checks {
     /** The law that every request ends in exactly one way. */
     public static final String ACCOUNTED = "accounted";
 
+    /** The law that no processor, network card, link or disk of a group does more than it can. */
+    public static final String CAPACITY = "capacity";
+
     /** Of live runs: every key was read back after all nodes were killed. */
     public static final String DURABLE = "durable";
 
@@ -53,6 +56,7 @@ public final class Checks {
             LOGGED,
             CONSISTENT,
             ACCOUNTED,
+            CAPACITY,
             DURABLE,
             REPEATABLE);
 

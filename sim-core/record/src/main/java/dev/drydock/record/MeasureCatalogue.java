@@ -94,6 +94,7 @@ public final class MeasureCatalogue {
     public Optional<Measure> named(String name) {
         return Optional.ofNullable(declared.get(name))
                 .or(() -> ofPlace(name))
+                .or(() -> NodeResource.ofNode(name))
                 .or(() -> owned(name))
                 .or(() -> ofType(name))
                 .map(wording);

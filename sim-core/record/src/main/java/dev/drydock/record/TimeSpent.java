@@ -2,6 +2,7 @@ package dev.drydock.record;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;
 
@@ -113,6 +114,11 @@ public record TimeSpent(Population of, String measure, List<Part> parts, Example
         if (parts.isEmpty()) {
             throw new IllegalArgumentException("the time of '" + measure + "' must have at least one part");
         }
+    }
+
+    /** Returns the place of the clients whose time it is; empty if it is that of all places. */
+    public Optional<String> place() {
+        return PlaceMeasures.placeOf(measure + ".mean");
     }
 
     /** Returns the band that explains a measure: the slowest percent if its own was not measured, as in older runs. */

@@ -5,6 +5,7 @@ import dev.drydock.record.CauseSummary;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.Grounds;
 import dev.drydock.record.Measure;
+import dev.drydock.record.Measures;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
@@ -26,8 +27,10 @@ record CauseRules(Question question) {
         return Stream.of(
                         question.measures().stream().flatMap(rules::direct),
                         rules.bottlenecks(),
+                        rules.limits(Bottleneck::overloads),
                         rules.losses(LeftOut.MANY),
-                        question.measures().stream().flatMap(rules::indirect))
+                        question.measures().stream().flatMap(rules::indirect),
+                        rules.snapshotLoops())
                 .flatMap(each -> each);
     }
 
@@ -39,11 +42,62 @@ record CauseRules(Question question) {
         boolean overloaded = delay.map(found -> Overload.isAnywhere(found.variant()) && !found.explainsOverload())
                 .orElse(false);
         return Stream.of(
+                        limits(measure, delay),
+                        isLag(measure) ? snapshotLoops() : Stream.<Finding>empty(),
                         Blame.of(measure, variants).map(this::finding).stream(),
                         losses(decisiveLosses(measure)),
                         overloaded ? Stream.concat(bottlenecks(), repetitions()) : Stream.<Finding>empty(),
-                        delay.map(this::finding).stream())
+                        delay.map(this::finding).stream(),
+                        limits(variant -> isThroughput(measure)
+                                && !isLosing(variant)
+                                && Bottleneck.of(variant).isPresent()))
                 .flatMap(each -> each);
+    }
+
+    /** The limit of a group explains its throughput, and whatever its overload raises. */
+    private Stream<Finding> limits(Measure measure, Optional<Delay> delay) {
+        if (isThroughput(measure)) {
+            // Where nothing is saturated, the cause of many losses says more.
+            return question.explained().stream()
+                            .anyMatch(variant -> Bottleneck.of(variant)
+                                    .filter(Bottleneck::isSaturated)
+                                    .isPresent())
+                    ? limits(variant -> Bottleneck.of(variant).isPresent())
+                    : Stream.empty();
+        }
+        boolean raised = (Overload.raises(measure) || Overload.isMeasure(measure))
+                && delay.map(found -> Bottleneck.overloads(found.variant())).orElse(true);
+        return limits(variant -> raised
+                && (Overload.isOfGroup(variant) || !measure.traits().ownable())
+                && Bottleneck.overloads(variant));
+    }
+
+    /** Finds the limits of the curves that have such a variant. */
+    private Stream<Finding> limits(Predicate<VariantRecord> which) {
+        List<VariantRecord> found = Bottleneck.curves(question.explained()).stream()
+                .filter(curve -> curve.stream().anyMatch(which))
+                .flatMap(List::stream)
+                .toList();
+        return found.isEmpty() ? Stream.empty() : Stream.of(Finding.of(Kind.GROUP_LIMIT, "", found));
+    }
+
+    private static boolean isThroughput(Measure measure) {
+        return List.of(Measures.THROUGHPUT, Measures.OPERATIONS_OK).contains(measure.name());
+    }
+
+    private static boolean isLosing(VariantRecord variant) {
+        return LeftOut.lost(variant).filter(lost -> lost.share() > LeftOut.MANY).isPresent();
+    }
+
+    private static boolean isLag(Measure measure) {
+        return List.of(Measures.FOLLOWER_LAG, Measures.FOLLOWER_LAG_AT_END).contains(measure.name());
+    }
+
+    private Stream<Finding> snapshotLoops() {
+        return Variants.measure(question.run(), Measures.SNAPSHOTS_SENT)
+                .flatMap(sent -> Blame.of(sent, question.explained()))
+                .map(this::finding)
+                .stream();
     }
 
     /** Returns the share of lost requests above which they say more about a measure than the time of the others does. */

@@ -3,6 +3,7 @@ package dev.drydock.verdict;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
+import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.TimeSpent;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
@@ -157,7 +158,13 @@ public record Delay(
                 && !OF_BACKLOGS.contains(measure.plainName())) {
             return Optional.empty();
         }
-        String name = measure.traits().ownable() ? measure.sibling(Measures.SOJOURN) : "all";
+        // Live runs and older runs have no times by place.
+        String all = PlaceMeasures.placeOf(measure.name())
+                .map(place -> PlaceMeasures.name(place, "all"))
+                .filter(own ->
+                        variant.times().stream().anyMatch(time -> time.measure().equals(own)))
+                .orElse("all");
+        String name = measure.traits().ownable() ? measure.sibling(Measures.SOJOURN) : all;
         return variant.times().stream()
                 .filter(time -> time.measure().length() > measure.owner().length())
                 .filter(time -> time.measure().equals(name) || measure.name().startsWith(time.measure() + "."))

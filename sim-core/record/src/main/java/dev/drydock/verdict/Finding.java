@@ -49,6 +49,8 @@ public record Finding(
         CAUSE(Role.CAUSE),
         /** A service or queue that gets more than it can serve. */
         BOTTLENECK(Role.CAUSE),
+        /** The {@link Bottleneck} of a group in each of its variants. */
+        GROUP_LIMIT(Role.CAUSE),
         /** A check broke only after a disk had lost confirmed writes. */
         DISK_LOSS(Role.OVERTURNS),
         NO_STEADY_STATE(Role.OVERTURNS),

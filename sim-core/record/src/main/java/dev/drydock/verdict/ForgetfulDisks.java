@@ -62,7 +62,8 @@ public final class ForgetfulDisks {
     private static List<Verdict> broken(TrialRecord trial) {
         return trial.verdicts().stream()
                 .filter(verdict -> verdict.status() == Verdict.Status.BROKEN)
-                .filter(verdict -> !List.of(Checks.COMPLETE, Checks.ACCOUNTED).contains(verdict.name()))
+                .filter(verdict -> !List.of(Checks.COMPLETE, Checks.ACCOUNTED, Checks.CAPACITY)
+                        .contains(verdict.name()))
                 .toList();
     }
 }

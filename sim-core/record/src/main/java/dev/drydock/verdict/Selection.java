@@ -84,7 +84,10 @@ public record Selection(List<Finding> results, Optional<Finding> cause, List<Fin
     /** Returns the heaviest, with all variants in which it is that heavy; of results and causes, the first. */
     private static Finding heaviest(List<Finding> alike) {
         Finding first = alike.getFirst();
-        if (alike.size() == 1 || first.kind() == Kind.CAUSE || first.kind().role() == Role.RESULT) {
+        if (alike.size() == 1
+                || first.kind() == Kind.CAUSE
+                || first.kind() == Kind.GROUP_LIMIT
+                || first.kind().role() == Role.RESULT) {
             return first;
         }
         Finding most = alike.stream().reduce(first, (one, other) -> other.weight() > one.weight() ? other : one);

@@ -6,6 +6,7 @@ import dev.drydock.record.Ending;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
+import dev.drydock.record.NodeResource;
 import dev.drydock.record.Operation;
 import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.TimelineEvent;
@@ -434,7 +435,8 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
                         WorkloadMeasures.all(),
                         Leadership.measures(),
                         Cost.measures(),
-                        Replicas.measures())
+                        Replicas.measures(),
+                        NodeResource.measures())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -55,6 +55,16 @@ public enum GroupKind implements CauseKind {
             "operations during handovers|handover",
             "the leadership or the members changed on request|waiting at the old leader after a handover",
             "workload.timeout: {timeout}"),
+    LAGGING_TARGET(
+            "lagging-target",
+            "operations during a transfer to a lagging node|transfer to a lagging node",
+            "the target of a leadership transfer had to catch up first|waiting for the target of a leadership transfer to catch up",
+            "operator"),
+    AVOIDED(
+            "node-avoided",
+            "operations that avoided the nearest node|avoiding the nearest node",
+            "clients still avoided their nearest node after a timeout|reaching a farther node, since clients still avoided the nearest after a timeout",
+            ""),
     NODE_DOWN(
             "node-down",
             "operations at nodes that were down|timeout at a node that was down",
@@ -172,6 +182,21 @@ public enum GroupKind implements CauseKind {
             "operations at a slow disk|disks",
             "the disks of the nodes were too slow|waiting for the disks of the nodes",
             ""),
+    WINDOW(
+            "window",
+            "operations behind a full window|full window",
+            "the leader's window was full|waiting for room in the leader's window",
+            ""),
+    BATCH_DELAY(
+            "batch-delay",
+            "operations that waited for a batch|filling a batch",
+            "the leader waited to fill a batch|waiting for a batch to fill",
+            ""),
+    SNAPSHOT_LOOP(
+            "snapshot-loop",
+            "snapshots in a loop",
+            "a follower was in a snapshot loop: it needed the next snapshot before it had caught up from the last",
+            ""),
     REPLICATION(
             "replication",
             "operations in replication|replication",
@@ -214,6 +239,12 @@ public enum GroupKind implements CauseKind {
             "the leader's processor was too busy|waiting for the leader's processor",
             ""),
 
+    FULL_CARD(
+            "bandwidth",
+            "operations behind a full link|full link",
+            "a node had more to send than its network card carries|waiting for the network cards of the nodes",
+            ""),
+
     // For nodes that can answer alone.
     IN_NODE(
             "replication",
@@ -254,6 +285,7 @@ public enum GroupKind implements CauseKind {
     // Other details.
     MISSING_NODES(": it may need the missing nodes", "faults"),
     CONFLICTS(", with further rounds where commands conflict", ""),
+    SMALL_BATCHES(", with batches limited by {option}", ""),
     WITH_ELECTIONS(", which caused elections", ""),
     ON_NODES(" on {nodes:node}", ""),
     ON_DEPOSED(" on {nodes:node}, which deposed it as leader", ""),

@@ -14,6 +14,8 @@ public enum OperationCause {
     DEPOSED(GroupKind.DEPOSED),
     DISRUPTED(GroupKind.DISRUPTED),
     HANDOVER(GroupKind.HANDOVER),
+    LAGGING_TARGET(GroupKind.LAGGING_TARGET),
+    AVOIDED(GroupKind.AVOIDED),
     NODE_DOWN(GroupKind.NODE_DOWN),
     NODE_FROZEN(GroupKind.NODE_FROZEN),
     NODE_CUT_OFF(GroupKind.NODE_CUT_OFF),
@@ -37,6 +39,8 @@ public enum OperationCause {
     SLOW_NETWORK(GroupKind.SLOW_NETWORK),
     PROCESSOR(GroupKind.PROCESSOR),
     DISK(GroupKind.DISK),
+    WINDOW(GroupKind.WINDOW),
+    BATCH_DELAY(GroupKind.BATCH_DELAY),
     REPLICATION(GroupKind.REPLICATION),
     CLIENT_NETWORK(GroupKind.CLIENT_NETWORK),
     /** Time inside guests that the simulator does not control, which includes its own wait for their output. */

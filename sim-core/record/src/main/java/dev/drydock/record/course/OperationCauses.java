@@ -6,10 +6,12 @@ import dev.drydock.record.Fate;
 import dev.drydock.record.Measures;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
+import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.Population;
 import dev.drydock.record.cause.CommonKind;
 import dev.drydock.record.cause.Term;
 import dev.drydock.record.cause.TermText;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,6 +34,11 @@ public final class OperationCauses {
     private final CauseCounter retries = new CauseCounter(Fate.REPEATED);
     private boolean resends = true;
 
+    /** The place of each site of clients; empty unless places have measures of their own. */
+    private List<String> places = List.of();
+
+    private final SortedMap<String, SortedMap<String, TimeSplit>> timesByPlace = new TreeMap<>();
+
     /**
      * Creates causes without operations.
      *
@@ -44,11 +51,20 @@ public final class OperationCauses {
         this.timeoutNanos = timeoutNanos;
         this.timeoutText = TimeText.seconds(timeoutNanos);
         this.giveUpNanos = giveUpNanos;
+        condition
+                .rules()
+                .detailLater(
+                        OperationCause.AVOIDED, () -> Term.NOTHING.keyed("workload.giveUp", Term.time(giveUpNanos)));
     }
 
     /** Notes that clients do not resend, so that the timeout of an attempt ends its operation. */
     public void endAtTimeout() {
         resends = false;
+    }
+
+    /** Also splits the time of each place, given as in {@link dev.drydock.record.History#places}. */
+    public void splitByPlace(List<String> ofSites) {
+        places = ofSites;
     }
 
     /** Returns the condition of the group. */
@@ -67,10 +83,20 @@ public final class OperationCauses {
                 && operation.intendedNanos() >= warmup
                 && times.takes(operation.intendedNanos(), operation.latencyNanos());
         if (taken) {
-            times.shareWith(
-                    timesByKind.computeIfAbsent(OperationStats.kind(operation.action()), kind -> new TimeSplit()));
+            String kind = OperationStats.kind(operation.action());
+            share(timesByKind, kind);
+            if (!places.isEmpty()) {
+                SortedMap<String, TimeSplit> ofPlace = timesByPlace.computeIfAbsent(
+                        places.get(operation.process() % places.size()), any -> new TreeMap<>());
+                share(ofPlace, "all");
+                share(ofPlace, kind);
+            }
         }
         return taken;
+    }
+
+    private void share(Map<String, TimeSplit> splits, String kind) {
+        times.shareWith(splits.computeIfAbsent(kind, any -> new TimeSplit()));
     }
 
     void retried(int cause, Operation operation, int count) {
@@ -99,9 +125,17 @@ public final class OperationCauses {
                 part -> known.computeIfAbsent(part, any -> Cause.of(CommonKind.AS_TIME.of(term(part))));
         times.record(OPERATIONS, "all", parts, recording);
         if (timesByKind.size() > 1) {
-            timesByKind.forEach((kind, split) -> split.record(
-                    new Population("", kind.equals("cas") ? "compare-and-set" : kind), kind, parts, recording));
+            timesByKind.forEach((kind, split) -> split.record(population(kind), kind, parts, recording));
         }
+        timesByPlace.forEach((place, byKind) -> byKind.forEach((kind, split) -> {
+            if (kind.equals("all") || timesByKind.size() > 1) {
+                split.record(population(kind), PlaceMeasures.name(place, kind), parts, recording);
+            }
+        }));
+    }
+
+    private static Population population(String kind) {
+        return kind.equals("all") ? OPERATIONS : new Population("", kind.equals("cas") ? "compare-and-set" : kind);
     }
 
     private Cause ofLoss(int cause) {

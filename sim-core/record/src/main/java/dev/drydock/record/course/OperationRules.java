@@ -20,6 +20,7 @@ public final class OperationRules {
     /** Null until a leader is lost. */
     private GroupKind leaderLoss;
 
+    private boolean onlyCardsAreLimited;
     private boolean lostSilently;
     private boolean needsMajority = true;
 
@@ -54,6 +55,11 @@ public final class OperationRules {
     /** Sets what finds out whether the leader has worked much more than any other node. */
     public void leaderIsBusiestIf(BooleanSupplier test) {
         leaderIsBusiest = test;
+    }
+
+    /** Notes that links have no limit of their own, so that a wait for bandwidth is one for a network card. */
+    public void onlyCardsAreLimited() {
+        onlyCardsAreLimited = true;
     }
 
     /** Leaves out majorities and replication, for nodes that can answer alone. */
@@ -91,6 +97,7 @@ public final class OperationRules {
             case ELECTION -> GroupKind.ELECTION.of(leaderLoss == null ? GroupKind.FAILED : leaderLoss);
             case REPLICATION -> (needsMajority ? cause.kind : GroupKind.IN_NODE).of();
             case STALLED -> (needsMajority ? cause.kind : GroupKind.SILENT_NODE).of();
+            case BANDWIDTH -> (onlyCardsAreLimited ? GroupKind.FULL_CARD : cause.kind).of();
             case PROCESSOR -> (leaderIsBusiest.getAsBoolean() ? GroupKind.BUSY_LEADER : cause.kind).of();
             default ->
                 cause.kind.row().parameters().isEmpty() ? cause.kind.of() : cause.kind.of(Term.time(timeoutNanos));

@@ -104,6 +104,7 @@ public final class TimeSplit {
 
     /** Also counts the request just taken, and the time that is added for it, in the split of some of the requests. */
     void shareWith(TimeSplit some) {
+        some.subset = subset;
         subset = some;
         some.weight = weight;
         some.enter(began, took);

@@ -1,0 +1,112 @@
+package dev.drydock.report.answer;
+
+import dev.drydock.record.Cause;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.VariantNames;
+import dev.drydock.record.VariantRecord;
+import dev.drydock.record.cause.CauseTrait;
+import dev.drydock.report.wording.BottleneckWords;
+import dev.drydock.report.wording.SettingWords;
+import dev.drydock.report.wording.Words;
+import dev.drydock.verdict.Bottleneck;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+
+/** Says what limits a group. Curves with the same limit are named together. */
+final class BottleneckAnswer {
+    private final List<VariantRecord> variants = new ArrayList<>();
+    private final List<VariantRecord> tops = new ArrayList<>();
+    private final Bottleneck limit;
+
+    private BottleneckAnswer(Bottleneck limit) {
+        this.limit = limit;
+    }
+
+    /** Returns the sentence of the answer, with up to two saturated resources, and then the details. */
+    static List<String> of(RunRecord run, List<VariantRecord> variants) {
+        Map<List<Object>, BottleneckAnswer> alike = new LinkedHashMap<>();
+        for (List<VariantRecord> curve : Bottleneck.curves(variants)) {
+            VariantRecord top = Bottleneck.top(curve);
+            Bottleneck limit = Bottleneck.of(top).orElseThrow();
+            BottleneckAnswer same = alike.computeIfAbsent(
+                    List.of(limit.kind(), limit.who(), limit.key()), any -> new BottleneckAnswer(limit));
+            same.variants.addAll(curve);
+            same.tops.add(top);
+        }
+        List<BottleneckAnswer> all = alike.values().stream()
+                .sorted(Comparator.comparing((BottleneckAnswer each) -> !each.limit.isSaturated())
+                        .thenComparingInt(each -> -each.tops.size()))
+                .toList();
+        SettingWords words = new SettingWords(run);
+        boolean two = all.size() > 1
+                && all.get(1).limit.isSaturated()
+                && VariantNames.keys(run).size() == 1;
+        List<String> clauses = new ArrayList<>();
+        all.forEach(each -> clauses.add(words.with(each.variants) + each.clause(!two)));
+        if (two) {
+            clauses.remove(1);
+            clauses.set(
+                    0,
+                    clauses.getFirst() + "; " + words.with(all.get(1).variants)
+                            + all.get(1).resource(false));
+        }
+        all.forEach(each -> each.detail().ifPresent(detail -> clauses.add(words.with(each.variants) + detail)));
+        return clauses.stream().map(Words::sentence).toList();
+    }
+
+    private String clause(boolean withKey) {
+        String time = limit.waitedFor().map(Cause::reason).orElse("");
+        return switch (limit.kind()) {
+            case CLIENTS ->
+                "the clients were too few to saturate the group"
+                        + (time.isEmpty() ? "" : "; they spent the most time " + time);
+            case LOAD ->
+                "the group kept up with the load"
+                        + busiest().map(text -> "; " + text).orElse("");
+            case OTHER -> "no node was saturated throughout" + (time.isEmpty() ? "" : "; operations lost time " + time);
+            default ->
+                "the bottleneck " + (variants.size() > tops.size() ? "under high load " : "") + "was "
+                        + resource(withKey);
+        };
+    }
+
+    private String resource(boolean withKey) {
+        LongSummaryStatistics percent = tops.stream()
+                .mapToLong(
+                        top -> Math.round(100 * Bottleneck.of(top).orElseThrow().utilisation()))
+                .summaryStatistics();
+        boolean window = limit.kind() == Bottleneck.Kind.WINDOW;
+        String state = window ? " of the time" : lacksCpu() ? " busy or short of CPU time" : " busy";
+        return BottleneckWords.name(limit) + (window ? ", full " : ", ")
+                + (percent.getMin() < percent.getMax() ? percent.getMin() + " to " : "") + percent.getMax() + " %"
+                + state + (withKey && !limit.key().isEmpty() ? " (" + limit.key() + ")" : "");
+    }
+
+    private boolean lacksCpu() {
+        return limit.kind() == Bottleneck.Kind.PROCESSOR
+                && limit.waitedFor()
+                        .filter(cause -> cause.is(CauseTrait.LACK_OF_CPU))
+                        .isPresent();
+    }
+
+    private Optional<String> detail() {
+        return limit.kind() == Bottleneck.Kind.CLIENTS
+                ? busiest()
+                : limit.waitedFor()
+                        .filter(any -> limit.kind() == Bottleneck.Kind.WINDOW || lacksCpu())
+                        .map(cause -> "operations spent time " + cause.reason());
+    }
+
+    private Optional<String> busiest() {
+        return tops.stream()
+                .flatMap(top -> Bottleneck.busiest(top).stream())
+                .max(Comparator.comparingDouble(Bottleneck::utilisation))
+                .map(most -> "closest to a limit was " + BottleneckWords.label(most)
+                        + (variants.size() > 1 ? " busy at most" : " busy"));
+    }
+}
