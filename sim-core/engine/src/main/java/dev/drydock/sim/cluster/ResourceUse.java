@@ -26,6 +26,7 @@ final class ResourceUse {
                 syncs,
                 journal,
                 checkpoints,
+                traffic.overtaking(),
                 traffic.outOfOrder());
     }
 }

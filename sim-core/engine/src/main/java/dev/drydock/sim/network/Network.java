@@ -434,6 +434,7 @@ public final class Network extends Entity {
     private void countOvertaking(Link link, long arrival, Object message) {
         if (link.inOrder(arrival) > arrival && link.loss + now.loss() + now.reorder() == 0) {
             links[link.to * count + link.from].early++;
+            traffic.overtaking++;
         }
         if (link.early > 0 && message instanceof Message reply && reply.asksAgain()) {
             link.early--;

@@ -14,6 +14,7 @@ public final class Traffic implements Leadership.Sent {
     private long messages;
     private long bytes;
 
+    long overtaking;
     long outOfOrder;
 
     /** The messages of one class. */
@@ -43,6 +44,11 @@ public final class Traffic implements Leadership.Sent {
     @Override
     public long bytes() {
         return bytes;
+    }
+
+    /** Returns the number of messages that overtook another only because latencies vary. */
+    public long overtaking() {
+        return overtaking;
     }
 
     /** Returns the number of messages that overtook another and were rejected. */

@@ -2,7 +2,6 @@ package dev.drydock.record.course;
 
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
-import dev.drydock.record.Traits;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -16,7 +15,8 @@ import java.util.SortedMap;
  * @param syncs number of disk syncs of all nodes
  * @param journalBytes bytes appended to the journals of all nodes
  * @param checkpointBytes bytes of the checkpoints written by all nodes
- * @param outOfOrder number of messages that overtook another and were rejected
+ * @param overtaking number of messages that overtook another only because latencies vary
+ * @param outOfOrder number of those that were rejected
  */
 public record Cost(
         long messages,
@@ -25,10 +25,11 @@ public record Cost(
         long syncs,
         long journalBytes,
         long checkpointBytes,
+        long overtaking,
         long outOfOrder) {
     private static final OfType NOTHING = new OfType(0, 0);
 
-    /** Creates a cost without rejected messages. */
+    /** Creates a cost without messages that overtook another. */
     public Cost(
             long messages,
             long bytes,
@@ -36,7 +37,7 @@ public record Cost(
             long syncs,
             long journalBytes,
             long checkpointBytes) {
-        this(messages, bytes, byType, syncs, journalBytes, checkpointBytes, 0);
+        this(messages, bytes, byType, syncs, journalBytes, checkpointBytes, 0, 0);
     }
 
     /**
@@ -64,7 +65,7 @@ public record Cost(
         measures.put(Measures.BYTES_SENT, size);
         measures.put(Measures.JOURNAL_BYTES, (double) (journalBytes - before.journalBytes));
         measures.put(Measures.CHECKPOINT_BYTES, (double) (checkpointBytes - before.checkpointBytes));
-        if (outOfOrder > before.outOfOrder) {
+        if (overtaking > before.overtaking) {
             measures.put(Measures.OUT_OF_ORDER, (double) (outOfOrder - before.outOfOrder));
         }
         if (succeeded > 0) {
@@ -89,9 +90,8 @@ public record Cost(
                 Measure.count(
                                 Measures.OUT_OF_ORDER,
                                 "Rejected out of order",
-                                "Number of messages between nodes that were rejected after varying latencies had let them overtake another.")
-                        .phrased("number of messages rejected out of order")
-                        .with(traits -> traits.kind(Traits.Kind.MESSAGES)),
+                                "Number of messages between nodes that were rejected after varying latencies had let them overtake another; no value if none overtook.")
+                        .phrased("number of messages rejected out of order"),
                 Measure.bytes(Measures.BYTES_SENT, "Bytes", "Total size of the messages between nodes.")
                         .phrased("size of all messages"),
                 Measure.count(
