@@ -67,6 +67,13 @@ public final class ServerHealth implements Health {
     }
 
     @Override
+    public void alreadyRunning(int server) {
+        if (starts != null) {
+            starts.running(server, true);
+        }
+    }
+
+    @Override
     public boolean finished(int server, Ended ended, long latencyNanos, long now) {
         return outliers != null
                 && isListed(server)
@@ -88,6 +95,8 @@ public final class ServerHealth implements Health {
         boolean healthy = checks.healthy(server);
         if (changed && healthy && starts != null) {
             starts.begin(server, now);
+        } else if (!healthy && starts != null) {
+            starts.running(server, false);
         }
         // "If the host is ejected by outlier detection and active health check succeeds, treat it as healthy."
         if (how.isOk() && healthy && outliers != null) {

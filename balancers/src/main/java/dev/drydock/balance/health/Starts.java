@@ -3,12 +3,16 @@ package dev.drydock.balance.health;
 import dev.drydock.protocol.balance.Servers.Server;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 
 /** Start times of servers, and the weights that slow start derives from them. */
 final class Starts {
     private final SlowStart options;
     private final long windowNanos;
+    /** Servers that have been listed and healthy since before the trial. */
+    private final BitSet running = new BitSet();
+
     private long[] since = {};
     private boolean[] started = {};
     private long latest;
@@ -26,7 +30,15 @@ final class Starts {
         started = Arrays.copyOf(started, size);
     }
 
+    /** Sets whether a server is exempt from slow start, because it has been running since before the trial. */
+    void running(int server, boolean is) {
+        running.set(server, is);
+    }
+
     void begin(int server, long now) {
+        if (running.get(server)) {
+            return;
+        }
         since[server] = now;
         started[server] = true;
         latest = now;
@@ -37,6 +49,7 @@ final class Starts {
     /** Forgets a server that is not listed any longer. */
     void forget(int server) {
         started[server] = false;
+        running.clear(server);
     }
 
     /** True if weights have changed since the previous call, or may have. */

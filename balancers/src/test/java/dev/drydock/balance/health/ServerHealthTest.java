@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.drydock.protocol.balance.Ended;
+import dev.drydock.protocol.balance.Servers;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -138,6 +140,20 @@ class ServerHealthTest {
         fleet.health.checked(0, true, fleet.now);
         fleet.until(250);
         assertThat(fleet.health.view().weight(0)).isCloseTo(1, within(1e-12));
+    }
+
+    @Test
+    void aRunningServerStartsSlowlyOnlyAfterItWasUnhealthy() {
+        ServerHealth health =
+                new ServerHealth(HealthOptions.NONE.with(CHECKS).with(SlowStart.over(Duration.ofSeconds(100))));
+        health.alreadyRunning(0);
+        health.listed(List.of(new Servers.Server("s1", 1, 0)), new int[] {0}, 0);
+        health.checked(0, true, 1);
+        assertThat(health.view().weight(0)).isEqualTo(1);
+        for (int check = 0; check < 20; check++) {
+            health.checked(0, check >= 10, 2 + check);
+        }
+        assertThat(health.view().weight(0)).isEqualTo(0.1);
     }
 
     @Test

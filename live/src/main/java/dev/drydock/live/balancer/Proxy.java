@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A live balancer: carries out the decisions of its policy over HTTP. For the loop's thread. */
@@ -86,7 +87,10 @@ final class Proxy extends Dispatcher<ProxyRequest, ProxyAttempt> implements Auto
                 .toList();
         this.roster = new Roster(world(), this, setup(), all, part.health().orElse(null), notes);
         roster.start();
-        roster.listed(reported.listed());
+        int[] first = reported.listed();
+        roster.alreadyRunning(
+                server -> part.startsRunning() && IntStream.of(first).anyMatch(each -> each == server));
+        roster.listed(first);
         List<Hears> hears = Policies.neededEvents(part);
         if (part.board().isPresent() && (hears.contains(Hears.REQUESTS) || hears.contains(Hears.WORK))) {
             startBoard();

@@ -28,6 +28,7 @@ import tools.jackson.databind.JsonNode;
  * @param seed for its random numbers
  * @param registry that lists the servers; empty if the controller does
  * @param priorities the order in which it falls back on servers
+ * @param startsRunning true if the servers that are listed when the run begins need no slow start
  */
 public record BalancerPart(
         String service,
@@ -46,7 +47,8 @@ public record BalancerPart(
         HttpLimits limits,
         long seed,
         Optional<RegistryLink> registry,
-        Priorities priorities)
+        Priorities priorities,
+        boolean startsRunning)
         implements ProcessPart {
     private static final int MOST_SERVERS = 1_024;
 
@@ -98,7 +100,8 @@ public record BalancerPart(
                 limits,
                 seed,
                 Optional.empty(),
-                Priorities.NONE);
+                Priorities.NONE,
+                true);
     }
 
     /**

@@ -279,7 +279,8 @@ final class ServiceMembers {
                 HttpLimits.DEFAULT,
                 RandomStream.mix(seed - number),
                 link,
-                spec.servers().priorities());
+                spec.servers().priorities(),
+                measure.startsRunning());
     }
 
     private List<ServerPlace> places(int balancer, List<ProcessAddress> servers) {

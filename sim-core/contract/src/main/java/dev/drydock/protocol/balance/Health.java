@@ -12,6 +12,9 @@ public interface Health {
     /** Updates the servers listed by discovery, given by number. Returns true if {@link #view} has changed. */
     boolean listed(List<Servers.Server> all, int[] listed, long now);
 
+    /** Notes that a server that is about to be listed has run since before the trial, and so needs no slow start. */
+    default void alreadyRunning(int server) {}
+
     /** Handles the end of an attempt. Returns true if {@link #view} has changed. */
     boolean finished(int server, Ended ended, long latencyNanos, long now);
 

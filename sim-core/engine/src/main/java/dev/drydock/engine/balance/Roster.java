@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 
 /**
  * The servers available to one balancer: those that discovery lists, filtered by its health view and by their priorities.
@@ -34,6 +35,7 @@ public final class Roster {
     private final PriorityPolicy priorities;
 
     private final BitSet unreachable = new BitSet();
+    private final BitSet everListed = new BitSet();
     private final Timer tick;
     private final List<Checks> checks = new ArrayList<>();
     private int[] listed = NONE;
@@ -42,6 +44,7 @@ public final class Roster {
     private int[] offered = NONE;
 
     private Consumer<int[]> lists = this::adopt;
+    private IntPredicate alreadyRunning = server -> false;
     /** The view before {@link #unreachable} and {@link #priorities} are applied. */
     private Servers healthy;
 
@@ -112,6 +115,11 @@ public final class Roster {
         }
     }
 
+    /** Sets which servers have run since before the trial. Each is tested when it is first listed. */
+    public void alreadyRunning(IntPredicate servers) {
+        alreadyRunning = servers;
+    }
+
     /** Replaces the listed servers, given by number in ascending order. */
     public void listed(int[] servers) {
         offered = servers;
@@ -171,6 +179,12 @@ public final class Roster {
             discovered = discovered.listing(all, listed);
             use(discovered);
             return;
+        }
+        for (int server : listed) {
+            if (!everListed.get(server) && alreadyRunning.test(server)) {
+                health.alreadyRunning(server);
+            }
+            everListed.set(server);
         }
         // A list can replace an unhealthy server by one of another priority without changing the health view.
         update(health.listed(all, listed, world.now()) || priorities != null);

@@ -173,6 +173,15 @@ final class BalancedService extends Service implements ServerPool.Users {
         balancers.trace(tracing);
     }
 
+    /** Exempts the servers of time 0 from slow start, even if a registry lists them only later. */
+    void startsRunning() {
+        balancers
+                .all()
+                .forEach(balancer -> balancer.roster()
+                        .alreadyRunning(server -> simulation.now() == 0
+                                || (discovery instanceof MeteredDiscovery registry && registry.wasAlwaysUp(server))));
+    }
+
     @Override
     void start() {
         balancers.start(discovery);

@@ -88,6 +88,9 @@ public final class Services implements Part, EndState {
                     ? new QueuedService(simulation, each, window, isAwaited(each), routes, handovers)
                     : new BalancedService(simulation, each, window, listed ? directory : null);
             services.add(service);
+            if (spec.measure().startsRunning() && service instanceof BalancedService balanced) {
+                balanced.startsRunning();
+            }
             if (each.traffic().isPresent()) {
                 traffic.put(each.name(), new ServiceTraffic(simulation, each, service.entry(), end));
             }

@@ -80,7 +80,7 @@ final class CappedBalancer extends Balancer {
         return servers().weight(server) / servers().server(server).fullWeight();
     }
 
-    /** The limit grows during a slow start ({@code srv_dynamic_maxconn}), but not during the start of all servers together. */
+    /** The limit grows during a slow start ({@code srv_dynamic_maxconn}), but not during a cold start of all servers together. */
     private boolean hasRoom(int server) {
         return served[server] < Math.max(1, (int) (maxconn * (warmth(server) / warmest)));
     }

@@ -9,11 +9,13 @@ import dev.drydock.sim.registry.Directory;
 import dev.drydock.sim.registry.Discovery;
 import dev.drydock.sim.registry.Staleness;
 import dev.drydock.sim.service.spec.ServiceSpec;
+import java.util.BitSet;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Stands between one service and its registry, and measures how well the lists match the servers. */
 public final class MeteredDiscovery implements Discovery {
+    private final BitSet interrupted = new BitSet();
     private final Simulation simulation;
     private final String name;
     private final Directory directory;
@@ -70,6 +72,11 @@ public final class MeteredDiscovery implements Discovery {
         });
     }
 
+    /** Returns true if a server has neither gone down nor left so far. */
+    public boolean wasAlwaysUp(int server) {
+        return !interrupted.get(server);
+    }
+
     @Override
     public void became(String service, int server, Condition condition) {
         ListStats.State state = stateOf(condition);
@@ -85,6 +92,7 @@ public final class MeteredDiscovery implements Discovery {
 
     @Override
     public void down(String service, int server) {
+        interrupted.set(server);
         directory.down(service, server);
     }
 
@@ -95,6 +103,7 @@ public final class MeteredDiscovery implements Discovery {
 
     @Override
     public void leaves(String service, int server) {
+        interrupted.set(server);
         directory.leaves(service, server);
     }
 
