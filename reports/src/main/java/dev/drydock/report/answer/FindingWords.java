@@ -71,6 +71,8 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
                                                 .orElseGet(() -> where(finding))
                                         + "there is no steady state"));
             case LEFT_OUT, OTHER_LOSSES -> losses(finding);
+            case WAIT_IN_BALANCER ->
+                said(finding, "the mean wait in the balancer was " + Quantities.time(finding.weight()));
             case NO_VALUE ->
                 said(
                         finding,

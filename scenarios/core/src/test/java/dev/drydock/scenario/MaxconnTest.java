@@ -9,6 +9,10 @@ import dev.drydock.record.Cause;
 import dev.drydock.record.ServerLoad;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.report.answer.Answer;
+import dev.drydock.scenario.run.ScenarioRun;
+import dev.drydock.scenario.text.Mistakes;
+import dev.drydock.scenario.text.ScenarioText;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -148,6 +152,23 @@ class MaxconnTest {
 
         assertThat(requests(record).getFirst()).isBetween(1190L, 1220L);
         assertThat(requests(record).getLast()).isBetween(15L, 30L);
+    }
+
+    @Test
+    void anAnswerAboutTheWaitAtServersAddsThatInTheBalancer() throws Mistakes {
+        String scenario = "duration: 1s\nanswer: wait.mean\nservices: { api: { " + RANDOM
+                + ", servers: { count: 4 }, balancer: { policy: random, maxconn: %d } } }";
+
+        assertThat(answer(scenario.formatted(1)))
+                .contains("at servers was 0 s")
+                .containsPattern("wait in the balancer was [\\d.]+ ms");
+        assertThat(answer(scenario.formatted(1000))).doesNotContain("wait in the balancer");
+    }
+
+    private static String answer(String scenario) throws Mistakes {
+        return Answer.of(ScenarioRun.of(new ScenarioText("s", "scenario: s\n" + scenario), "measure.trials=2")
+                        .run())
+                .orElseThrow();
     }
 
     static Stream<String> policies() {

@@ -10,6 +10,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.SearchRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.cause.CauseTrait;
 import dev.drydock.record.course.QueueMeasures;
 import dev.drydock.verdict.Finding.Kind;
 import java.util.List;
@@ -25,6 +26,7 @@ record CaveatRules(Question question, VariantRecord variant) {
     private static final List<Function<CaveatRules, Stream<Finding>>> RULES = List.of(
             CaveatRules::backlogs,
             CaveatRules::losses,
+            CaveatRules::waitInBalancer,
             CaveatRules::checks,
             CaveatRules::warmup,
             CaveatRules::percentiles,
@@ -116,6 +118,19 @@ record CaveatRules(Question question, VariantRecord variant) {
                         .noneMatch(each -> Losses.areCountedBy(
                                         each.measure(), lost.summary().measure().owner())
                                 && each.samples().equals(lost.summary().samples())));
+    }
+
+    private Stream<Finding> waitInBalancer() {
+        return stated().filter(wait -> wait.measure().plainName().startsWith(Measures.WAIT + "."))
+                .flatMap(wait -> variant.times().stream()
+                        .filter(time -> time.measure().equals(wait.measure().sibling(Measures.SOJOURN)))
+                        .map(time -> time.parts().stream()
+                                .filter(part -> part.cause().is(CauseTrait.IN_BALANCER)
+                                        && part.cause().keyOwner().isEmpty())
+                                .map(part -> part.meanNanos().orElse(0))
+                                .reduce(0.0, Double::sum))
+                        .filter(nanos -> nanos > Margin.SHARE * wait.mean().value()))
+                .map(nanos -> Finding.of(Kind.WAIT_IN_BALANCER, "", variant, nanos));
     }
 
     private Stream<MeasureSummary> stated() {

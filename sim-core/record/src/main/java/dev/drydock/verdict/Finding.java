@@ -56,6 +56,8 @@ public record Finding(
         NO_STEADY_STATE(Role.OVERTURNS),
         /** Requests that clients lost, and that the result does not count. */
         LEFT_OUT(Role.OVERTURNS),
+        /** A wait at servers does not count that in a balancer, whose mean is the weight. */
+        WAIT_IN_BALANCER(Role.OVERTURNS),
         NO_VALUE(Role.OVERTURNS),
         NOT_CHECKED(Role.OVERTURNS),
         /** A time had neither ended nor passed its bound; the weight is the duration that would decide. */

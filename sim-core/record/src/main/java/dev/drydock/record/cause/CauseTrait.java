@@ -10,6 +10,8 @@ public enum CauseTrait {
     CALLEE_FAULT,
     /** A partition or a queue has no working consumer. */
     PAUSE,
+    /** A wait in a balancer, for room at a server or for a connection to it. */
+    IN_BALANCER,
     /** Includes Drydock's own delay. */
     OWN_DELAY,
     /** An autoscaler could relieve it by adding replicas. */

@@ -112,12 +112,14 @@ public enum RequestKind implements CauseKind {
             "{service}-connection",
             "connection to {service}|waiting for a connection to {service}",
             "waiting for a connection to {service}",
-            "connections.size"),
+            "connections.size",
+            CauseTrait.IN_BALANCER),
     MAXCONN(
             "{service}-maxconn",
             "balancer's queue for {service}|in the balancer's queue for {service}",
             "in the balancer's queue for {service}",
-            "balancer.maxconn: {most}"),
+            "balancer.maxconn: {most}",
+            CauseTrait.IN_BALANCER),
     BROKER(
             "{service}-broker",
             "broker of {queues:queue}|waiting for the broker of {queues:queue}",

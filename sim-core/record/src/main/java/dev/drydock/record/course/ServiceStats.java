@@ -399,11 +399,10 @@ public final class ServiceStats {
                         LatencyFigures.measures(
                                 Measures.WAIT,
                                 Measures.SERVICE_FIGURES,
-                                "Waiting time",
+                                "Waiting time at servers",
                                 "waiting time of successful requests in servers' queues.",
                                 Measures.LOST))
                 .flatMap(List::stream)
-                .map(each -> each.name().startsWith(Measures.WAIT) ? each.phrased(each.phrase() + " at servers") : each)
                 .map(each -> switch (each.name()) {
                     case "sojourn.mean" -> each.ranked(80).answering(20).tolerating(0.2);
                     case "sojourn.p50" -> each.ranked(90);
