@@ -34,6 +34,11 @@ final class LoadLoop implements World, AutoCloseable {
         connections = new Connections(loop, bounds.connections(), ANSWERS);
     }
 
+    /** Returns the loop itself, for clients that have their own sockets. */
+    Loop sockets() {
+        return loop;
+    }
+
     /** Sets the start of the run, by {@link System#nanoTime}. */
     void start(long at) {
         start = at;

@@ -13,7 +13,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -27,7 +26,9 @@ final class StoreClients {
     final Randomness random;
     final MemberLatencies memberLatencies;
     final ClientNetwork network;
-    private final Optional<SystemCalls> system;
+    /** By the number of the node; empty unless the store is a real system. */
+    private final Map<Integer, SystemCalls> system = new HashMap<>();
+
     private final Map<Integer, String> known = new HashMap<>();
     private final List<StartedOperation> operations = new ArrayList<>();
     private final Consumer<ClientProcess> answered;
@@ -53,7 +54,18 @@ final class StoreClients {
                 Collections.max(part.nodes().keySet()),
                 part.patience().giveUpNanos());
         this.network = new ClientNetwork(part.sites(), loop.stream("ways"));
-        this.system = part.system().map(plan -> SystemCalls.to(plan, part.nodes()));
+        part.system()
+                .ifPresent(plan ->
+                        part.nodes().forEach((number, node) -> system.put(number, SystemCalls.to(plan, node, loop))));
+    }
+
+    /** Opens connections before the run starts. */
+    void warmUp() {
+        if (system.isEmpty()) {
+            part.nodes().values().forEach(new ConnectionWarmup(loop)::with);
+        } else {
+            system.values().forEach(SystemCalls::warmUp);
+        }
     }
 
     /** Returns the number of operations in progress. */
@@ -87,13 +99,14 @@ final class StoreClients {
         int number = node + 1;
         Consumer<Reply> back = reply -> after(network.back(process, number), onSilence, () -> onReply.accept(reply));
         Runnable closed = () -> after(network.back(process, number), onSilence, () -> onSilence.accept(How.CLOSED));
-        after(
-                network.there(process, number),
-                onSilence,
-                () -> system.ifPresentOrElse(
-                        real -> real.send(
-                                number, attempt, reply -> loop.soon(() -> back.accept(reply)), () -> loop.soon(closed)),
-                        () -> sendToOwn(part.nodes().get(number), attempt, back, onSilence)));
+        after(network.there(process, number), onSilence, () -> {
+            if (system.isEmpty()) {
+                sendToOwn(part.nodes().get(number), attempt, back, onSilence);
+            } else {
+                long timeoutAt = loop.now() + part.patience().timeoutNanos();
+                system.get(number).send(new SystemCalls.Call(attempt, timeoutAt, back, closed));
+            }
+        });
     }
 
     private void sendToOwn(Address to, Attempt attempt, Consumer<Reply> onReply, Consumer<How> onSilence) {

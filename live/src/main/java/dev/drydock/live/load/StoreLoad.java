@@ -49,9 +49,7 @@ public final class StoreLoad extends Generator {
 
     @Override
     void start() {
-        if (part.system().isEmpty()) {
-            part.nodes().values().forEach(new ConnectionWarmup(loop)::with);
-        }
+        clients.warmUp();
         if (script.isClosed()) {
             for (int client = 0; client < positions.length; client++) {
                 think(newProcess(client), 0);

@@ -4,136 +4,198 @@ import dev.drydock.live.load.KeyValueWire.KeyValueRequest;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.StorePlan;
 import dev.drydock.live.plan.StoreScript.Kind;
+import dev.drydock.live.system.AsyncClient;
 import dev.drydock.live.system.RealSystem;
 import dev.drydock.live.system.StoreSystem;
 import dev.drydock.live.system.Systems;
+import dev.drydock.live.system.ThreadedClient;
 import dev.drydock.protocol.KeyValueResult;
 import dev.drydock.protocol.Reply;
 import dev.drydock.protocol.Result;
 import dev.drydock.protocol.Role;
 import java.io.IOException;
 import java.net.SocketException;
-import java.util.Map;
+import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
- * Makes the attempts of clients at the nodes of a real system, whose own client blocks.
+ * Makes the attempts of clients at one node of a real system. For the generator's loop.
  *
  * <p>Such a system has no sessions that would recognise a repeated write. So a write is sent at most once, unless it
  * was certainly without effect. Its nodes also forward requests instead of naming their leader. So that requests take
- * the way that they take in the model, a node is first asked whether it leads, and again after every second and every
- * failure.
+ * the way that they take in the model, the node is first asked whether it leads. Its answer holds for a second, or until
+ * a call fails. All attempts share one such question, and a busy leader is asked early, so that none has to wait.
  */
 final class SystemCalls {
-    /** Calls to one node at the same time; each has a thread. Further attempts count as lost. */
-    private static final int MAX_CALLS = 128;
-
     private static final long LEADER_KNOWN_NANOS = 1_000_000_000L;
 
-    private final Map<Integer, Node> nodes = new ConcurrentHashMap<>();
-    private final Roles roles;
-    private final Executor threads;
-
-    /** Asks nodes for their roles. */
-    @FunctionalInterface
-    interface Roles {
-        boolean leads(int node) throws IOException;
-    }
-
-    private static final class Node {
-        private final StoreSystem.Client client;
-        private final Semaphore calls = new Semaphore(MAX_CALLS);
-        private volatile long leadsUntil = System.nanoTime();
-        private volatile boolean refused;
-
-        Node(StoreSystem.Client client) {
-            this.client = client;
-        }
-    }
-
-    /** @param clients of each node, by its number */
-    SystemCalls(Map<Integer, StoreSystem.Client> clients, Roles roles, Executor threads) {
-        clients.forEach((number, client) -> nodes.put(number, new Node(client)));
-        this.roles = roles;
-        this.threads = threads;
-    }
-
-    /** Connects to the nodes of a system, which have these addresses for clients. */
-    static SystemCalls to(StorePlan plan, Map<Integer, Address> addresses) {
-        StoreSystem system = Systems.store(plan.name());
-        RealSystem real = system.nodes(plan);
-        Map<Integer, StoreSystem.Client> clients = new ConcurrentHashMap<>();
-        addresses.forEach((number, address) -> clients.put(number, system.client(plan, address)));
-        return new SystemCalls(
-                clients,
-                node -> real.standing(addresses.get(node)).role() == Role.LEADER,
-                Executors.newCachedThreadPool(
-                        Thread.ofPlatform().daemon().name("call").factory()));
-    }
+    private final AsyncClient client;
+    private final Supplier<CompletableFuture<Boolean>> leads;
+    private final Executor loop;
+    private final LongSupplier clock;
+    private final Queue<Call> awaitingRole = new ArrayDeque<>();
+    private final Queue<Call> awaitingTurn = new ArrayDeque<>();
+    private int inProgress;
+    private long leadsUntil = Long.MIN_VALUE;
+    private boolean asking;
+    private boolean refused;
 
     /**
-     * Sends an attempt to a node. Its reply, if there is one, comes on another thread.
+     * An attempt at this node.
      *
-     * @param onClosed is called instead if the connection is refused or reset
+     * @param timeoutAt from when on it is not worth sending
+     * @param onClosed is called in place of {@code onReply} if the connection is refused or reset
      */
-    void send(int number, Attempt attempt, Consumer<Reply> onReply, Runnable onClosed) {
-        Node node = nodes.get(number);
-        if (!node.calls.tryAcquire()) {
+    record Call(Attempt attempt, long timeoutAt, Consumer<Reply> onReply, Runnable onClosed) {}
+
+    /** @param leads asks the node whether it is the leader */
+    SystemCalls(AsyncClient client, Supplier<CompletableFuture<Boolean>> leads, Executor loop, LongSupplier clock) {
+        this.client = client;
+        this.leads = leads;
+        this.loop = loop;
+        this.clock = clock;
+    }
+
+    /** Connects to the node that has this address for clients. */
+    static SystemCalls to(StorePlan plan, Address node, LoadLoop loop) {
+        StoreSystem system = Systems.store(plan.name());
+        RealSystem real = system.nodes(plan);
+        Executor threads = Executors.newCachedThreadPool(
+                Thread.ofPlatform().daemon().name("call").factory());
+        return new SystemCalls(
+                AsyncClient.of(system, plan, node, loop.sockets(), threads),
+                () -> ThreadedClient.on(threads, () -> real.standing(node).role() == Role.LEADER),
+                loop::soon,
+                loop::now);
+    }
+
+    /** Opens the connection and loads the client's code, with a read that is not counted. */
+    void warmUp() {
+        askRole();
+        when(client.read("warmup"), found -> {}, failure -> {});
+    }
+
+    /** Sends an attempt. If it fails in another way than by a refusal or a closed connection, it times out. */
+    void send(Call call) {
+        long now = clock.getAsLong();
+        boolean needsLeader = !call.attempt().anyNode();
+        // Clients repeat a refused attempt at the same node, and would stay there unless they learn that it is down.
+        if (refused || (needsLeader && now >= leadsUntil)) {
+            awaitingRole.add(call);
+            askRole();
             return;
         }
-        threads.execute(() -> {
-            try {
-                call(number, node, attempt).ifPresent(onReply);
-            } catch (SocketException e) {
-                node.leadsUntil = System.nanoTime();
-                onClosed.run();
-            } catch (IOException e) {
-                // No reply: the attempt times out, as at one of Drydock's nodes.
-                node.leadsUntil = System.nanoTime();
-            } finally {
-                node.calls.release();
-            }
-        });
+        if (needsLeader && now >= leadsUntil - LEADER_KNOWN_NANOS / 2) {
+            askRole();
+        }
+        awaitingTurn.add(call);
+        startWaiting();
     }
 
-    private Optional<Reply> call(int number, Node node, Attempt attempt) throws IOException {
-        if (!attempt.anyNode() && System.nanoTime() - node.leadsUntil >= 0) {
-            if (!roles.leads(number)) {
-                return Optional.of(new Reply.NotLeader(Optional.empty()));
-            }
-            node.leadsUntil = System.nanoTime() + LEADER_KNOWN_NANOS;
-        } else if (node.refused) {
-            // This throws if the node is down. Clients repeat a refused attempt at the same node, and would stay there.
-            roles.leads(number);
+    private void askRole() {
+        if (!asking) {
+            asking = true;
+            when(leads.get(), this::learnRole, failure -> {
+                leadsUntil = Long.MIN_VALUE;
+                endQuestion().forEach(call -> failed(call, failure));
+            });
         }
-        node.refused = false;
+    }
+
+    private List<Call> endQuestion() {
+        asking = false;
+        List<Call> waited = List.copyOf(awaitingRole);
+        awaitingRole.clear();
+        return waited;
+    }
+
+    private void learnRole(boolean leader) {
+        refused = false;
+        leadsUntil = leader ? clock.getAsLong() + LEADER_KNOWN_NANOS : Long.MIN_VALUE;
+        for (Call call : endQuestion()) {
+            if (leader || call.attempt().anyNode()) {
+                awaitingTurn.add(call);
+            } else {
+                call.onReply().accept(new Reply.NotLeader(Optional.empty()));
+            }
+        }
+        startWaiting();
+    }
+
+    private void startWaiting() {
+        while (!awaitingTurn.isEmpty()) {
+            if (clock.getAsLong() >= awaitingTurn.element().timeoutAt()) {
+                awaitingTurn.remove();
+            } else if (inProgress < client.maxCalls()) {
+                start(awaitingTurn.remove());
+            } else {
+                return;
+            }
+        }
+    }
+
+    private void start(Call call) {
+        Attempt attempt = call.attempt();
         if (attempt.request().kind() != Kind.READ && attempt.sent().getAndSet(true)) {
-            return Optional.empty();
+            return;
         }
-        try {
-            return Optional.of(new Reply.Answered(result(node.client, attempt.request())));
-        } catch (StoreSystem.Refusal refusal) {
-            attempt.sent().set(false);
-            node.refused = true;
-            node.leadsUntil = System.nanoTime();
-            return Optional.of(new Reply.Refused(refusal.getMessage()));
+        inProgress++;
+        when(
+                result(attempt.request()),
+                result -> {
+                    call.onReply().accept(new Reply.Answered(result));
+                    ended();
+                },
+                failure -> {
+                    leadsUntil = Long.MIN_VALUE;
+                    if (failure instanceof StoreSystem.Refusal) {
+                        attempt.sent().set(false);
+                        refused = true;
+                        call.onReply().accept(new Reply.Refused(failure.getMessage()));
+                    } else {
+                        failed(call, failure);
+                    }
+                    ended();
+                });
+    }
+
+    private void ended() {
+        inProgress--;
+        startWaiting();
+    }
+
+    private static void failed(Call call, IOException failure) {
+        if (failure instanceof SocketException) {
+            call.onClosed().run();
         }
     }
 
-    private static Result result(StoreSystem.Client client, KeyValueRequest request) throws IOException {
+    private CompletableFuture<Result> result(KeyValueRequest request) {
         return switch (request.kind()) {
-            case READ -> new KeyValueResult.Found(client.read(request.key()));
-            case WRITE -> {
-                client.write(request.key(), request.value());
-                yield new KeyValueResult.Stored();
-            }
+            case READ -> client.read(request.key()).thenApply(KeyValueResult.Found::new);
+            case WRITE -> client.write(request.key(), request.value()).thenApply(done -> new KeyValueResult.Stored());
             case CAS ->
-                new KeyValueResult.Compared(client.compareAndSet(request.key(), request.expected(), request.value()));
+                client.compareAndSet(request.key(), request.expected(), request.value())
+                        .thenApply(KeyValueResult.Compared::new);
         };
+    }
+
+    /** Continues in a task of the loop, which reports bugs that a future would hide. */
+    private <T> void when(CompletableFuture<T> future, Consumer<T> done, Consumer<IOException> failed) {
+        var unused = future.whenComplete((result, thrown) -> loop.execute(() -> {
+            if (thrown == null) {
+                done.accept(result);
+            } else {
+                failed.accept(AsyncClient.failure(thrown));
+            }
+        }));
     }
 }

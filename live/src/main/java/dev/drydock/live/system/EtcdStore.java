@@ -1,21 +1,21 @@
 package dev.drydock.live.system;
 
+import dev.drydock.live.http.GrpcPeer;
+import dev.drydock.live.http.Loop;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.EtcdPlan;
 import dev.drydock.live.plan.StorePlan;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.text.TimeText;
-import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import tools.jackson.databind.JsonNode;
+import java.util.concurrent.CompletableFuture;
 
-/** etcd as a store, used through its JSON gateway. */
-final class EtcdStore implements StoreSystem {
+/** etcd as a store, used through gRPC. */
+final class EtcdStore implements AsyncStore {
     private static final long MILLI = 1_000_000;
     private static final int MIN_TICKS = 5;
     private static final long MAX_TIMEOUT_NANOS = 50_000 * MILLI;
@@ -58,69 +58,69 @@ final class EtcdStore implements StoreSystem {
     }
 
     @Override
-    public Client client(StorePlan plan, Address node) {
-        // Java would send a request again when its connection breaks, and so write twice.
-        System.setProperty("sun.net.http.retryPost", "false");
-        System.setProperty("http.maxConnections", "256");
-        return new Gateway(node, readsLocally(plan), 5_000 * MILLI + 3 * plan.timeoutNanos());
+    public AsyncClient client(StorePlan plan, Address node, Loop loop) {
+        // Longer than etcd's own limit for a request, which is 5 s plus two election timeouts.
+        return new Keys(new GrpcPeer(loop, node, 5_000 * MILLI + 3 * plan.timeoutNanos()), readsLocally(plan));
     }
 
-    /**
-     * The gateway writes keys and values in Base64, and leaves out what is false or empty.
-     *
-     * @param patienceNanos longer than etcd's own limit for a request, which is 5 s plus two election timeouts
-     */
-    private record Gateway(Address node, boolean serializable, long patienceNanos) implements Client {
-        @Override
-        public Optional<String> read(String key) throws IOException {
-            JsonNode found = post("range", Map.of("key", encode(key), "serializable", serializable))
-                    .at("/kvs/0");
-            return found.isMissingNode()
-                    ? Optional.empty()
-                    : Optional.of(new String(
-                            Base64.getDecoder().decode(found.path("value").asString("")), StandardCharsets.UTF_8));
-        }
+    /** The service {@code KV}. The constants are the numbers of fields in etcd's {@code rpc.proto} and {@code kv.proto}. */
+    private record Keys(GrpcPeer node, boolean serializable) implements AsyncClient {
+        private static final int RANGE_KEY = 1;
+        private static final int RANGE_SERIALIZABLE = 7;
+        private static final int RANGE_KVS = 2;
+        private static final int KV_VALUE = 5;
+        private static final int PUT_KEY = 1;
+        private static final int PUT_VALUE = 2;
+        private static final int COMPARE_TARGET = 2;
+        private static final int COMPARE_KEY = 3;
+        private static final int COMPARE_VALUE = 7;
+        private static final int TARGET_IS_VALUE = 3;
+        private static final int TXN_COMPARE = 1;
+        private static final int TXN_SUCCESS = 2;
+        private static final int TXN_SUCCEEDED = 2;
+        private static final int REQUEST_PUT = 2;
 
         @Override
-        public void write(String key, String value) throws IOException {
-            post("put", put(key, value));
+        public CompletableFuture<Optional<String>> read(String key) {
+            Protobuf range = new Protobuf().text(RANGE_KEY, key).number(RANGE_SERIALIZABLE, serializable ? 1 : 0);
+            return call("/etcdserverpb.KV/Range", range)
+                    .thenApply(answer -> Protobuf.field(answer, RANGE_KVS).map(Keys::value));
+        }
+
+        private static String value(byte[] pair) {
+            return Protobuf.field(pair, KV_VALUE)
+                    .map(value -> new String(value, StandardCharsets.UTF_8))
+                    .orElse("");
         }
 
         @Override
-        public boolean compareAndSet(String key, String expected, String value) throws IOException {
-            Map<String, String> isExpected =
-                    Map.of("key", encode(key), "target", "VALUE", "result", "EQUAL", "value", encode(expected));
-            return post(
-                            "txn",
-                            Map.of(
-                                    "compare",
-                                    List.of(isExpected),
-                                    "success",
-                                    List.of(Map.of("requestPut", put(key, value)))))
-                    .path("succeeded")
-                    .asBoolean(false);
+        public CompletableFuture<?> write(String key, String value) {
+            return call("/etcdserverpb.KV/Put", put(key, value));
         }
 
-        private static Map<String, String> put(String key, String value) {
-            return Map.of("key", encode(key), "value", encode(value));
+        /** A comparison tests for equality by default. */
+        @Override
+        public CompletableFuture<Boolean> compareAndSet(String key, String expected, String value) {
+            Protobuf isExpected = new Protobuf()
+                    .number(COMPARE_TARGET, TARGET_IS_VALUE)
+                    .text(COMPARE_KEY, key)
+                    .text(COMPARE_VALUE, expected);
+            Protobuf transaction = new Protobuf()
+                    .message(TXN_COMPARE, isExpected)
+                    .message(TXN_SUCCESS, new Protobuf().message(REQUEST_PUT, put(key, value)));
+            return call("/etcdserverpb.KV/Txn", transaction)
+                    .thenApply(answer -> Protobuf.isTrue(answer, TXN_SUCCEEDED));
         }
 
-        private JsonNode post(String call, Object body) throws IOException {
-            SystemHttp request = SystemHttp.request("POST", node, "/v3/kv/" + call, patienceNanos);
-            try {
-                request.send(body);
-            } catch (ConnectException e) {
-                throw new Refusal(String.valueOf(e.getMessage()));
-            }
-            JsonNode answer = request.json();
-            if (!answer.has("header")) {
-                throw new IOException("etcd's answer has no header: " + answer);
-            }
-            return answer;
+        private static Protobuf put(String key, String value) {
+            return new Protobuf().text(PUT_KEY, key).text(PUT_VALUE, value);
         }
 
-        private static String encode(String text) {
-            return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+        /** An error from etcd is no refusal: after "request timed out" or "leader changed", a write may still commit. */
+        private CompletableFuture<byte[]> call(String method, Protobuf request) {
+            return node.call(method, request.bytes())
+                    .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                            failure instanceof ConnectException ? new Refusal(failure.getMessage()) : failure));
         }
     }
 }

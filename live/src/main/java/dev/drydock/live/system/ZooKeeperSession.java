@@ -4,7 +4,9 @@ import dev.drydock.live.fleet.Installation;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.ZooKeeperPlan;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.net.SocketException;
 import java.net.URL;
@@ -13,9 +15,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,11 +33,28 @@ public final class ZooKeeperSession {
 
     private static final String PACKAGE = "org.apache.zookeeper.";
 
+    // Values of KeeperException.Code.
+    private static final int OK = 0;
+    private static final int CONNECTION_LOSS = -4;
+    private static final int NO_NODE = -101;
+    private static final int BAD_VERSION = -103;
+    private static final int NODE_EXISTS = -110;
+
     private static ClassLoader shared;
 
     private final ClassLoader loader = loader();
     private final Class<?> client = type("ZooKeeper");
     private final Class<?> watcherType = type("Watcher");
+    private final Method getState = method(client, "getState");
+    private final Method isConnected = method(type("ZooKeeper$States"), "isConnected");
+    private final Method getVersion = method(type("data.Stat"), "getVersion");
+    private final AsyncMethod create =
+            new AsyncMethod("create", "String", String.class, byte[].class, List.class, type("CreateMode"));
+    private final AsyncMethod setData = new AsyncMethod("setData", "Stat", String.class, byte[].class, int.class);
+    private final AsyncMethod getData = new AsyncMethod("getData", "Data", String.class, boolean.class);
+    private final AsyncMethod sync = new AsyncMethod("sync", "Void", String.class);
+    private final Object openAccess = constant("ZooDefs$Ids", "OPEN_ACL_UNSAFE");
+    private final Object persistent = constant("CreateMode", "PERSISTENT");
     private final String nodes;
     private final int timeoutMillis;
     private final Object watcher;
@@ -99,12 +120,19 @@ public final class ZooKeeperSession {
         }
     }
 
+    private static Method method(Class<?> type, String name, Class<?>... parameters) {
+        return (Method) reflect(() -> type.getMethod(name, parameters));
+    }
+
+    private Object constant(String type, String name) {
+        return reflect(() -> type(type).getField(name).get(null));
+    }
+
     /** Opens a session unless there is one that has not expired. Returns true if it has opened one. */
     public synchronized boolean open() throws IOException {
         if (session != null
-                && (Boolean) call(() -> type("ZooKeeper$States")
-                        .getMethod("isAlive")
-                        .invoke(client.getMethod("getState").invoke(session)))) {
+                && (Boolean)
+                        call(() -> type("ZooKeeper$States").getMethod("isAlive").invoke(getState.invoke(session)))) {
             return false;
         }
         close();
@@ -117,95 +145,93 @@ public final class ZooKeeperSession {
     public String service(String service) throws IOException {
         String path = "/service-" + service;
         if (!exists(path)) {
-            add(path, "");
+            try {
+                add(path, "").join();
+            } catch (CompletionException e) {
+                throw AsyncClient.failure(e);
+            }
         }
         return path;
     }
 
     /** Creates a node without data, in the {@code CreateMode} of this name. */
     public void create(String path, String mode) throws IOException {
-        create(path, new byte[0], mode);
-    }
-
-    private void create(String path, byte[] data, String mode) throws IOException {
-        Class<?> modes = type("CreateMode");
-        call(() -> client.getMethod("create", String.class, byte[].class, List.class, modes)
-                .invoke(
-                        session,
-                        path,
-                        data,
-                        type("ZooDefs$Ids").getField("OPEN_ACL_UNSAFE").get(null),
-                        modes.getField(mode).get(null)));
+        call(() -> client.getMethod("create", String.class, byte[].class, List.class, type("CreateMode"))
+                .invoke(session, path, new byte[0], openAccess, constant("CreateMode", mode)));
     }
 
     /** Returns true if the session has a connection. Without one, calls would wait for the next. */
-    boolean isConnected() throws IOException {
-        return session != null
-                && (Boolean) call(() -> type("ZooKeeper$States")
-                        .getMethod("isConnected")
-                        .invoke(client.getMethod("getState").invoke(session)));
+    boolean isConnected() {
+        return session != null && (Boolean) reflect(() -> isConnected.invoke(getState.invoke(session)));
     }
 
     /** Creates a lasting node with this text. Returns false if it exists. */
-    boolean add(String path, String text) throws IOException {
-        try {
-            create(path, text.getBytes(StandardCharsets.UTF_8), "PERSISTENT");
-            return true;
-        } catch (IOException e) {
-            rethrowUnless(e, "NodeExists");
-            return false;
-        }
+    CompletableFuture<Boolean> add(String path, String text) {
+        return create.call(path, text.getBytes(StandardCharsets.UTF_8), openAccess, persistent)
+                .thenApply(Optional::isPresent);
     }
 
     /** Replaces the text of a node. Returns false if it does not exist or has another version. */
-    boolean set(String path, String text, int version) throws IOException {
-        try {
-            call(() -> client.getMethod("setData", String.class, byte[].class, int.class)
-                    .invoke(session, path, text.getBytes(StandardCharsets.UTF_8), version));
-            return true;
-        } catch (IOException e) {
-            rethrowUnless(e, "NoNode", "BadVersion");
-            return false;
-        }
+    CompletableFuture<Boolean> set(String path, String text, int version) {
+        return setData.call(path, text.getBytes(StandardCharsets.UTF_8), version)
+                .thenApply(Optional::isPresent);
     }
 
     /** Reads a node from the copy of the connected server; empty if it does not exist. */
-    Optional<Data> get(String path) throws IOException {
-        Class<?> stats = type("data.Stat");
-        try {
-            return Optional.of((Data) call(() -> {
-                Object stat = stats.getConstructor().newInstance();
-                byte[] data = (byte[]) client.getMethod("getData", String.class, boolean.class, stats)
-                        .invoke(session, path, false, stat);
-                return new Data(new String(data, StandardCharsets.UTF_8), (Integer)
-                        stats.getMethod("getVersion").invoke(stat));
-            }));
-        } catch (IOException e) {
-            rethrowUnless(e, "NoNode");
-            return Optional.empty();
+    CompletableFuture<Optional<Data>> get(String path) {
+        return getData.call(path, false).thenApply(found -> found.map(this::data));
+    }
+
+    private Data data(List<Object> results) {
+        int version = (Integer) reflect(() -> getVersion.invoke(results.get(1)));
+        return new Data(new String((byte[]) results.get(0), StandardCharsets.UTF_8), version);
+    }
+
+    /** Completes when the connected server has all that its leader has committed. */
+    CompletableFuture<?> sync(String path) {
+        return sync.call(path);
+    }
+
+    /** A method of the client whose last parameters are a callback and a context, which is the call's future here. */
+    private final class AsyncMethod {
+        private final Method method;
+        private final Object callback;
+
+        AsyncMethod(String name, String callbackKind, Class<?>... parameters) {
+            Class<?> callbacks = type("AsyncCallback$" + callbackKind + "Callback");
+            method = method(client, name, with(parameters, callbacks, Object.class));
+            callback = Proxy.newProxyInstance(loader, new Class<?>[] {callbacks}, (self, called, arguments) -> {
+                // The code, the path, the context, and then the results.
+                ((Pending) arguments[2])
+                        .end((Integer) arguments[0], Arrays.asList(arguments).subList(3, arguments.length));
+                return null;
+            });
+        }
+
+        /** Returns the results; empty if the node's existence or version did not allow the call. */
+        CompletableFuture<Optional<List<Object>>> call(Object... arguments) {
+            Pending pending = new Pending(new CompletableFuture<>());
+            reflect(() -> method.invoke(session, with(arguments, callback, pending)));
+            return pending.future();
+        }
+
+        private static <T> T[] with(T[] first, T callback, T context) {
+            T[] all = Arrays.copyOf(first, first.length + 2);
+            all[first.length] = callback;
+            all[first.length + 1] = context;
+            return all;
         }
     }
 
-    /** Waits until the connected server has all that its leader has committed. */
-    void sync(String path) throws IOException {
-        Class<?> callbacks = type("AsyncCallback$VoidCallback");
-        CompletableFuture<Object> code = new CompletableFuture<>();
-        Object callback = Proxy.newProxyInstance(loader, new Class<?>[] {callbacks}, (self, method, arguments) -> {
-            code.complete(arguments[0]);
-            return null;
-        });
-        call(() ->
-                client.getMethod("sync", String.class, callbacks, Object.class).invoke(session, path, callback, null));
-        if (!code.join().equals(0)) {
-            throw new IOException("sync failed with the code " + code.join());
-        }
-    }
-
-    /** Throws a failure of the client again, unless it is a {@code KeeperException} of one of these kinds. */
-    private void rethrowUnless(IOException failure, String... kinds) throws IOException {
-        if (Stream.of(kinds)
-                .noneMatch(kind -> type("KeeperException$" + kind + "Exception").isInstance(failure.getCause()))) {
-            throw failure;
+    private record Pending(CompletableFuture<Optional<List<Object>>> future) {
+        void end(int code, List<Object> results) {
+            switch (code) {
+                case OK -> future.complete(Optional.of(results));
+                case NO_NODE, BAD_VERSION, NODE_EXISTS -> future.complete(Optional.empty());
+                case CONNECTION_LOSS ->
+                    future.completeExceptionally(new SocketException("the connection to ZooKeeper was lost"));
+                default -> future.completeExceptionally(new IOException("ZooKeeper answered with the code " + code));
+            }
         }
     }
 
@@ -227,6 +253,15 @@ public final class ZooKeeperSession {
     public void close() throws IOException {
         if (session != null) {
             call(() -> client.getMethod("close").invoke(session));
+        }
+    }
+
+    /** Makes a call that does not wait for the network. */
+    private static Object reflect(Call call) {
+        try {
+            return call(call);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -1,5 +1,8 @@
 package dev.drydock.live.system;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.drydock.live.http.Loop;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.StorePlan;
 import dev.drydock.live.plan.ZooKeeperPlan;
@@ -9,9 +12,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** ZooKeeper as a store, used through its own client: each key is a node below the root. */
-final class ZooKeeperStore implements StoreSystem {
+final class ZooKeeperStore implements AsyncStore {
     private static final long MILLI = 1_000_000;
     private static final long MAX_TIMEOUT_NANOS = 3_600_000 * MILLI;
 
@@ -56,7 +61,7 @@ final class ZooKeeperStore implements StoreSystem {
     }
 
     @Override
-    public Client client(StorePlan plan, Address node) {
+    public AsyncClient client(StorePlan plan, Address node, Loop loop) {
         Keys keys = new Keys(new ZooKeeperSession(settings(plan), List.of(node), () -> {}), !readsLocally(plan));
         try {
             keys.session().open();
@@ -67,47 +72,46 @@ final class ZooKeeperStore implements StoreSystem {
     }
 
     /** @param syncs true if a read first waits until its node has all that the leader has committed */
-    private record Keys(ZooKeeperSession session, boolean syncs) implements Client {
+    private record Keys(ZooKeeperSession session, boolean syncs) implements AsyncClient {
         @Override
-        public Optional<String> read(String key) throws IOException {
-            return current(key, syncs).map(ZooKeeperSession.Data::text);
+        public CompletableFuture<Optional<String>> read(String key) {
+            return current("/" + key, syncs).thenApply(found -> found.map(ZooKeeperSession.Data::text));
         }
 
+        /** Each step that returns false has had no effect. */
         @Override
-        public void write(String key, String value) throws IOException {
-            requireConnected();
-            // Each attempt that returns false has had no effect.
-            while (!session.set("/" + key, value, ZooKeeperSession.ANY_VERSION) && !session.add("/" + key, value)) {
-                Thread.onSpinWait();
-            }
+        public CompletableFuture<Boolean> write(String key, String value) {
+            return ifConnected(() -> session.set("/" + key, value, ZooKeeperSession.ANY_VERSION))
+                    .thenCompose(done -> done ? completedFuture(true) : session.add("/" + key, value))
+                    .thenCompose(done -> done ? completedFuture(true) : write(key, value));
         }
 
         /** ZooKeeper compares versions, not values, so a write in between means that the value is read again. */
         @Override
-        public boolean compareAndSet(String key, String expected, String value) throws IOException {
-            while (true) {
-                Optional<ZooKeeperSession.Data> found = current(key, true);
+        public CompletableFuture<Boolean> compareAndSet(String key, String expected, String value) {
+            return current("/" + key, true).thenCompose(found -> {
                 if (found.isEmpty() || !found.get().text().equals(expected)) {
-                    return false;
+                    return completedFuture(false);
                 }
-                if (session.set("/" + key, value, found.get().version())) {
-                    return true;
-                }
-            }
+                return session.set("/" + key, value, found.get().version())
+                        .thenCompose(done -> done ? completedFuture(true) : compareAndSet(key, expected, value));
+            });
         }
 
-        private Optional<ZooKeeperSession.Data> current(String key, boolean sync) throws IOException {
-            requireConnected();
-            if (sync) {
-                session.sync("/" + key);
-            }
-            return session.get("/" + key);
+        private CompletableFuture<Optional<ZooKeeperSession.Data>> current(String path, boolean sync) {
+            return ifConnected(
+                    () -> sync ? session.sync(path).thenCompose(synced -> session.get(path)) : session.get(path));
         }
 
-        private void requireConnected() throws IOException {
-            session.open();
-            if (!session.isConnected()) {
-                throw new Refusal("the client is not connected");
+        private <T> CompletableFuture<T> ifConnected(Supplier<CompletableFuture<T>> call) {
+            try {
+                if (session.isConnected()) {
+                    return call.get();
+                }
+                session.open();
+                return CompletableFuture.failedFuture(new Refusal("the client is not connected"));
+            } catch (IOException e) {
+                return CompletableFuture.failedFuture(e);
             }
         }
     }

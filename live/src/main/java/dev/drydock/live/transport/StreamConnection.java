@@ -15,7 +15,7 @@ import java.util.concurrent.Semaphore;
  * StreamLink}; what it receives has already taken the other node's.
  */
 final class StreamConnection {
-    private static final int PIECE_BYTES = 16 << 10;
+    private static final int PIECE_BYTES = 64 << 10;
 
     /** Bytes under way beyond which the program has to wait, as it would for a full buffer of its socket. */
     private static final int WINDOW_BYTES = 1 << 20;
@@ -42,13 +42,18 @@ final class StreamConnection {
         this.link = link;
     }
 
+    /** Starts a platform thread. The kernel wakes it directly, while a virtual one would need a poller and a carrier. */
+    static Thread start(Runnable task) {
+        return Thread.ofPlatform().daemon().name("link").start(task);
+    }
+
     /**
      * Passes on a connection that the program has opened, until it ends.
      *
      * @param host of this node, by which the peer recognises it
      */
     void fromProgram(Socket program, String host, Address peer) {
-        Thread reader = Thread.startVirtualThread(() -> read(program));
+        Thread reader = start(() -> read(program));
         try (program) {
             while (link.isCut()) {
                 if (programClosed) {
@@ -70,7 +75,7 @@ final class StreamConnection {
     void fromPeer(Socket peer, Address listener) {
         try (peer;
                 Socket program = connect(listener.host(), listener)) {
-            Thread reader = Thread.startVirtualThread(() -> read(program));
+            Thread reader = start(() -> read(program));
             try {
                 pass(program, peer);
             } finally {
@@ -123,7 +128,7 @@ final class StreamConnection {
     private void pass(Socket program, Socket peer) throws IOException, InterruptedException {
         program.setTcpNoDelay(true);
         peer.setTcpNoDelay(true);
-        Thread receiver = Thread.startVirtualThread(() -> receive(peer, program));
+        Thread receiver = start(() -> receive(peer, program));
         while (true) {
             Piece piece = underWay.take();
             link.await(piece.sent(), piece.due());

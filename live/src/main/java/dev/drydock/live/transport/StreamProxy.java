@@ -71,11 +71,11 @@ public final class StreamProxy implements AutoCloseable {
         listeners.add(listener);
         listener.setReuseAddress(true);
         listener.bind(at.socketAddress(), BACKLOG);
-        Thread.startVirtualThread(() -> {
+        StreamConnection.start(() -> {
             while (!listener.isClosed()) {
                 try {
                     Socket caller = listener.accept();
-                    Thread.startVirtualThread(() -> handler.accept(caller));
+                    StreamConnection.start(() -> handler.accept(caller));
                 } catch (IOException e) {
                     // The listener was closed, or this one caller has gone.
                 }

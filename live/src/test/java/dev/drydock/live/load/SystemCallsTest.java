@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.live.load.KeyValueWire.KeyValueRequest;
 import dev.drydock.live.plan.StoreScript.Kind;
 import dev.drydock.live.system.StoreSystem;
+import dev.drydock.live.system.ThreadedClient;
 import dev.drydock.protocol.KeyValueResult;
 import dev.drydock.protocol.Reply;
 import java.io.IOException;
@@ -20,6 +21,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 class SystemCallsTest {
+    private static final long TIMEOUT = 600_000_000;
+
     private final List<String> received = new ArrayList<>();
     private final List<Reply> replies = new ArrayList<>();
     private final Queue<IOException> failures = new ArrayDeque<>();
@@ -27,10 +30,20 @@ class SystemCallsTest {
     private final List<Integer> closed = new ArrayList<>();
     private int leader = 1;
     private int down;
-    private final SystemCalls system =
-            new SystemCalls(Map.of(1, new Node("n1"), 2, new Node("n2")), this::leads, calls::add);
+    private int questions;
+    private long now;
+    private final Map<Integer, SystemCalls> nodes = Map.of(1, node(1), 2, node(2));
+
+    private SystemCalls node(int number) {
+        return new SystemCalls(
+                new ThreadedClient(new Node("n" + number), calls::add),
+                () -> ThreadedClient.on(calls::add, () -> leads(number)),
+                Runnable::run,
+                () -> now);
+    }
 
     private boolean leads(int node) throws IOException {
+        questions++;
         if (node == down) {
             throw new ConnectException("Connection refused");
         }
@@ -73,9 +86,57 @@ class SystemCallsTest {
         return new Attempt(new KeyValueRequest(kind, 1, 1, "k", "a", "b"), anyNode, 0, new AtomicBoolean());
     }
 
+    private void send(int node, Attempt attempt) {
+        nodes.get(node).send(new SystemCalls.Call(attempt, now + TIMEOUT, replies::add, () -> closed.add(node)));
+    }
+
     private void make(int node, Attempt attempt) {
-        system.send(node, attempt, replies::add, () -> closed.add(node));
-        calls.removeLast().run();
+        int earlier = calls.size();
+        send(node, attempt);
+        finishAfter(earlier);
+    }
+
+    private void finishAfter(int earlier) {
+        while (calls.size() > earlier) {
+            calls.remove(earlier).run();
+        }
+    }
+
+    @Test
+    void aBurstSharesOneQuestionAndLosesNoAttempt() {
+        for (int i = 0; i < 500; i++) {
+            send(1, attempt(Kind.WRITE, false));
+        }
+        calls.removeFirst().run();
+        assertThat(calls).hasSize(128);
+        finishAfter(0);
+
+        assertThat(questions).isOne();
+        assertThat(replies).hasSize(500);
+    }
+
+    @Test
+    void anAttemptThatTimedOutWhileItWaitedIsNotSent() {
+        Attempt write = attempt(Kind.WRITE, false);
+        send(1, write);
+        now += TIMEOUT;
+        finishAfter(0);
+
+        assertThat(received).isEmpty();
+        assertThat(write.sent()).isFalse();
+    }
+
+    @Test
+    void aBusyLeaderIsAskedAgainWithoutHoldingUpAttempts() {
+        make(1, attempt(Kind.WRITE, false));
+        for (int i = 0; i < 3; i++) {
+            now += TIMEOUT;
+            Attempt write = attempt(Kind.WRITE, false);
+            send(1, write);
+            assertThat(write.sent()).isTrue();
+            finishAfter(0);
+        }
+        assertThat(questions).isEqualTo(4);
     }
 
     @Test
@@ -139,11 +200,11 @@ class SystemCallsTest {
     @Test
     void anAttemptThatWasOvertakenDoesNotWriteWhenItsNodeThaws() {
         Attempt write = attempt(Kind.WRITE, false);
-        system.send(1, write, replies::add, () -> closed.add(1));
+        send(1, write);
         leader = 2;
         make(2, write);
         leader = 1;
-        calls.removeLast().run();
+        finishAfter(0);
 
         assertThat(received).containsExactly("write at n2");
     }

@@ -37,6 +37,9 @@ record RealNodes(String system, boolean linked, String linkRemedy) {
     /** Up to this mean latency, the real network between the processes can take the place of the scenario's. */
     static final long LOCAL_NANOS = 1_000_000;
 
+    /** Passing through proxies takes longer than this, so they cannot add such a latency. */
+    private static final long PROXY_NANOS = 100_000;
+
     /**
      * Checks a group's settings and faults.
      *
@@ -50,7 +53,8 @@ record RealNodes(String system, boolean linked, String linkRemedy) {
         refuseIf(!cluster.group().initialLog().isEmpty(), "initial logs", "remove nodes.group.initialLog");
         refuseIf(!cluster.clock().equals(ClockSpec.TRUE), "wrong clocks", "remove nodes.clock");
         NetworkSpec network = cluster.network();
-        refuseIf(!linked && !isPlain(network), "losses or delays above 1ms", "remove network" + linkRemedy);
+        refuseIf(
+                !linked && !isPlain(network, LOCAL_NANOS), "losses or delays above 1ms", "remove network" + linkRemedy);
         if (network.loss() + network.duplicate() + network.reorder() > 0
                 || network.links().stream().anyMatch(link -> link.loss().orElse(0) > 0)) {
             refuse(Advice.onlyTcp("under network"));
@@ -58,9 +62,17 @@ record RealNodes(String system, boolean linked, String linkRemedy) {
         cluster.faults().forEach(this::require);
     }
 
-    private static boolean isPlain(NetworkSpec network) {
+    /** Returns true if a group has delays or faults between its nodes that are worth the cost of proxies. */
+    static boolean needsProxies(ClusterSpec cluster) {
+        return !isPlain(cluster.network(), PROXY_NANOS)
+                || cluster.faults().stream()
+                        .flatMap(fault -> FaultTraits.of(fault).stream())
+                        .anyMatch(traits -> traits.onRealNodes() == OnRealNodes.WITH_PROXIES);
+    }
+
+    private static boolean isPlain(NetworkSpec network, long maxNanos) {
         return network.topology() instanceof Topology.Anywhere(Distribution latency)
-                && latency.mean() <= LOCAL_NANOS
+                && latency.mean() <= maxNanos
                 && network.links().isEmpty()
                 && network.jitter().isEmpty()
                 && network.loss() + network.duplicate() + network.reorder() == 0;

@@ -26,6 +26,7 @@ final class StoreMembers {
     private final Member.Limits limits;
     private final StorePlan plan;
     private final RealSystem nodes;
+    private final boolean proxied;
 
     /** @throws InputException if the system cannot do what the scenario asks of its nodes */
     StoreMembers(ClusterSpec cluster, StoreSystem system, LiveOptions options) {
@@ -45,6 +46,7 @@ final class StoreMembers {
                 raft.preVote(),
                 choice.optionsOf(system.options()));
         this.nodes = system.nodes(plan);
+        this.proxied = choice.ownNetworks() && RealNodes.needsProxies(cluster);
         RealNodes real = new RealNodes(nodes.name(), choice.ownNetworks(), ", or leave out --fleet local");
         real.require(cluster);
         real.refuseIf(
@@ -77,7 +79,7 @@ final class StoreMembers {
         return List.of(
                 choice.note(measured(version)),
                 "Of the settings under nodes, " + nodes.name() + " got the count and the timeouts; the others"
-                        + (choice.ownNetworks() ? "" : ", and the latency between nodes,")
+                        + (proxied ? "" : ", and the latency between nodes,")
                         + " apply only to the simulation. Its elections and messages are not measured.",
                 "Clients of " + nodes.name()
                         + " give up a write whose outcome is unknown; simulated clients repeat it.");
@@ -107,7 +109,7 @@ final class StoreMembers {
     }
 
     private SystemPart.Ports announced(int node, ProcessAddress at) {
-        return choice.ownNetworks()
+        return proxied
                 ? new SystemPart.Ports(
                         at.client(),
                         StreamLinks.announced(node, at.peer().port()),
@@ -117,7 +119,7 @@ final class StoreMembers {
 
     private Optional<StreamLinks> links(NodeId node, List<ProcessAddress> own, GroupMembers group) {
         ProcessAddress any = own.getFirst();
-        return choice.ownNetworks()
+        return proxied
                 ? Optional.of(new StreamLinks(
                         own.stream()
                                 .map(ProcessAddress::peer)

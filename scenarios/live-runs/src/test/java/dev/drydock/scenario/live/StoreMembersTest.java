@@ -90,6 +90,23 @@ class StoreMembersTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        false | faults: [ { at: 1s, crash: leader }, { at: 2s, pause: n1, for: 1s } ]
+        false | network: { latency: 100us }
+        true  | network: { latency: 500us }
+        true  | network: { links: [ { from: n1, to: n2, bandwidth: 1Mb/s } ] }
+        true  | faults: [ { at: 1s, isolate: leader, for: 1s } ]
+        true  | faults: [ { random: [crash, partition], every: 1s, until: 5s } ]
+        """)
+    void proxiesRunOnlyIfTheyHaveSomethingToDo(boolean proxied, String line) throws IOException {
+        RunPlan plan = planned("etcd", Map.of(), true, NODES, line);
+
+        assertThat(((SystemPart) plan.members().get(1).part()).links().isPresent())
+                .isEqualTo(proxied);
+        assertThat(command(plan)).contains("--listen-peer-urls=http://" + (proxied ? "127.0.1.2:2" : "198.18.7.2:2"));
+    }
+
     @Test
     void onlyARealSystemCanCountTicks() {
         String like = "nodes: { like: etcd, group: { protocol: raft, count: 3 } }";
