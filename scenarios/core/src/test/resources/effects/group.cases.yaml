@@ -54,6 +54,7 @@
     - disk: { write: -> 1ms, sync: -> 1ms, bandwidth: -> 10KB/s, capacity: -> 10B }
     - like: -> etcd
     - cpu: { perMessage: -> 1ms, perRequest: -> 1ms, perApply: -> 50ms }
+    - cpu: { perSend: -> 1ms, perEntry: -> 1ms, perKiB: -> 10ms, perSync: -> 1ms }
     - clock: { offset: -> -50ms..50ms, drift: -> 50000ppm }
 - given: { nodes.raft.snapshotEvery: 1, faults: [{ at: 1s, restart: [n1, n2, n3] }] }
   cases:
@@ -62,6 +63,14 @@
   needs: [nodes.disk.sync]
   cases:
     - nodes.disk.blocking: -> true
+- given: { nodes.disk.sync: 40ms, workload.arrivals?: { poisson: 60/s } }
+  needs: [nodes.disk.sync]
+  cases:
+    - nodes.disk.groupCommit: -> false
+- given: { nodes.cpu.perMessage: 1ms }
+  needs: [nodes.cpu.perMessage]
+  cases:
+    - nodes.cpu.sharedCores: -> 0.5
 - given: { faults: [{ at: 500ms, crash: n1, for: 200ms }] }
   cases:
     - nodes.cpu.start: -> 300ms

@@ -206,7 +206,7 @@ public record Scenario(
                 measure.intervalNanos(),
                 measure.untilLeader(),
                 TrialStart.isRunning(this));
-        Optional<Nodes> running = RegistryGroup.of(nodes, services);
+        Optional<Nodes> running = RegistryGroup.of(PresetCosts.nodesOf(this), services);
         return new TrialSpec(
                 running.flatMap(Nodes::group).map(group -> cluster(group, running.get(), protocols, measures)),
                 services.isEmpty() ? Optional.empty() : Optional.of(new ServicesSpec(routed(protocols), measures)),

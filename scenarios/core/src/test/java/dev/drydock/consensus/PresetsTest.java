@@ -72,6 +72,22 @@ class PresetsTest {
     }
 
     @Test
+    void costsAreAddedOnlyWhereThereAreNone() throws Mistakes {
+        for (String other :
+                List.of(ZOOKEEPER, "nodes.cpu.start=1s", "nodes.cpu.sharedCores=2", "nodes.disk.capacity=1GiB")) {
+            assertThat(cluster(other).cpu().takesTime()).as(other).isTrue();
+            assertThat(cluster(other).disk().instant()).as(other).isFalse();
+        }
+        assertThat(cluster("nodes.cpu.sharedCores=2").cpu().sharedMillicores()).hasValue(2000);
+        assertThat(cluster("nodes.disk.sync=1ms").cpu().takesTime()).isFalse();
+        assertThat(cluster("nodes.cpu.perSend=0s").cpu().takesTime()).isFalse();
+        assertThat(cluster("nodes.cpu.perSend=0s").disk().instant()).isTrue();
+        String registered =
+                "services.api={ work: 1ms, traffic: { arrivals: { poisson: 1/s } }, balancer: { policy: random, discovery: { etcd: {} } } }";
+        assertThat(cluster(registered).cpu().takesTime()).isFalse();
+    }
+
+    @Test
     void anotherProtocolIsRefused() {
         assertThatThrownBy(() -> load("nodes.group.protocol=multi-paxos"))
                 .hasMessageContaining("set nodes.group.protocol to raft");

@@ -51,7 +51,7 @@ final class RecordedTrial implements Witness {
      */
     RecordedTrial(TrialSpec trial, long seed, BooleanSupplier stop) {
         ClusterSpec cluster = trial.cluster().orElseThrow();
-        recording = new Recording(!cluster.disk().instant(), () -> run.now());
+        recording = new Recording(!cluster.disk().instant() || cluster.cpu().batchesTakeTime(), () -> run.now());
         written = new int[cluster.group().count()];
         lying = new boolean[written.length];
         try {

@@ -49,7 +49,8 @@ final class NodeKeys {
                         "like",
                         Forms.constant("a system", Preset.class),
                         "A real system that the group behaves like. It sets options of Raft and of the disk, and that"
-                                + " system's defaults; keys that you write win. Default: none.",
+                                + " system's defaults; keys that you write win. Unless you set any cost under cpu or disk,"
+                                + " it also sets those. Default: none.",
                         "etcd",
                         Nodes::like);
         DeployedKeys.addTo(form, protocols);

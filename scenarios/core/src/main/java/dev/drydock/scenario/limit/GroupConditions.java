@@ -5,6 +5,7 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.scenario.Nodes;
 import dev.drydock.scenario.Preset;
+import dev.drydock.scenario.PresetCosts;
 import dev.drydock.scenario.RegistryGroup;
 import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.registry.zookeeper.ZooKeeperSpec;
@@ -12,7 +13,7 @@ import java.util.function.Predicate;
 
 /** When the model of a consensus group could change an answer about it. */
 final class GroupConditions {
-    /** The shortest median of a write that was measured in a real store. */
+    /** About the time of a write in a real store under load. */
     private static final double WRITE_NANOS = 8e6;
 
     /** By how much the slowest of ZooKeeper's elections on an idle machine exceeded the simulated ones. */
@@ -26,10 +27,28 @@ final class GroupConditions {
     static boolean writesAtOnce(Situation at) {
         return at.scenario()
                         .nodes()
-                        .filter(nodes ->
-                                nodes.like().isPresent() && nodes.disk().instant())
+                        .filter(nodes -> nodes.like().isPresent()
+                                && nodes.disk().instant()
+                                && nodes.cpu().hasCosts())
                         .isPresent()
                 && at.movesLatency(WRITE_NANOS);
+    }
+
+    static boolean computesAtOnce(Situation at) {
+        return at.scenario()
+                        .nodes()
+                        .filter(nodes -> nodes.like().isPresent()
+                                && !nodes.disk().instant()
+                                && !nodes.cpu().hasCosts())
+                        .isPresent()
+                && (at.movesLatency(WRITE_NANOS) || at.asks(Measures.THROUGHPUT));
+    }
+
+    static boolean dependsOnPresetCosts(Situation at) {
+        return PresetCosts.applyTo(at.scenario())
+                && (at.movesLatency(Double.POSITIVE_INFINITY)
+                        || at.asks(Measures.THROUGHPUT)
+                        || at.mean(Measures.OVERLOADED) > 0);
     }
 
     static boolean disconnectsClients(Situation at) {

@@ -7,6 +7,7 @@ import static dev.drydock.scenario.limit.Topic.ORCHESTRATORS;
 import static dev.drydock.scenario.limit.Topic.PROCESSORS;
 import static dev.drydock.scenario.limit.Topic.QUEUES;
 
+import dev.drydock.scenario.PresetCosts;
 import java.util.Locale;
 import java.util.function.Predicate;
 
@@ -139,11 +140,27 @@ public enum Limit {
             "A container that hangs sends no heartbeats here. A real one whose client has a thread of its own may stay listed.",
             DiscoveryConditions::hangsWithHeartbeats),
 
-    @ShownIf("a latency of the answer is below 40 ms, with `nodes.like` and no times under `nodes.disk`")
+    @ShownIf(
+            "a latency of the answer is below 40 ms, with `nodes.like` and times under `nodes.cpu`, but none under `nodes.disk`")
     PRESET_WITHOUT_DISK(
             GROUPS,
-            "nodes.like sets no times for disks. Real writes took 8 to 20 ms at the median; set nodes.disk.sync to that of your disks.",
+            "Disks take no time here, because nodes.like adds no costs to your own. Set nodes.disk.sync to that of your disks.",
             GroupConditions::writesAtOnce),
+
+    @ShownIf(
+            "the answer is about throughput or a latency below 40 ms, with `nodes.like` and times under `nodes.disk`, but none under `nodes.cpu`")
+    PRESET_WITHOUT_PROCESSOR(
+            GROUPS,
+            "Processors take no time here, because nodes.like adds no costs to your own. Set those under nodes.cpu too.",
+            GroupConditions::computesAtOnce),
+
+    @ShownIf(
+            "the answer is about latency or throughput, or the group is overloaded, with `nodes.like` and no costs of your own")
+    PRESET_COSTS(
+            GROUPS,
+            "The costs of nodes.like were fitted on " + PresetCosts.MACHINE
+                    + ". Fit those of your machines with drydock calibrate.",
+            GroupConditions::dependsOnPresetCosts),
 
     @ShownIf("the answer is about lost or successful operations, and a group with `nodes.like` loses its leader")
     PRESET_REPEATS_WRITES(

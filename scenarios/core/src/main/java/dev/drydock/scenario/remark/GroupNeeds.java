@@ -65,6 +65,33 @@ final class GroupNeeds implements RemarkRule {
                     "each client stays with its node",
                     "remove workload.clients.stay"),
             Need.of(
+                    "nodes.cpu.perEntry",
+                    view -> !hasGuests(view),
+                    "the entries in the messages of libraries and programs cannot be counted",
+                    "use nodes.cpu.perKiB"),
+            Need.of(
+                    "nodes.cpu.sharedCores",
+                    view -> cluster(view).group().containers().isEmpty(),
+                    "nodes in containers share the cores of their machines",
+                    "set machines.cpu"),
+            Need.of(
+                    "nodes.cpu.sharedCores",
+                    view -> cluster(view).cpu().takesTime(),
+                    "the work of the nodes takes no time",
+                    "set nodes.cpu.perMessage, such as 5us"),
+            Need.of(
+                    "nodes.cpu.sharedCores",
+                    view -> cluster(view).cpu().sharedMillicores().orElse(0)
+                            < 1000L * cluster(view).group().count(),
+                    "a node uses at most one core, and there is one for each",
+                    "set fewer cores than nodes"),
+            Need.of(
+                    "nodes.disk.groupCommit",
+                    view -> IdleFaults.diskTakesTime(cluster(view).disk())
+                            || cluster(view).cpu().batchesTakeTime(),
+                    "disks take no time, so no append ever waits for another",
+                    "set nodes.disk.sync, such as 1ms"),
+            Need.of(
                     "nodes.disk.blocking",
                     view -> IdleFaults.diskTakesTime(cluster(view).disk()),
                     "disks take no time, so no node ever waits for one",

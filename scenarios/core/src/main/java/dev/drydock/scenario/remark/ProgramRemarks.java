@@ -43,6 +43,9 @@ final class ProgramRemarks {
         if (!cluster.disk().equals(DiskSpec.INSTANT)) {
             remarks.add(Remark.withoutEffect("nodes.disk", NO_DISK, REMOVE));
         }
+        if (cluster.cpu().batchesTakeTime()) {
+            remarks.add(Remark.withoutEffect("nodes.cpu.perSync", NO_DISK, REMOVE));
+        }
         if (cluster.workload()
                 .filter(load -> load.valueBytes() != USUAL_VALUE_BYTES)
                 .isPresent()) {

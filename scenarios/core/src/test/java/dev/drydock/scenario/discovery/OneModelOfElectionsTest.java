@@ -17,7 +17,9 @@ class OneModelOfElectionsTest {
     private static final String GROUP = "group: { protocol: raft }";
 
     private static Registry preset(String nodes) {
-        return Registry.of("").with("services={}").with("nodes={ " + GROUP + ", like: " + nodes + " }");
+        return Registry.of("")
+                .with("services={}")
+                .with("nodes={ " + GROUP + ", cpu: { perRequest: 0s }, like: " + nodes + " }");
     }
 
     private static ClusterSpec cluster(Registry registry) {

@@ -296,6 +296,20 @@ final class LimitCases {
                     "etcd"),
             of(
                     Limit.PRESET_WITHOUT_DISK,
+                    like("etcd, cpu: { perRequest: 1us }", "write.p50"),
+                    "like: etcd",
+                    "like: etcd, disk: { sync: 2ms }",
+                    ", cpu: { perRequest: 1us }",
+                    ""),
+            of(
+                    Limit.PRESET_WITHOUT_PROCESSOR,
+                    like("etcd, disk: { sync: 2ms }", "write.p50"),
+                    "like: etcd",
+                    "like: etcd, cpu: { perRequest: 1us }",
+                    "like: etcd, ",
+                    ""),
+            of(
+                    Limit.PRESET_COSTS,
                     like("etcd", "write.p50"),
                     "like: etcd",
                     "like: etcd, disk: { sync: 2ms }",

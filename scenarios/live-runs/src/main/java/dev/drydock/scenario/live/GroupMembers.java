@@ -65,6 +65,10 @@ final class GroupMembers {
             throw new InputException("live runs do not support times of the state machine: remove perApply,"
                     + " perSnapshot, perRestore and snapshotBandwidth from nodes.cpu");
         }
+        if (!spec.disk().groupCommit()) {
+            throw new InputException(
+                    "live nodes always sync all appends that wait together: remove nodes.disk.groupCommit");
+        }
         for (FaultSpec fault : spec.faults()) {
             for (FaultTraits traits : FaultTraits.of(fault)) {
                 traits.liveRefusal().ifPresent(refusal -> {

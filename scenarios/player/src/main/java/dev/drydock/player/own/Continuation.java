@@ -160,7 +160,13 @@ final class Continuation {
         List<NodeMoment<S, M>> nodes =
                 simulated.nodes().stream().map(SimNode::moment).toList();
         GroupMoment<S, M> moment = new GroupMoment<>(
-                run.now(), spec.group().members(), !spec.disk().instant(), nodes, roles(), this.<M>messages(), cuts());
+                run.now(),
+                spec.group().members(),
+                !spec.disk().instant() || spec.cpu().batchesTakeTime(),
+                nodes,
+                roles(),
+                this.<M>messages(),
+                cuts());
         Group<S, M> group = words.continued(moment, simulated.invariants(), tape);
         group.watch(tape, now());
         return group;

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.check.schedule.Envelope;
 import dev.drydock.check.schedule.Group;
+import dev.drydock.player.tape.Messages;
 import dev.drydock.player.tape.States;
 import dev.drydock.player.tape.Tape;
 import dev.drydock.protocol.Input;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.Start;
+import dev.drydock.record.MessageLoss;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.run.TrialSeeds;
@@ -60,6 +62,20 @@ class ContinuationTest {
                 .getFirst()
                 .scenario()
                 .trial(PROTOCOLS);
+    }
+
+    @Test
+    void aMessageThatWaitsForTheProcessorBelongsToTheStepThatSentIt() {
+        Tape tape = new Tape(3);
+        TrialRun run = Trials.of(spec(SCENARIO.replace("disk: { sync: 2ms }", "cpu: { perSend: 1ms }")), 1, null, tape);
+        while (run.step()) {
+            // The leader is overloaded when it crashes.
+        }
+        Messages messages = tape.messages();
+        for (int row = 0; row < messages.count(); row++) {
+            assertThat(messages.from(row)).isIn(0, tape.node(messages.sentIn(row)));
+        }
+        assertThat(messages.losses(0, Long.MAX_VALUE)).anyMatch(loss -> loss.why() == MessageLoss.SENDER_DOWN);
     }
 
     @ParameterizedTest

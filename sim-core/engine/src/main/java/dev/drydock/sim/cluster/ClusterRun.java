@@ -27,6 +27,7 @@ import dev.drydock.sim.network.Network;
 import dev.drydock.sim.node.Replicas;
 import dev.drydock.sim.node.Resident;
 import dev.drydock.sim.node.SimNode;
+import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.trace.Tracing;
 import dev.drydock.sim.workload.ArrivalSpec;
 import dev.drydock.sim.workload.Saturation;
@@ -292,13 +293,15 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
         }
     }
 
-    /** Returns true if the requests alone use up the processor of one node. */
+    /** Returns true if the requests and their replies alone use up the processor of one node. */
     private boolean saturatesOneNode(ArrivalSpec arrivals) {
         double perNano = arrivals.meanPerSecond().orElse(0.0) / 1e9;
-        return spec.cpu()
-                .perRequest()
-                .filter(work -> Saturation.isCertain(arrivals, work, perNano * work.mean()))
-                .isPresent();
+        List<Distribution> parts = Stream.of(spec.cpu().perRequest(), spec.cpu().perSend())
+                .flatMap(Optional::stream)
+                .toList();
+        double cores = Math.min(1, spec.cpu().sharedMillicores().orElse(1000) / 1000.0);
+        double load = perNano * parts.stream().mapToDouble(Distribution::mean).sum() / cores;
+        return parts.stream().anyMatch(work -> Saturation.isCertain(arrivals, work, load));
     }
 
     /** Does not count an immediate first election as leaderless time: it represents one held before the trial. */

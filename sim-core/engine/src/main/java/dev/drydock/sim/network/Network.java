@@ -162,6 +162,26 @@ public final class Network extends Entity {
 
     /** Sends a message that its sender needs this further time to finish. */
     public void send(int from, int to, int size, Object message, long delayNanos) {
+        announce(from, to, message);
+        sendAnnounced(from, to, size, message, delayNanos);
+    }
+
+    /** Shows a message to the witness in the step that sends it. It must then be sent or {@linkplain #withdraw withdrawn}. */
+    public void announce(int from, int to, Object message) {
+        if (witness != null && from != to) {
+            witness.sent(simulation.main().now(), number(from), number(to), message);
+        }
+    }
+
+    /** Loses an announced message, because its sender has gone down. */
+    public void withdraw(int from, int to, Object message) {
+        if (witness != null && from != to) {
+            witness.lost(simulation.main().now(), number(from), number(to), message, MessageLoss.SENDER_DOWN);
+        }
+    }
+
+    /** Sends a message that was {@linkplain #announce announced}. */
+    public void sendAnnounced(int from, int to, int size, Object message, long delayNanos) {
         if (from == to) {
             callService(from, size, message);
             return;
@@ -172,9 +192,6 @@ public final class Network extends Entity {
             if (tracing.on()) {
                 tracing.tell(What.SEND, name(from), name(to), message);
             }
-        }
-        if (witness != null) {
-            witness.sent(simulation.main().now(), number(from), number(to), message);
         }
         tracing.hash().fold(((long) size << 32) | (from * count + to));
         if (from < cards.length) {

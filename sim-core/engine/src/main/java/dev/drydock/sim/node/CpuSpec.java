@@ -135,6 +135,27 @@ public record CpuSpec(
                         .anyMatch(time -> time.isPresent() && time.get().mean() > 0);
     }
 
+    /** True if a time is given for any work of a node that is up, even one of 0. */
+    public boolean hasCosts() {
+        return snapshotBytesPerSecond.isPresent()
+                || Stream.of(
+                                perMessage,
+                                perRequest,
+                                perApply,
+                                perSnapshot,
+                                perRestore,
+                                perSend,
+                                perEntry,
+                                perKiB,
+                                perSync)
+                        .anyMatch(Optional::isPresent);
+    }
+
+    /** True if writes wait for the processor, so that none is durable at once, even on an instant disk. */
+    public boolean batchesTakeTime() {
+        return perSync.isPresent() && perSync.get().mean() > 0;
+    }
+
     /** Creates a processor without a delay after a restart. */
     public CpuSpec(Optional<Distribution> perMessage, Optional<Distribution> perRequest) {
         this(perMessage, perRequest, Optional.empty());

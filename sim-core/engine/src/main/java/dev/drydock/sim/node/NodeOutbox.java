@@ -36,7 +36,7 @@ final class NodeOutbox {
         this.steps = steps;
         this.processor = processor;
         this.disk = disk;
-        this.chargesBatches = processor.costs.chargesBatches();
+        this.chargesBatches = processor.costs.cpu().batchesTakeTime();
         if (chargesBatches) {
             disk.writeOnlyOnFlush();
         }
@@ -105,9 +105,11 @@ final class NodeOutbox {
 
     /** Drops everything, because the node has gone down. */
     void clear() {
-        messages.clear();
+        for (; unsent > 0; unsent--) {
+            Wait entry = messages.remove();
+            steps.world.dropQueued(entry.from, entry.message);
+        }
         origins.clear();
-        unsent = 0;
         writing = false;
     }
 }

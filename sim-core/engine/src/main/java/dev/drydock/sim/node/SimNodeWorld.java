@@ -80,6 +80,7 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
     @Override
     public void send(NodeId to, M message) {
         int receiver = to.number() - 1;
+        network.announce(index, receiver, message);
         if (steps.outbox == null || !steps.outbox.add(receiver, message, message.bytes(), message.carriedEntries())) {
             sendNow(receiver, message);
         }
@@ -88,31 +89,42 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
     /** Sends a message or a reply whose work the processor has done. */
     void sendQueued(int to, Object message) {
         if (message instanceof ClientReply reply) {
-            replyNow(reply);
+            noteReply(reply);
+            network.sendAnnounced(index, to, reply.bytes(), reply, 0);
         } else {
             sendNow(to, (Message) message);
         }
     }
 
+    /** Loses a message or a reply that still waited for the processor. */
+    void dropQueued(int to, Object message) {
+        network.withdraw(index, to, message);
+    }
+
     private void sendNow(int to, Message message) {
-        network.send(index, to, message.bytes(), message);
+        network.sendAnnounced(index, to, message.bytes(), message, 0);
         if (steps.waits != null) {
             steps.waits.sends(message);
+        }
+    }
+
+    private void noteReply(ClientReply message) {
+        if (steps.waits != null) {
+            steps.waits.observer.replied(message.request(), message.reply(), steps.waits);
         }
     }
 
     @Override
     public void reply(RequestId request, Reply reply) {
         ClientReply message = new ClientReply(request, reply);
-        if (steps.outbox == null || !steps.outbox.add(-1, message, message.bytes(), 0)) {
-            replyNow(message);
+        if (steps.outbox != null) {
+            int site = network.site(request.session());
+            if (steps.outbox.add(site, message, message.bytes(), 0)) {
+                network.announce(index, site, message);
+                return;
+            }
         }
-    }
-
-    private void replyNow(ClientReply message) {
-        if (steps.waits != null) {
-            steps.waits.observer.replied(message.request(), message.reply(), steps.waits);
-        }
+        noteReply(message);
         if (processor.mayStayBlocked()) {
             processor.whenUnblocked(NodeInbox.REPLY, message);
         } else {

@@ -20,10 +20,6 @@ record TransferCosts(CpuSpec cpu, RandomStream random) {
         return time.isPresent() && time.get().mean() > 0;
     }
 
-    boolean chargesBatches() {
-        return isSet(cpu.perSync());
-    }
-
     long ofBatch() {
         return draw(cpu.perSync(), 1);
     }
