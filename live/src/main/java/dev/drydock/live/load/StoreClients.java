@@ -53,7 +53,7 @@ final class StoreClients {
                 memberLatencies,
                 Collections.max(part.nodes().keySet()),
                 part.patience().giveUpNanos());
-        this.network = new ClientNetwork(part.sites(), loop.stream("ways"));
+        this.network = new ClientNetwork(part.sites(), loop);
         part.system()
                 .ifPresent(plan ->
                         part.nodes().forEach((number, node) -> system.put(number, SystemCalls.to(plan, node, loop))));
@@ -93,13 +93,13 @@ final class StoreClients {
     /**
      * Sends a request to a node and passes on its reply, unless either is lost.
      *
-     * @param onSilence is called with the reason if it is known that no reply will come
+     * @param onSilence is called with the reason if it is known that no reply will come, or only after a retransmission
      */
     void send(int process, int node, Attempt attempt, Consumer<Reply> onReply, Consumer<How> onSilence) {
         int number = node + 1;
-        Consumer<Reply> back = reply -> after(network.back(process, number), onSilence, () -> onReply.accept(reply));
-        Runnable closed = () -> after(network.back(process, number), onSilence, () -> onSilence.accept(How.CLOSED));
-        after(network.there(process, number), onSilence, () -> {
+        Consumer<Reply> back = reply -> carry(process, number, true, onSilence, () -> onReply.accept(reply));
+        Runnable closed = () -> carry(process, number, true, onSilence, () -> onSilence.accept(How.CLOSED));
+        carry(process, number, false, onSilence, () -> {
             if (system.isEmpty()) {
                 sendToOwn(part.nodes().get(number), attempt, back, onSilence);
             } else {
@@ -126,12 +126,8 @@ final class StoreClients {
         });
     }
 
-    private void after(long delay, Consumer<How> onSilence, Runnable then) {
-        if (delay == 0) {
-            then.run();
-        } else if (delay != ClientNetwork.LOST) {
-            loop.at(loop.now() + delay, then);
-        } else {
+    private void carry(int process, int node, boolean back, Consumer<How> onSilence, Runnable then) {
+        if (!network.carry(process, node, back, then)) {
             onSilence.accept(How.LOST);
         }
     }

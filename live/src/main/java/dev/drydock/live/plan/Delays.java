@@ -58,6 +58,11 @@ public final class Delays {
         return quantiles[below] + (long) ((place - below) * (quantiles[below + 1] - quantiles[below]));
     }
 
+    /** Returns the median in nanoseconds. */
+    public long median() {
+        return sample(() -> 0.5);
+    }
+
     /** Returns true if the duration is always 0. */
     public boolean isNone() {
         return quantiles[quantiles.length - 1] == 0;

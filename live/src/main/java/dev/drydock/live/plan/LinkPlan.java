@@ -8,7 +8,8 @@ package dev.drydock.live.plan;
  * @param duplicate share of messages that are sent twice, 0 to 1
  * @param reorder share of messages that are delayed by {@code reorderBy} more, so that later ones overtake them, 0 to 1
  * @param bytesPerSecond bandwidth; 0 for no limit
- * @param ordered true if messages never overtake each other, as on a TCP connection
+ * @param ordered true if messages never overtake each other
+ * @param connection true if, as over TCP, messages arrive once and in order, and lost ones are sent again
  */
 public record LinkPlan(
         Delays delay,
@@ -17,7 +18,8 @@ public record LinkPlan(
         double reorder,
         Delays reorderBy,
         long bytesPerSecond,
-        boolean ordered) {
+        boolean ordered,
+        boolean connection) {
 
     /** No changes to the real network. */
     public static final LinkPlan BARE = new LinkPlan(Delays.NONE, 0, 0, 0, Delays.NONE, 0, false);
@@ -29,6 +31,18 @@ public record LinkPlan(
         if (bytesPerSecond < 0) {
             throw new IllegalArgumentException("bytesPerSecond must not be negative, not " + bytesPerSecond);
         }
+    }
+
+    /** Creates a link that is not a connection. */
+    public LinkPlan(
+            Delays delay,
+            double loss,
+            double duplicate,
+            double reorder,
+            Delays reorderBy,
+            long bytesPerSecond,
+            boolean ordered) {
+        this(delay, loss, duplicate, reorder, reorderBy, bytesPerSecond, ordered, false);
     }
 
     private static void requireShare(double share) {

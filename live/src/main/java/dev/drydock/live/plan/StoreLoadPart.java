@@ -104,10 +104,11 @@ public record StoreLoadPart(
      * @param there delay of a request before it is written
      * @param back delay of an answer after it was read
      * @param loss share of requests, and of answers, that are dropped, 0 to 1
+     * @param connection true if they keep their order, and are sent again when dropped
      */
-    public record ClientLink(Delays there, Delays back, double loss) {
+    public record ClientLink(Delays there, Delays back, double loss, boolean connection) {
         /** No changes to the real network. */
-        public static final ClientLink BARE = new ClientLink(Delays.NONE, Delays.NONE, 0);
+        public static final ClientLink BARE = new ClientLink(Delays.NONE, Delays.NONE, 0, false);
 
         public ClientLink {
             if (!(loss >= 0 && loss <= 1)) {

@@ -1,5 +1,6 @@
 package dev.drydock.live.transport;
 
+import dev.drydock.engine.node.ReliableLink;
 import dev.drydock.live.process.Timings;
 import dev.drydock.live.transport.Transport.Impairment;
 import dev.drydock.record.LiveRecord.Kind;
@@ -7,6 +8,8 @@ import dev.drydock.record.LiveRecord.Sampled;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** Sends a node's messages to one peer: applies the planned loss and delay, and writes each message when it is due. */
@@ -18,6 +21,7 @@ final class PeerLink implements AutoCloseable {
     private final MessageCounts traffic;
     private final Dialer dialer;
     private final DelayQueue queue = new DelayQueue();
+    private final Resending resending = new Resending();
     private final Timings wanted;
     private final Timings added;
     private final Thread writing;
@@ -54,6 +58,10 @@ final class PeerLink implements AutoCloseable {
         long now = System.nanoTime();
         traffic.handedOver(type, bytes.length);
         long left = shaper.leaves(now, bytes.length);
+        if (!cut && shaper.isConnection()) {
+            resending.send(new DelayedMessage(type, bytes, now, left, 0), left - resending.start);
+            return;
+        }
         if (cut || shaper.isLost(impairment)) {
             traffic.lost(type);
             return;
@@ -73,8 +81,51 @@ final class PeerLink implements AutoCloseable {
         }
     }
 
+    /** Sends again what the planned loss has dropped. Guarded by the link's lock. */
+    private final class Resending extends ReliableLink<DelayedMessage> {
+        private final long start = System.nanoTime();
+
+        @Override
+        protected long transmit() {
+            long now = System.nanoTime();
+            return shaper.isLost(impairment) ? LOST : shaper.due(now, impairment) - now;
+        }
+
+        @Override
+        protected long roundTrip() {
+            return shaper.roundTrip(impairment);
+        }
+
+        @Override
+        protected void wakeAt(long time) {
+            CompletableFuture.delayedExecutor(start + time - System.nanoTime(), TimeUnit.NANOSECONDS)
+                    .execute(PeerLink.this::resendDue);
+        }
+
+        @Override
+        protected void deliver(DelayedMessage message, long arrival, long delay) {
+            keep(message.type(), message.bytes(), message.handedOverNanos(), start + arrival);
+        }
+
+        @Override
+        protected void giveUp(DelayedMessage message) {
+            traffic.lost(message.type());
+        }
+    }
+
+    private synchronized void resendDue() {
+        resending.resend(System.nanoTime() - resending.start);
+    }
+
+    private synchronized void loseHeld() {
+        resending.reset(resending::giveUp);
+    }
+
     void cut(boolean nowCut) {
         cut = nowCut;
+        if (nowCut) {
+            loseHeld();
+        }
     }
 
     void impair(Impairment now) {
@@ -102,6 +153,8 @@ final class PeerLink implements AutoCloseable {
             }
             connectedBefore = true;
             LockSupport.unpark(writing);
+        } else {
+            loseHeld();
         }
         if (closed && outgoing != null) {
             outgoing.abort();
@@ -153,6 +206,7 @@ final class PeerLink implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        loseHeld();
         dialing.interrupt();
         OutgoingConnection outgoing = current;
         if (outgoing != null) {

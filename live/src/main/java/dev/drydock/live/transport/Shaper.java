@@ -39,6 +39,15 @@ final class Shaper {
         return freeAt;
     }
 
+    boolean isConnection() {
+        return plan.connection();
+    }
+
+    /** Returns the usual time there and back, as if the way back were like this one. */
+    long roundTrip(Impairment impairment) {
+        return 2 * slower(plan.delay().median(), impairment);
+    }
+
     boolean isLost(Impairment impairment) {
         return chance(plan.loss()) || chance(impairment.loss());
     }

@@ -309,11 +309,24 @@ class StoreLoadTest {
     @Test
     void delaysAreAddedOnTheWayThereAndOnTheWayBack() {
         try (HttpDouble node = new HttpDouble(new StoreDouble())) {
-            ClientLink far = new ClientLink(Delays.of(20 * MILLI), Delays.of(30 * MILLI), 0);
+            ClientLink far = new ClientLink(Delays.of(20 * MILLI), Delays.of(30 * MILLI), 0, false);
             LoadResults results =
                     play(Runs.part(Runs.open(20, MILLI), SECOND, PATIENT, Contact.LEADER, far, node.address()));
 
             assertThat(results.operations()).allMatch(each -> each.operation().latencyNanos() >= 50 * MILLI);
+        }
+    }
+
+    @Test
+    void aConnectionSendsLostRequestsAndAnswersAgain() {
+        try (HttpDouble node = new HttpDouble(new StoreDouble())) {
+            ClientLink lossy = new ClientLink(Delays.of(MILLI), Delays.of(MILLI), 0.1, true);
+            LoadResults results =
+                    play(Runs.part(Runs.open(50, MILLI), SECOND, PATIENT, Contact.LEADER, lossy, node.address()));
+
+            assertThat(results.operations())
+                    .hasSize(50)
+                    .allMatch(each -> each.operation().latencyNanos() < PATIENT.timeoutNanos());
         }
     }
 

@@ -123,6 +123,20 @@ class ShapingTest {
     }
 
     @Test
+    void aConnectionDeliversOnceAndInOrderDespiteLosses() throws IOException {
+        LinkPlan plan = new LinkPlan(Delays.of(0, MILLI), 0.1, 0.2, 0.2, Delays.NONE, 0, false, true);
+        try (Nodes nodes = Nodes.running(2, plan)) {
+            for (long i = 0; i < 300; i++) {
+                nodes.node(1).send(2, TestMessage.Say.of(i));
+            }
+            Nodes.await(() -> nodes.heard.size() >= 300);
+
+            assertThat(nodes.numbers(2))
+                    .isEqualTo(LongStream.range(0, 300).boxed().toList());
+        }
+    }
+
+    @Test
     void anImpairmentOfTheWholeNetworkComesAndGoes() throws IOException {
         try (Nodes nodes = Nodes.running(2, LinkPlan.BARE)) {
             nodes.node(1).impair(new Impairment(1, 0, 0, 1));

@@ -177,7 +177,8 @@ final class GroupMembers {
                                 network.reorder(),
                                 quantiles.held(way.oneWay()),
                                 way.bitsPerSecond() / BITS,
-                                network.ordered()));
+                                network.ordered(),
+                                network.connections()));
             }
         }
         return links;

@@ -111,7 +111,13 @@ final class StoreLoadPlan {
             for (int node = 0; node < nodes.size(); node++) {
                 Endpoints.Way there = endpoints.way(nodes.size() + site, node, spec.network());
                 Endpoints.Way back = endpoints.way(node, nodes.size() + site, spec.network());
-                links.put(node + 1, new ClientLink(quantiles.ofWay(there), quantiles.ofWay(back), there.loss()));
+                links.put(
+                        node + 1,
+                        new ClientLink(
+                                quantiles.ofWay(there),
+                                quantiles.ofWay(back),
+                                there.loss(),
+                                spec.network().connections()));
             }
             sites.add(new StoreLoadPart.Site(links));
         }
