@@ -32,6 +32,7 @@ record CaveatRules(Question question, VariantRecord variant) {
             CaveatRules::percentiles,
             CaveatRules::slowOperations,
             CaveatRules::sideEffects,
+            rules -> Reordering.findings(rules.question, rules.variant),
             rules -> ForgetfulDisks.findings(rules.variant));
 
     /** A latency is named beside an outage if it exceeds this multiple of it by a noticeable time. */

@@ -71,6 +71,8 @@ public record Finding(
         FAULT_BEGAN_IN_WARMUP(Role.OVERTURNS),
         /** A bound on a percentile comes out differently over all trials together. */
         BIASED_BOUND(Role.OVERTURNS),
+        /** Unordered links may decide a comparison; the subject is the key, the weight the share of rejected messages. */
+        REORDERING(Role.OVERTURNS),
         /** A part of the scenario had no effect; the subject is the text of the warning. */
         WARNING(Role.OVERTURNS),
         MEMBER_BEHIND(Role.CAVEAT),
