@@ -44,6 +44,7 @@
     - { leader: n1 -> n2 }
     - { protocol: epaxos, leader: -> n2 }
     - { protocol: raft -> multi-paxos, count: -> 5, initialLog: '-> [1, 2, 3]', down: '-> [n1]', spares: '-> [n3]' }
+    - { learners: '-> [n3]' }
     - containers: -> web
 - given: { duration: 30s, nodes.raft: { heartbeat: 1s, electionTimeout: 2s..3s }, workload.arrivals?: { poisson: 1/s }, services.api.traffic.arrivals?: { poisson: 1/s }, machines: { count: 4, faults: [{ at: 1s, crash: 2 of all }] } }
   cases:
@@ -81,6 +82,7 @@
     - { electionTimeout: -> 200ms..400ms, heartbeat: -> 20ms, preVote: -> false, preferredLeaders: n1 -> n2 }
     - { maxInflightAppends: -> 1, maxPending: -> 1, maxInflightBytes: -> 1, snapshotEvery: -> 1, reads: -> lease }
     - { reads: lease, clockErrorBound: -> 145ms }
+    - { batchDelay: -> 20ms }
 - given: { <<: *busy, workload.clients.reads?: nearest, nodes.group.place: [a, b, c] }
   cases:
     - nodes.raft.followerReads: -> true

@@ -17,19 +17,25 @@ import java.util.Optional;
 final class CatchingUp {
     private final RaftOptions options;
     private final Transitions transitions;
+    private final PermanentLearners permanent;
 
     CatchingUp(RaftOptions options, Transitions transitions) {
         this.options = options;
         this.transitions = transitions;
+        this.permanent = PermanentLearners.of(options);
     }
 
-    /** Updates the progress of every learner and starts tracking new ones. */
+    /** Updates the progress of every learner that is to become a voter, and starts tracking new ones. */
     Leader track(RaftState state, Leader leader, Effects<RaftMessage> effects) {
         long lastIndex = state.log().lastIndex();
         LeaderTasks latest = leader.tasks();
         boolean begun = false;
         for (NodeId learner : state.configuration().learners()) {
             Watch watch = latest.watch(learner).orElse(Watch.of(learner));
+            if (permanent.has(state.configuration(), learner) && !latest.isToVote(learner)) {
+                latest = latest.with(watch.withCatchUp(Optional.empty()));
+                continue;
+            }
             begun |= watch.catchUp().isEmpty();
             CatchUp course = watch.catchUp().orElse(CatchUp.from(lastIndex));
             long matchIndex =
@@ -88,9 +94,9 @@ final class CatchingUp {
         return leader.withTasks(latest);
     }
 
-    /** Whether the learner is a demoted voter rather than a newcomer. */
-    private static boolean isMember(Configuration configuration, NodeId learner) {
-        return configuration.mark(learner).isPresent();
+    /** Whether the learner is a demoted voter or a permanent learner, rather than a newcomer. */
+    private boolean isMember(Configuration configuration, NodeId learner) {
+        return configuration.mark(learner).isPresent() || permanent.has(configuration, learner);
     }
 
     private LeaderTasks refuse(

@@ -12,6 +12,8 @@ import dev.drydock.raft.log.Log;
 import dev.drydock.raft.role.Candidate;
 import dev.drydock.raft.role.Follower;
 import dev.drydock.raft.role.PreCandidate;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** Elections from the candidate's side (§5.2): RequestVote, and PreVote before it. */
@@ -22,11 +24,13 @@ final class Elections {
     private final RaftOptions options;
     private final Transitions transitions;
     private final Replication replication;
+    private final PermanentLearners permanent;
 
     Elections(RaftOptions options, Transitions transitions, Replication replication) {
         this.options = options;
         this.transitions = transitions;
         this.replication = replication;
+        this.permanent = PermanentLearners.of(options);
     }
 
     /** If the election timeout elapses, start a new election (§5.2), with pre-vote only if it could be won. */
@@ -66,7 +70,7 @@ final class Elections {
         effects.explain(() -> ElectionReasons.asksFirst(state));
         RaftState asking = transitions.toPreCandidate(state, effects);
         Log log = asking.log();
-        for (NodeId peer : asking.configuration().peersOf(asking.self())) {
+        for (NodeId peer : electorate(asking)) {
             effects.send(peer, new PreVote(asking.currentTerm() + 1, asking.self(), log.lastIndex(), log.lastTerm()));
         }
         return standIfWanted(asking, (PreCandidate) asking.role(), effects);
@@ -93,7 +97,7 @@ final class Elections {
             effects.setTimer(RaftTimer.HEARTBEAT, REPEAT_NANOS, REPEAT_NANOS);
         }
         Log log = standing.log();
-        for (NodeId peer : standing.configuration().peersOf(standing.self())) {
+        for (NodeId peer : electorate(standing)) {
             effects.send(
                     peer,
                     new RequestVote(
@@ -103,6 +107,13 @@ final class Elections {
                             log.lastTerm(),
                             leadershipTransfer));
         }
+    }
+
+    /** Returns the other nodes, without permanent learners. */
+    private List<NodeId> electorate(RaftState state) {
+        List<NodeId> peers = new ArrayList<>(state.configuration().peersOf(state.self()));
+        peers.removeIf(peer -> permanent.has(state.configuration(), peer));
+        return peers;
     }
 
     /** The candidate's vote for itself is durable. */

@@ -40,7 +40,7 @@ final class MembershipMistakes {
                 RaftMistakes.of(
                         "counts-learners",
                         RaftMistakes.LEADER_COMPLETENESS,
-                        "A leader counts the copies of nodes that are still catching up and have no vote.",
+                        "A leader counts the copies of learners, which have no vote.",
                         "Only voting members count toward a majority (Raft §6).",
                         step -> CommitMistakes.miscounting(
                                 step,
@@ -72,8 +72,8 @@ final class MembershipMistakes {
             return step.take();
         }
         RaftOptions options = step.options();
-        Optional<Configuration> changed = new NextConfiguration(options.membership())
-                .after(correct.configuration(), leader.tasks(), correct.self());
+        Optional<Configuration> changed =
+                new NextConfiguration(options).after(correct.configuration(), leader.tasks(), correct.self());
         if (changed.isEmpty()) {
             return step.take();
         }

@@ -11,9 +11,11 @@ import java.util.Optional;
 /** Plans a change of members: chooses the next configuration on the way to the requested one. */
 final class NextConfiguration {
     private final MembershipChange way;
+    private final PermanentLearners permanent;
 
-    NextConfiguration(MembershipChange way) {
-        this.way = way;
+    NextConfiguration(RaftOptions options) {
+        this.way = options.membership();
+        this.permanent = PermanentLearners.of(options);
     }
 
     /** Returns the configuration that follows a committed one; empty if there is nothing to change now. */
@@ -27,16 +29,24 @@ final class NextConfiguration {
                 .or(() -> tasks.change().isPresent()
                         ? stepToward(tasks.change().get().target(), current, tasks, self)
                                 .map(next -> next.askedBy(tasks.change().get().request()))
-                        : promotion(current.learners(), current, tasks));
+                        : promotion(changeable(current.learners(), current, tasks), current, tasks));
     }
 
-    /** Demotes a member whose journal was corrupt to a learner ({@link Rejoining}). */
+    /** Leaves out the permanent learners that no operator has asked about. */
+    private List<NodeId> changeable(List<NodeId> nodes, Configuration current, LeaderTasks tasks) {
+        return nodes.stream()
+                .filter(node -> !permanent.stays(current, tasks, node))
+                .toList();
+    }
+
+    /** Demotes a member whose journal was corrupt to a learner ({@link Rejoining}); a permanent learner only before its promotion. */
     private Optional<Configuration> demotion(Configuration current, LeaderTasks tasks) {
         for (Watch watch : tasks.watches()) {
             NodeId node = watch.node();
             boolean marked =
                     watch.doubt().isPresent() && watch.doubt().get().mark().isPresent();
-            if (marked && !watch.doubt().get().isAnsweredBy(current, node)) {
+            boolean wanted = !permanent.has(current, node) || tasks.isToVote(node);
+            if (marked && wanted && !watch.doubt().get().isAnsweredBy(current, node)) {
                 long mark = watch.doubt().get().mark().getAsLong();
                 return Optional.of(through(way, current, current.demoted(node, mark)));
             }
@@ -74,13 +84,13 @@ final class NextConfiguration {
         if (learners.stream().anyMatch(learner -> !isReady(learner, tasks))) {
             return Optional.empty();
         }
+        List<NodeId> leaving = changeable(minus(current.everyone(), target), current, tasks);
         return way == MembershipChange.JOINT
-                ? allAtOnce(target, current)
-                : promotion(learners, current, tasks).or(() -> removal(target, current, self));
+                ? allAtOnce(target, leaving, current)
+                : promotion(learners, current, tasks).or(() -> removal(leaving, current, self));
     }
 
-    private Optional<Configuration> allAtOnce(List<NodeId> target, Configuration current) {
-        List<NodeId> leaving = minus(current.everyone(), target);
+    private Optional<Configuration> allAtOnce(List<NodeId> target, List<NodeId> leaving, Configuration current) {
         Configuration goal = current;
         for (NodeId learner : minus(target, current.voters())) {
             goal = goal.promoted(learner);
@@ -92,8 +102,7 @@ final class NextConfiguration {
     }
 
     /** Removes one server. The leader itself goes last, since it then steps down. */
-    private static Optional<Configuration> removal(List<NodeId> target, Configuration current, NodeId self) {
-        List<NodeId> leaving = minus(current.everyone(), target);
+    private static Optional<Configuration> removal(List<NodeId> leaving, Configuration current, NodeId self) {
         if (leaving.isEmpty()) {
             return Optional.empty();
         }

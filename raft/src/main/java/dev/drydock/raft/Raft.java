@@ -235,6 +235,12 @@ public final class Raft implements Protocol<RaftState, RaftMessage> {
 
     private RaftState onRequest(RaftState state, ClientRequest request, Effects<RaftMessage> effects) {
         boolean readOnly = request.command().readOnly();
+        if (readOnly && options.reads() == ReadMode.STALE) {
+            effects.explain(() -> "answers from its own state, which may be out of date: it has applied "
+                    + Reasons.entries(1, state.lastApplied()));
+            effects.read(request);
+            return state;
+        }
         if (readOnly && state.role() instanceof Follower follower && followerReading.serves(follower)) {
             return followerReading.onRead(state, follower, request, effects);
         }
@@ -277,6 +283,7 @@ public final class Raft implements Protocol<RaftState, RaftMessage> {
                 case CHECK_QUORUM -> checkQuorum(state, leader, effects);
                 case CATCH_UP -> reconfiguration.onCatchUpTimeout(state, leader, effects);
                 case TRANSFER -> transfer.onTimeout(state, leader, effects);
+                case BATCH -> replication.onBatchTimeout(state, leader, effects);
                 case ELECTION -> ignore(state, timer, effects);
             };
         }

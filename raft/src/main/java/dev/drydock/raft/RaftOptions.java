@@ -4,11 +4,14 @@ import static dev.drydock.protocol.OptionChecks.require;
 import static dev.drydock.protocol.OptionChecks.requireAtLeast;
 
 import dev.drydock.protocol.About;
+import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.TimeRange;
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.raft.read.ReadMode;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 
 /**
  * Options of a Raft group; all nodes have the same.
@@ -52,6 +55,9 @@ import java.time.Duration;
  * @param stopWithoutQuorum with {@code watchConnections}: whether nodes serve only while they are part of a quorum, as in
  *     ZooKeeper. A leader steps down as soon as it has lost its majority, and a node without a leader disconnects its
  *     clients. A candidate repeats its requests, as its connections would
+ * @param batchDelay longest time that a leader holds a write before it appends, stores and sends it together with later
+ *     ones; 0 for none. A batch that fills one AppendEntries goes at once
+ * @param learners names of nodes, such as {@code n4,n5}, that receive the log but have no vote until an operator adds them
  */
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false)
@@ -93,7 +99,9 @@ public record RaftOptions(
         @About("Maximum bytes of a snapshot in one message.")
         int snapshotChunk,
 
-        @About("How a leader confirms that it still leads before it answers a read; lease needs checkQuorum.")
+        @About(
+                "How a leader confirms that it still leads before it answers a read; lease needs checkQuorum. With stale,"
+                        + " any node answers from its own state.")
         ReadMode reads,
 
         @About(
@@ -128,7 +136,13 @@ public record RaftOptions(
         @About(
                 "Whether a leader steps down as soon as it has lost its majority, and a node without a leader disconnects"
                         + " its clients, as in ZooKeeper; needs watchConnections.")
-        boolean stopWithoutQuorum) {
+        boolean stopWithoutQuorum,
+
+        @About("Longest time that a leader holds a write to fill a batch of maxEntriesPerAppend or maxBytesPerAppend.")
+        Duration batchDelay,
+
+        @About("Nodes that do not vote, such as n4,n5, in scripts and searches; a scenario has nodes.group.learners.")
+        String learners) {
 
     /** For a local network: the paper's election timeouts of 150-300 ms (§9.3). */
     public static final RaftOptions DEFAULTS = RaftOptionsBuilder.builder()
@@ -155,6 +169,8 @@ public record RaftOptions(
             .watchConnections(false)
             .electionDelay(Duration.ZERO)
             .stopWithoutQuorum(false)
+            .batchDelay(Duration.ZERO)
+            .learners("")
             .build();
 
     /** @throws IllegalArgumentException if the options contradict each other; the message is for the user */
@@ -178,6 +194,10 @@ public record RaftOptions(
         require(
                 preferredLeaders.isBlank() || preferredLeaders.trim().matches("n[1-9]\\d{0,8}( +n[1-9]\\d{0,8})*"),
                 "preferredLeaders must be node names separated by spaces, such as n1 n3, not " + preferredLeaders);
+        require(
+                learners.isEmpty() || learners.matches("n[1-9]\\d{0,8}(,n[1-9]\\d{0,8})*"),
+                "learners must be node names separated by commas, such as n4,n5, not " + learners);
+        requireAtLeast(0, batchDelay.toNanos(), "batchDelay");
         requireAtLeast(1, maxInflightBytes, "maxInflightBytes");
         requireAtLeast(0, snapshotEvery, "snapshotEvery");
         requireAtLeast(0, snapshotTrailing, "snapshotTrailing");
@@ -205,6 +225,59 @@ public record RaftOptions(
                 "with ticks, a timeout can end after " + TimeText.millis(silence)
                         + ", so clockErrorBound must be shorter than that, not "
                         + TimeText.millis(clockErrorBound.toNanos()));
+    }
+
+    /** Creates options without learners, and with a leader that sends each write at once. */
+    public RaftOptions(
+            TimeRange electionTimeout,
+            Duration heartbeat,
+            boolean preVote,
+            boolean checkQuorum,
+            int maxEntriesPerAppend,
+            int maxBytesPerAppend,
+            int maxInflightAppends,
+            int maxPending,
+            int maxInflightBytes,
+            int snapshotEvery,
+            int snapshotTrailing,
+            int snapshotChunk,
+            ReadMode reads,
+            Duration clockErrorBound,
+            boolean followerReads,
+            MembershipChange membership,
+            int catchUpRounds,
+            Duration catchUpTimeout,
+            String preferredLeaders,
+            boolean ticks,
+            boolean watchConnections,
+            Duration electionDelay,
+            boolean stopWithoutQuorum) {
+        this(
+                electionTimeout,
+                heartbeat,
+                preVote,
+                checkQuorum,
+                maxEntriesPerAppend,
+                maxBytesPerAppend,
+                maxInflightAppends,
+                maxPending,
+                maxInflightBytes,
+                snapshotEvery,
+                snapshotTrailing,
+                snapshotChunk,
+                reads,
+                clockErrorBound,
+                followerReads,
+                membership,
+                catchUpRounds,
+                catchUpTimeout,
+                preferredLeaders,
+                ticks,
+                watchConnections,
+                electionDelay,
+                stopWithoutQuorum,
+                Duration.ZERO,
+                "");
     }
 
     /** Creates options with which nodes keep their clients through an election. */
@@ -438,6 +511,24 @@ public record RaftOptions(
     /** Returns these options with or without reads by followers. */
     public RaftOptions withFollowerReads(boolean whether) {
         return changed().followerReads(whether).build();
+    }
+
+    /** Returns these options with another longest wait for a batch to fill. */
+    public RaftOptions withBatchDelay(Duration value) {
+        return changed().batchDelay(value).build();
+    }
+
+    /** Returns these options with other learners, such as {@code n4,n5}. */
+    public RaftOptions withLearners(String names) {
+        return changed().learners(names).build();
+    }
+
+    /** Returns the nodes that an option names, in its order. */
+    static List<NodeId> nodes(String names) {
+        return Arrays.stream(names.trim().split("[ ,]+"))
+                .filter(name -> !name.isEmpty())
+                .map(name -> new NodeId(Integer.parseInt(name.substring(1))))
+                .toList();
     }
 
     private RaftOptionsBuilder changed() {

@@ -1,8 +1,10 @@
 package dev.drydock.raft;
 
 import dev.drydock.protocol.Display;
+import dev.drydock.protocol.Hold;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.JournalRecord;
+import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.SearchBounds;
@@ -19,6 +21,7 @@ import dev.drydock.raft.invariant.SnapshotAgreement;
 import dev.drydock.raft.invariant.StateLaws;
 import dev.drydock.raft.invariant.StateMachineSafety;
 import dev.drydock.raft.log.LogEntry;
+import dev.drydock.raft.read.ReadMode;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -64,6 +67,32 @@ public final class RaftProvider implements ProtocolProvider<RaftState, RaftMessa
     }
 
     @Override
+    public boolean readsMayBeStale(RaftOptions options) {
+        return options.reads() == ReadMode.STALE;
+    }
+
+    @Override
+    public List<NodeId> learners(RaftOptions options) {
+        return PermanentLearners.of(options).named();
+    }
+
+    @Override
+    public RaftOptions withLearners(RaftOptions options, List<NodeId> learners) {
+        return options.withLearners(
+                String.join(",", learners.stream().map(NodeId::toString).toList()));
+    }
+
+    @Override
+    public void check(RaftOptions options, int members) {
+        List<NodeId> learners = learners(options);
+        if (!learners.isEmpty()
+                && (learners.size() >= members || learners.getLast().number() > members)) {
+            throw new IllegalArgumentException("learners must be some of the members n1 to n" + members
+                    + ", and leave a voter, but they are " + options.learners() + "; use more members");
+        }
+    }
+
+    @Override
     public RaftOptions defaults() {
         return RaftOptions.DEFAULTS;
     }
@@ -95,6 +124,16 @@ public final class RaftProvider implements ProtocolProvider<RaftState, RaftMessa
                 ? tuning.withDelayAfterCrash(new Tuning.Delay(
                         "electionDelay", options.electionDelay().toNanos()))
                 : tuning;
+    }
+
+    @Override
+    public Optional<Hold> hold(RaftOptions options, RaftState state) {
+        return Holds.of(options, state);
+    }
+
+    @Override
+    public String retentionKey() {
+        return "snapshotTrailing";
     }
 
     @Override

@@ -13,5 +13,12 @@ public enum RaftTimer implements TimerName {
     /** Another election timeout has passed while learners catch up (dissertation §4.2.1). */
     CATCH_UP,
     /** A leadership transfer has taken too long and has failed (dissertation §3.10). */
-    TRANSFER
+    TRANSFER,
+    /** The first write of a batch has waited for {@code batchDelay}. */
+    BATCH;
+
+    @Override
+    public boolean countsTicks() {
+        return this != BATCH;
+    }
 }

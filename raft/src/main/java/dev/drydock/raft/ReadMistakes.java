@@ -2,6 +2,7 @@ package dev.drydock.raft;
 
 import dev.drydock.protocol.Input;
 import dev.drydock.protocol.MistakenStep;
+import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.SeededMistake;
 import dev.drydock.raft.RaftMessage.ReadIndexReply;
 import dev.drydock.raft.read.Lease;
@@ -30,6 +31,12 @@ final class ReadMistakes {
                         "A new leader answers reads before it has committed an entry of its own term.",
                         "A leader answers no read until it has committed an entry of its own term (Raft §8).",
                         step -> readingAtOnce(step, false, "it does not know yet which entries are committed")),
+                RaftMistakes.of(
+                        "learner-confirms-reads",
+                        STALE,
+                        "With learners, a leader counts their replies when it asks whether it still leads.",
+                        "Only voting members count toward a majority, also for reads (Raft dissertation §4.2.1, §6.4).",
+                        ReadMistakes::learnerConfirmsReads),
                 RaftMistakes.of(
                         "follower-reads-early",
                         STALE,
@@ -62,6 +69,24 @@ final class ReadMistakes {
             return step.state();
         }
         return step.take();
+    }
+
+    private static RaftState learnerConfirmsReads(MistakenStep<RaftState, RaftMessage, RaftOptions> step) {
+        RaftState next = step.take();
+        if (!(next.role() instanceof Leader leader) || !leader.reads().roundUnderWay()) {
+            return next;
+        }
+        List<NodeId> confirming = leader.progress().nodes().stream()
+                .filter(node -> leader.progress().get(node).orElseThrow().confirmsRead())
+                .toList();
+        if (2 * (confirming.size() + 1) <= next.configuration().voters().size()
+                || confirming.stream().noneMatch(next.configuration().learners()::contains)) {
+            return next;
+        }
+        step.explain(
+                () -> "answers the reads that waited by mistake: it counts a learner among those that confirmed it");
+        Reads.answer(next, leader.reads().underWay(), step.effects());
+        return next.withRole(leader.withReads(leader.reads().endRound()));
     }
 
     private static RaftState followerReadsEarly(MistakenStep<RaftState, RaftMessage, RaftOptions> step) {

@@ -26,13 +26,15 @@ final class Reconfiguration {
     private final Transfer transfer;
     private final CatchingUp catchingUp;
     private final NextConfiguration nextConfiguration;
+    private final PermanentLearners permanent;
 
     Reconfiguration(RaftOptions options, Transitions transitions, Replication replication, Transfer transfer) {
         this.transitions = transitions;
         this.replication = replication;
         this.transfer = transfer;
         this.catchingUp = new CatchingUp(options, transitions);
-        this.nextConfiguration = new NextConfiguration(options.membership());
+        this.nextConfiguration = new NextConfiguration(options);
+        this.permanent = PermanentLearners.of(options);
     }
 
     RaftState onRequest(
@@ -62,15 +64,18 @@ final class Reconfiguration {
         effects.explain(() -> "will change the members to " + Reasons.names(target)
                 + (mayAppend(state) ? "" : " once the last change and an entry of its own term are committed")
                 + " (Raft §6)");
-        LeaderTasks changing = leader.tasks().withChange(Optional.of(new MemberChange(request, target)));
+        Optional<NodeId> removed =
+                command instanceof RemoveMember remove ? Optional.of(remove.member()) : Optional.empty();
+        LeaderTasks changing = leader.tasks().withChange(Optional.of(new MemberChange(request, target, removed)));
         return advance(state.withRole(leader.withTasks(changing)), effects);
     }
 
     /** Returns the voters that a command asks for. Learners that may still become voters count as members. */
-    private static List<NodeId> target(Configuration configuration, LeaderTasks tasks, Administration command) {
+    private List<NodeId> target(Configuration configuration, LeaderTasks tasks, Administration command) {
         TreeSet<NodeId> target = new TreeSet<>(configuration.voters());
         for (NodeId learner : configuration.learners()) {
-            if (tasks.watch(learner).filter(Watch::hasFailed).isEmpty()) {
+            if (!permanent.has(configuration, learner)
+                    && tasks.watch(learner).filter(Watch::hasFailed).isEmpty()) {
                 target.add(learner);
             }
         }
@@ -93,7 +98,7 @@ final class Reconfiguration {
 
     /** Takes the next step of a change if one is possible. */
     RaftState advance(RaftState state, Effects<RaftMessage> effects) {
-        if (!(state.role() instanceof Leader leader) || isQuiet(state, leader)) {
+        if (!(state.role() instanceof Leader leader) || isQuiet(state, leader) || isQuietWithLearners(state, leader)) {
             return state;
         }
         Leader tracked = catchingUp.giveUp(state, catchingUp.track(state, leader, effects), effects);
@@ -113,6 +118,16 @@ final class Reconfiguration {
         return next.isPresent()
                 ? append(settled, released, next.get(), effects)
                 : settled.withRole(answer(current, released, effects));
+    }
+
+    /** Whether there is nothing to do but replicate to voters and permanent learners. */
+    private boolean isQuietWithLearners(RaftState state, Leader leader) {
+        Configuration current = state.configuration();
+        return leader.tasks().isIdle()
+                && !current.isJoint()
+                && permanent.areAllLearners(current)
+                && leader.progress().size()
+                        == current.voters().size() + current.learners().size() - 1;
     }
 
     /** Whether there is nothing to do but replicate to voters. */

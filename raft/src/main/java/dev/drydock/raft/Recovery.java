@@ -9,7 +9,6 @@ import dev.drydock.raft.RaftRecord.DoubtChanged;
 import dev.drydock.raft.RaftRecord.SavedSnapshot;
 import dev.drydock.raft.RaftRecord.TermAndVote;
 import dev.drydock.raft.log.Log;
-import dev.drydock.raft.membership.Configuration;
 import dev.drydock.raft.membership.Configurations;
 import dev.drydock.raft.membership.Membership;
 import dev.drydock.raft.read.ReadMode;
@@ -53,8 +52,9 @@ final class Recovery {
         return state;
     }
 
-    private static RaftState replay(Start start) {
-        Configurations initial = Configurations.from(0, Configuration.of(start.members()));
+    private RaftState replay(Start start) {
+        Configurations initial =
+                Configurations.from(0, PermanentLearners.of(options).initial(start.members()));
         RaftState state = new RaftState(
                 new Membership(start.self(), initial, Optional.empty()),
                 0,

@@ -22,11 +22,13 @@ final class Replication {
     private final RaftOptions options;
     private final Transitions transitions;
     private final SnapshotSending snapshots;
+    private final Batching batching;
 
     Replication(RaftOptions options, Transitions transitions) {
         this.options = options;
         this.transitions = transitions;
         this.snapshots = new SnapshotSending(options);
+        this.batching = new Batching(options, this);
     }
 
     /** Upon election: the leader commits a no-op at the start of its term (§8), which also announces it (§5.2). */
@@ -41,14 +43,24 @@ final class Replication {
 
     /** If a command is received from a client: append an entry to the local log (§5.3). */
     RaftState onWrite(RaftState state, Leader leader, ClientRequest request, Effects<RaftMessage> effects) {
-        if (state.log().lastIndex() - state.commitIndex() >= options.maxPending()) {
+        if (state.log().lastIndex()
+                        - state.commitIndex()
+                        + leader.tasks().batch().size()
+                >= options.maxPending()) {
             Reasons.refuse(
                     request.id(), "the leader has " + options.maxPending() + " writes under way (maxPending)", effects);
             return state;
         }
+        if (!options.batchDelay().isZero()) {
+            return batching.hold(state, leader, new LogEntry.CommandEntry(state.currentTerm(), request), effects);
+        }
         effects.explain(() -> "appends " + CommandText.brief(request.command()) + " as entry "
                 + (state.log().lastIndex() + 1) + ", and answers the client once it is committed (Raft §5.3)");
         return append(state, leader, new LogEntry.CommandEntry(state.currentTerm(), request), effects);
+    }
+
+    RaftState onBatchTimeout(RaftState state, Leader leader, Effects<RaftMessage> effects) {
+        return batching.onTimeout(state, leader, effects);
     }
 
     /**
@@ -57,11 +69,22 @@ final class Replication {
      */
     RaftState append(RaftState state, Leader leader, LogEntry entry, Effects<RaftMessage> effects) {
         Log log = state.log().append(entry);
+        return state.withAppended(log, entry, sendAndStore(state, leader, log, Entries.of(entry), effects));
+    }
+
+    /** Appends a batch of commands, likewise. */
+    RaftState append(RaftState state, Leader leader, Entries commands, Effects<RaftMessage> effects) {
+        Log log = state.log().append(commands);
+        return state.withLog(log).withRole(sendAndStore(state, leader, log, commands, effects));
+    }
+
+    /** @param log that of the state, with the added entries */
+    private Leader sendAndStore(RaftState state, Leader leader, Log log, Entries added, Effects<RaftMessage> effects) {
         NodeMap<Progress> sent =
                 leader.progress().map((peer, progress) -> sendEntries(state, log, peer, progress, effects));
-        effects.persist(new AppendedEntries(state.log().lastIndex(), Entries.of(entry)));
+        effects.persist(new AppendedEntries(state.log().lastIndex(), added));
         long awaited = leader.awaitsDisk() ? leader.awaitedIndex() : awaitDisk(state, log.lastIndex(), effects);
-        return state.withAppended(log, entry, leader.sending(sent, awaited));
+        return leader.sending(sent, awaited);
     }
 
     /** Asks for a confirmation that the log is durable up to its last index, and returns that index. */

@@ -129,7 +129,10 @@ final class StateFacts {
         return tasks.handover()
                 .map(handover -> "hand over to " + handover.to())
                 .or(() -> tasks.change().map(change -> "change the members to " + Reasons.names(change.target())))
-                .orElse("");
+                .orElse(
+                        tasks.batch().isEmpty()
+                                ? ""
+                                : "fill a batch; " + tasks.batch().size() + " waiting");
     }
 
     private static String snapshot(RaftState state) {

@@ -11,7 +11,6 @@ import dev.drydock.raft.replication.Progress;
 import dev.drydock.raft.role.Leader;
 import dev.drydock.raft.role.LeaderTasks;
 import dev.drydock.raft.role.LeaderTasks.Handover;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,13 +23,12 @@ import java.util.Optional;
 final class Transfer {
     private final Transitions transitions;
     private final List<NodeId> preferred;
+    private final PermanentLearners permanent;
 
     Transfer(RaftOptions options, Transitions transitions) {
         this.transitions = transitions;
-        this.preferred = Arrays.stream(options.preferredLeaders().trim().split(" +"))
-                .filter(name -> !name.isEmpty())
-                .map(name -> new NodeId(Integer.parseInt(name.substring(1))))
-                .toList();
+        this.preferred = RaftOptions.nodes(options.preferredLeaders());
+        this.permanent = PermanentLearners.of(options);
     }
 
     RaftState onRequest(
@@ -69,7 +67,8 @@ final class Transfer {
         effects.explain(() -> "hands its leadership to " + handover.to()
                 + ", and accepts no writes meanwhile (Raft dissertation §3.10)");
         transitions.restartTransferTimer(effects);
-        LeaderTasks handing = leader.tasks().withHandover(Optional.of(handover));
+        LeaderTasks handing = Batching.redirect(leader.tasks(), Optional.of(handover.to()), effects)
+                .withHandover(Optional.of(handover));
         return advance(state.withRole(leader.withTasks(handing)), effects);
     }
 
@@ -134,7 +133,7 @@ final class Transfer {
         }
         int own = preferred.indexOf(state.self());
         boolean fit = (own < 0 || rank < own)
-                && leader.tasks().isIdle()
+                && permanent.areAllItWatches(state.configuration(), leader.tasks())
                 && !leader.tasks().declined().contains(from)
                 && state.configuration().isVoter(from)
                 && Reconfiguration.mayAppend(state)

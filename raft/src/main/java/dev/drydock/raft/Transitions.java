@@ -60,7 +60,8 @@ final class Transitions {
         Optional<NodeId> vote = term > state.currentTerm() ? Optional.empty() : state.votedFor();
         redirectReads(state, hint, effects);
         RaftState following = become(state.withTermAndVote(term, vote), state, Follower.LEADERLESS, effects);
-        if (state.role() instanceof Leader) {
+        if (state.role() instanceof Leader leader) {
+            Batching.redirect(leader.tasks(), hint, effects);
             effects.cancelTimer(RaftTimer.HEARTBEAT);
             effects.cancelTimer(RaftTimer.CHECK_QUORUM);
             effects.cancelTimer(RaftTimer.CATCH_UP);

@@ -7,6 +7,8 @@ import dev.drydock.protocol.ForwardingProvider;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.TimeRange;
+import dev.drydock.raft.read.ReadMode;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -26,6 +28,18 @@ class RaftContractTest {
     Stream<DynamicTest> keepsTheContract() {
         return new ProtocolContract<>(new RaftProvider())
                 .withSchedules(12).checks().stream().map(check -> DynamicTest.dynamicTest(check.name(), check::run));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> keepsItWithALearnerBatchesAndStaleReads() {
+        RaftOptions options = RaftOptions.DEFAULTS
+                .withLearners("n3")
+                .withBatchDelay(Duration.ofMillis(2))
+                .withMaxEntriesPerAppend(2)
+                .withReads(ReadMode.STALE);
+        return new ProtocolContract<>(new RaftProvider())
+                .withOptions(options).withSchedules(3).checks().stream()
+                        .map(check -> DynamicTest.dynamicTest(check.name(), check::run));
     }
 
     @ParameterizedTest

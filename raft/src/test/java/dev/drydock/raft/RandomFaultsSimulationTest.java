@@ -5,7 +5,9 @@ import static dev.drydock.raft.RaftClusters.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.check.HistoryChecks;
+import dev.drydock.check.running.StaleReadsCheck;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.raft.read.ReadMode;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.Verdict;
 import dev.drydock.sim.cluster.ClusterSpec;
@@ -24,6 +26,7 @@ import dev.drydock.sim.operator.RandomTask;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.workload.ArrivalSpec;
 import dev.drydock.sim.workload.ClientSpec;
+import dev.drydock.sim.workload.Contact;
 import dev.drydock.sim.workload.KeySpec;
 import dev.drydock.sim.workload.OperationMix;
 import dev.drydock.sim.workload.WorkloadSpec;
@@ -72,6 +75,26 @@ class RandomFaultsSimulationTest {
                 .isEmpty();
     }
 
+    @Test
+    void withLearnersBatchesAndLocalReads() {
+        assertThat(failures(1, 12, RandomFaultsSimulationTest::varied)).isEmpty();
+    }
+
+    private static ClusterSpec varied(int seed) {
+        ClusterSpec changing = changing(seed);
+        RaftOptions options = ((RaftOptions) changing.group().protocol().options())
+                .withLearners("n4,n7")
+                .withBatchDelay(Duration.ofMillis(20))
+                .withMaxEntriesPerAppend(3)
+                .withSnapshots(50, 5, 256)
+                .withFollowerReads(true)
+                .withReads(seed % 4 < 2 ? ReadMode.STALE : ReadMode.READ_INDEX);
+        ClientSpec near = new ClientSpec(List.of(), Optional.empty(), Optional.empty(), Optional.of(Contact.NEAREST));
+        return changing.with(RaftClusters.group(options, 7)
+                        .withSpares(changing.group().spares()))
+                .with(workload().with(near));
+    }
+
     private static List<String> failures(int first, int last) {
         return failures(first, last, seed -> spec(3 + 2 * (seed % 2)));
     }
@@ -107,7 +130,10 @@ class RandomFaultsSimulationTest {
     private static List<String> failures(int seed, ClusterSpec spec) {
         TrialOutcome outcome = Trial.run(spec, seed, 1);
         List<Verdict> verdicts = new ArrayList<>(outcome.record().verdicts());
-        verdicts.add(HistoryChecks.linearizable(outcome.history()));
+        verdicts.add(
+                spec.group().protocol().readsMayBeStale()
+                        ? StaleReadsCheck.of(outcome.history(), 0).verdict()
+                        : HistoryChecks.linearizable(outcome.history()));
         return verdicts.stream()
                 .filter(verdict -> verdict.status() != Verdict.Status.HELD)
                 .map(verdict -> "seed " + seed + ": " + verdict)

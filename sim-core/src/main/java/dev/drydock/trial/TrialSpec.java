@@ -121,4 +121,9 @@ public record TrialSpec(
                 .or(() -> cluster.map(ClusterSpec::measure))
                 .orElseThrow();
     }
+
+    /** Returns true if it has a group whose nodes answer reads from their own state. */
+    public boolean readsMayBeStale() {
+        return cluster.isPresent() && cluster.get().group().protocol().readsMayBeStale();
+    }
 }

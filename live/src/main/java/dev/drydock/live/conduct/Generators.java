@@ -2,13 +2,13 @@ package dev.drydock.live.conduct;
 
 import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.plan.StoreLoadPart;
-import dev.drydock.protocol.NodeId;
 import dev.drydock.sim.node.Membership;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -50,7 +50,9 @@ final class Generators {
 
     /** Sends the group's current members to its clients, without waiting for them. */
     void updateMembers(Membership membership) {
-        List<Integer> numbers = membership.known().stream().map(NodeId::number).toList();
+        List<Integer> numbers = Arrays.stream(membership.knownIndices())
+                .mapToObj(index -> index + 1)
+                .toList();
         latest = Map.of("members", numbers, "changing", membership.isChanging());
         storeClients().forEach(name -> processes.beside(() -> sendMembers(name)));
     }

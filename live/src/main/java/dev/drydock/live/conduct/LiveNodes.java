@@ -37,7 +37,7 @@ final class LiveNodes implements NodeMeans {
         this.commands = processes.commands();
         this.log = log;
         this.readCounters = readCounters;
-        this.membership = new Membership(group.members(), group.leastMembers());
+        this.membership = new Membership(group.members(), group.learners(), group.leastMembers());
     }
 
     /** Returns the members as far as the operator knows them. */
@@ -79,6 +79,11 @@ final class LiveNodes implements NodeMeans {
     @Override
     public boolean isMember(NodeId node) {
         return membership.includes(node);
+    }
+
+    @Override
+    public boolean isLearner(NodeId node) {
+        return membership.isLearner(node);
     }
 
     @Override

@@ -59,6 +59,7 @@ public record RunPlan(
      * @param faults of the nodes
      * @param agenda the operator's tasks
      * @param electsFirst true if the load only begins once the nodes have a leader, as it always does with a real system
+     * @param learners nodes besides the members that receive the log
      */
     public record Group(
             List<NodeId> nodes,
@@ -67,7 +68,8 @@ public record RunPlan(
             Function<String, SortedSet<Integer>> named,
             FaultPlan faults,
             Agenda agenda,
-            boolean electsFirst) {
+            boolean electsFirst,
+            List<NodeId> learners) {
         public Group {
             nodes = List.copyOf(nodes);
             members = List.copyOf(members);
@@ -81,7 +83,7 @@ public record RunPlan(
                 Function<String, SortedSet<Integer>> named,
                 FaultPlan faults,
                 Agenda agenda) {
-            this(nodes, members, leastMembers, named, faults, agenda, false);
+            this(nodes, members, leastMembers, named, faults, agenda, false, List.of());
         }
 
         /** Returns the names of the nodes. */

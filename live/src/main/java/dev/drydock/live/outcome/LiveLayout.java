@@ -1,5 +1,6 @@
 package dev.drydock.live.outcome;
 
+import dev.drydock.protocol.NodeId;
 import dev.drydock.record.cause.GroupKind;
 import dev.drydock.record.cause.Term;
 import dev.drydock.record.course.GroupCondition;
@@ -22,8 +23,10 @@ final class LiveLayout implements GroupCondition.Layout {
 
     private final List<String> nodes;
     private final Supplier<List<String>> members;
+    private final List<NodeId> learners;
 
-    LiveLayout(List<String> nodes, Supplier<List<String>> members) {
+    LiveLayout(List<String> nodes, Supplier<List<String>> members, List<NodeId> learners) {
+        this.learners = learners;
         this.nodes = nodes;
         this.members = members;
     }
@@ -41,6 +44,11 @@ final class LiveLayout implements GroupCondition.Layout {
     @Override
     public boolean isMember(int node) {
         return members.get().contains(nodes.get(node));
+    }
+
+    @Override
+    public boolean isLearner(int node) {
+        return learners.contains(new NodeId(node + 1)) && !isMember(node);
     }
 
     @Override

@@ -60,7 +60,7 @@ final class Replay {
                 .map(all -> new OperationStats(data.window(), data.layout().clientPlaces()));
         this.up = new boolean[nodes.size()];
         Optional<TrialData.Patience> patience = data.layout().patience().filter(any -> operations.isPresent());
-        this.layout = new LiveLayout(nodes, () -> members);
+        this.layout = new LiveLayout(nodes, () -> members, data.layout().learners());
         this.condition = new GroupCondition(
                 nodes.size(),
                 leadership,

@@ -104,13 +104,25 @@ public record TrialData(
      * @param closedLoop true if clients wait for an answer before their next operation
      * @param realNodes true if the nodes are those of a real system
      * @param patience needed for the causes of operations
+     * @param learners the nodes that begin without a vote
      */
     public record Layout(
             List<String> clientPlaces,
             List<NodeId> leaders,
             boolean closedLoop,
             boolean realNodes,
-            Optional<Patience> patience) {
+            Optional<Patience> patience,
+            List<NodeId> learners) {
+        /** Creates a layout without learners. */
+        public Layout(
+                List<String> clientPlaces,
+                List<NodeId> leaders,
+                boolean closedLoop,
+                boolean realNodes,
+                Optional<Patience> patience) {
+            this(clientPlaces, leaders, closedLoop, realNodes, patience, List.of());
+        }
+
         /** Creates a layout whose operations get no causes. */
         public Layout(List<String> clientPlaces, List<NodeId> leaders, boolean closedLoop, boolean realNodes) {
             this(clientPlaces, leaders, closedLoop, realNodes, Optional.empty());

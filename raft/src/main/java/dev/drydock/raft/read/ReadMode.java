@@ -7,5 +7,7 @@ public enum ReadMode {
     /**
      * By clocks: for some time after a majority has answered it, no other leader can be elected (dissertation §6.4.1).
      */
-    LEASE
+    LEASE,
+    /** Not at all: any node answers from its own state, which may be out of date. Such reads are not linearizable. */
+    STALE
 }

@@ -2,6 +2,8 @@ package dev.drydock.raft.role;
 
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.RequestId;
+import dev.drydock.protocol.collection.SharedList;
+import dev.drydock.raft.log.LogEntry;
 import dev.drydock.raft.membership.Watch;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ import java.util.Optional;
  * @param declined the nodes that did not take over when asked; they are asked again only if an operator requests it
  * @param lastRemoved the highest message number used for a node that was removed in this term; a node that returns gets
  *     higher numbers, so that its old replies cannot be mistaken for new ones
+ * @param batch the writes that wait for others, and are not in the log yet
  */
 @RecordBuilder
 public record LeaderTasks(
@@ -24,19 +27,27 @@ public record LeaderTasks(
         Optional<Handover> handover,
         List<Watch> watches,
         List<NodeId> declined,
-        long lastRemoved)
+        long lastRemoved,
+        SharedList<LogEntry.CommandEntry> batch)
         implements LeaderTasksBuilder.With {
 
     /** No tasks. */
-    public static final LeaderTasks NONE = new LeaderTasks(Optional.empty(), Optional.empty(), List.of(), List.of(), 0);
+    public static final LeaderTasks NONE =
+            new LeaderTasks(Optional.empty(), Optional.empty(), List.of(), List.of(), 0, SharedList.empty());
 
     /**
      * A requested change of members.
      *
      * @param request the operator's request
      * @param target the requested voters
+     * @param removed the node that the operator removes by name, which may be a learner
      */
-    public record MemberChange(RequestId request, List<NodeId> target) {}
+    public record MemberChange(RequestId request, List<NodeId> target, Optional<NodeId> removed) {
+        /** Whether it is to make a node a voter, keep it one, or remove it by name. */
+        public boolean names(NodeId node) {
+            return target.contains(node) || removed.equals(Optional.of(node));
+        }
+    }
 
     /**
      * A leadership transfer.
@@ -52,9 +63,14 @@ public record LeaderTasks(
         declined = List.copyOf(declined);
     }
 
-    /** Whether there are no tasks. */
+    /** Whether no task waits for other nodes. */
     public boolean isIdle() {
         return watches.isEmpty() && change.isEmpty() && handover.isEmpty();
+    }
+
+    /** Whether the requested change has a node among its voters. */
+    public boolean isToVote(NodeId node) {
+        return change.isPresent() && change.get().target().contains(node);
     }
 
     /** Returns what is tracked about a node, if anything. */

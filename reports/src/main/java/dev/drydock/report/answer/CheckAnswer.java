@@ -40,7 +40,8 @@ final class CheckAnswer {
                 some -> some.size() == run.variants().size() ? "" : " with " + words.of(some);
         for (String check : checks) {
             List<VariantRecord> failed = run.variants().stream()
-                    .filter(variant -> meant(variant, check).anyMatch(Verdict::failedAsExpected))
+                    .filter(variant -> meant(variant, check).anyMatch(Verdict::failedAsExpected)
+                            || (check.equals(Checks.LINEARIZABLE) && Variants.hadStaleReads(variant)))
                     .toList();
             List<VariantRecord> open = run.variants().stream()
                     .filter(variant -> meant(variant, check).findAny().isEmpty()

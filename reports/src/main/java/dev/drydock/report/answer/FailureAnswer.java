@@ -92,6 +92,7 @@ public final class FailureAnswer {
             return "the history is not linearizable";
         }
         return switch (failure.what()) {
+            case Checks.LINEARIZABLE_WRITES -> "the history has a fault that stale reads do not explain";
             case Checks.ECHOED -> "a text did not come back unchanged";
             case Checks.UNIQUE -> "ids were not unique";
             case Checks.CONVERGED -> "the check of convergence failed";

@@ -103,6 +103,18 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
                                 ? ""
                                 : "With " + new SettingWords(run).of(List.of(finding.variant())) + ": ")
                         + verdict(finding).caveat().orElseThrow() + ".");
+            case STALE_READS ->
+                said(
+                        finding,
+                        finding.weight() == 0
+                                ? "reads need not be linearizable, although none was stale"
+                                : "reads are not linearizable"
+                                        + (finding.variants().size() > 1
+                                                        || question.measures()
+                                                                .contains(finding.summary()
+                                                                        .measure())
+                                                ? ""
+                                                : ": " + measured(finding)));
             case NOT_REPEATABLE ->
                 said(finding, "a trial that ran twice had different events, so a seed may not repeat this result");
             case REPEATABLE -> List.of(Words.sentence(verdict(finding).detail()));

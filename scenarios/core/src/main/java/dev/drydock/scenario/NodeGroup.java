@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
  * @param initialLog number of entries in each log at the start; empty for none
  * @param down nodes that are not started
  * @param spares nodes that run but are not initially members
+ * @param learners nodes that receive the log but do not vote
  * @param containers in which the nodes run; empty for nodes that run from the start
  * @param leader the node, or the place of nodes, that is to lead; empty to leave it to chance
  */
@@ -27,6 +28,7 @@ public record NodeGroup(
         List<Integer> initialLog,
         List<NodeId> down,
         List<NodeId> spares,
+        List<NodeId> learners,
         Optional<ContainerNodes> containers,
         Optional<String> leader) {
     public NodeGroup {
@@ -35,6 +37,7 @@ public record NodeGroup(
         initialLog = List.copyOf(initialLog);
         down = List.copyOf(down);
         spares = List.copyOf(spares);
+        learners = learners.stream().distinct().toList();
     }
 
     /** The protocol; the first if there are several. */
@@ -53,8 +56,8 @@ public record NodeGroup(
                 .toList();
     }
 
-    /** Returns true if a node is neither down nor a spare. */
+    /** Returns true if a node runs and votes from the start. */
     public boolean startsAsMember(NodeId node) {
-        return !down.contains(node) && !spares.contains(node);
+        return !down.contains(node) && !spares.contains(node) && !learners.contains(node);
     }
 }

@@ -17,7 +17,15 @@ import java.util.TreeMap;
 public final class RegistryGroup {
     private static final String RAFT = "raft";
     private static final NodeGroup THREE = new NodeGroup(
-            List.of(RAFT), 3, List.of(), List.of(), List.of(), List.of(), Optional.empty(), Optional.empty());
+            List.of(RAFT),
+            3,
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty());
 
     private RegistryGroup() {}
 

@@ -272,8 +272,9 @@ public record Scenario(
     private ClusterSpec cluster(NodeGroup group, Nodes nodes, Protocols protocols, MeasureSpec measures) {
         GroupSpec members = new GroupSpec(
                 protocol(
-                        protocols.inScenarios().get(group.protocol()),
-                        nodes.options().get(group.protocol())),
+                                protocols.inScenarios().get(group.protocol()),
+                                nodes.options().get(group.protocol()))
+                        .withLearners(group.learners()),
                 group.places().isEmpty()
                         ? Collections.nCopies(group.count(), new Place("here", "", ""))
                         : group.places(),

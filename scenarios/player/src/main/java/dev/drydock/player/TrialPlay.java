@@ -172,7 +172,10 @@ final class TrialPlay implements Play {
                 recordFrom(recordedFrom);
             } else if (end.isPresent()) {
                 outcome = end.get();
-                WrongAnswer.mark(course.tape(), outcome.history());
+                WrongAnswer.mark(
+                        course.tape(),
+                        outcome.history(),
+                        group != null && group.protocol().readsMayBeStale());
                 markFailedChecks();
             } else if (sliceIsOver.getAsBoolean()) {
                 return true;

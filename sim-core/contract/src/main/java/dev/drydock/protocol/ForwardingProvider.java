@@ -90,6 +90,16 @@ public abstract class ForwardingProvider<S, M extends Message, O extends Record>
     }
 
     @Override
+    public List<NodeId> learners(O options) {
+        return provider.learners(options);
+    }
+
+    @Override
+    public O withLearners(O options, List<NodeId> learners) {
+        return provider.withLearners(options, learners);
+    }
+
+    @Override
     public Duration clockErrorBound(O options) {
         return provider.clockErrorBound(options);
     }

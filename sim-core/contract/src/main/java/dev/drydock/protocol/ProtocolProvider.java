@@ -89,6 +89,24 @@ public interface ProtocolProvider<S, M extends Message, O extends Record> {
         return false;
     }
 
+    /** Returns the nodes that these options make learners: they receive the log, but do not vote. In ascending order. */
+    default List<NodeId> learners(O options) {
+        return List.of();
+    }
+
+    /**
+     * Returns these options with other {@link #learners}. Such a node is a learner whether or not {@link Start#members}
+     * lists it.
+     *
+     * @throws IllegalArgumentException if the protocol has no learners; the message is shown to the user
+     */
+    default O withLearners(O options, List<NodeId> learners) {
+        if (learners.isEmpty()) {
+            return options;
+        }
+        throw new IllegalArgumentException("the protocol " + name() + " has no learners: remove learners, or use raft");
+    }
+
     /**
      * Returns how far a node's clock may fall behind the others without harm, for a protocol whose safety rests on clocks.
      * Searches let clocks err by this much.

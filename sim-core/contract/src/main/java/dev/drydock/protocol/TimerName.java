@@ -8,4 +8,9 @@ public interface TimerName {
 
     /** Returns the name shown in traces. */
     String name();
+
+    /** Returns false if this timer is exact even at a node whose timers count {@linkplain ProtocolProvider#tick ticks}. */
+    default boolean countsTicks() {
+        return true;
+    }
 }

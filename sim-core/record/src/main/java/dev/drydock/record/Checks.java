@@ -24,8 +24,12 @@ public final class Checks {
     /** Of transactions: the history does not contradict the level of consistency. */
     public static final String CONSISTENT = "consistent";
 
-    /** The checks of what clients were answered. Each kind of workload has one of them. */
-    public static final List<String> OF_ANSWERS = List.of(LINEARIZABLE, ECHOED, UNIQUE, CONVERGED, LOGGED, CONSISTENT);
+    /** In place of {@link #LINEARIZABLE} if reads may be stale: all other operations are, and reads return written values. */
+    public static final String LINEARIZABLE_WRITES = "linearizable writes";
+
+    /** The checks of what clients were answered. A trial has one of them. */
+    public static final List<String> OF_ANSWERS =
+            List.of(LINEARIZABLE, LINEARIZABLE_WRITES, ECHOED, UNIQUE, CONVERGED, LOGGED, CONSISTENT);
 
     /** The law that every request ends in exactly one way. */
     public static final String ACCOUNTED = "accounted";
@@ -48,6 +52,7 @@ public final class Checks {
 
     private static final List<String> NO_INVARIANTS = List.of(
             LINEARIZABLE,
+            LINEARIZABLE_WRITES,
             PROGRESS,
             COMPLETE,
             ECHOED,

@@ -1,6 +1,7 @@
 package dev.drydock.record;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Checks a history piece by piece while it grows, so that nothing has to keep all of it. */
@@ -19,4 +20,7 @@ public interface RunningCheck {
 
     /** Returns the operations that show a violation; empty if none was found. */
     Optional<Conflict> conflict();
+
+    /** Adds the measures that it has taken of the history, after the last piece. */
+    default void measure(Map<String, Double> measures) {}
 }

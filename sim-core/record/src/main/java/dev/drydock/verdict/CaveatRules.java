@@ -12,6 +12,7 @@ import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.cause.CauseTrait;
 import dev.drydock.record.course.QueueMeasures;
+import dev.drydock.record.course.Staleness;
 import dev.drydock.verdict.Finding.Kind;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,7 @@ record CaveatRules(Question question, VariantRecord variant) {
             CaveatRules::losses,
             CaveatRules::waitInBalancer,
             CaveatRules::checks,
+            CaveatRules::staleReads,
             CaveatRules::warmup,
             CaveatRules::percentiles,
             CaveatRules::slowOperations,
@@ -145,6 +147,15 @@ record CaveatRules(Question question, VariantRecord variant) {
                                 verdict.status() == Verdict.Status.HELD ? Kind.REPEATABLE : Kind.NOT_REPEATABLE,
                                 verdict.name()))
                         : verdict.caveat().map(any -> found(Kind.WEAK_PASS, verdict.name())).stream());
+    }
+
+    private Stream<Finding> staleReads() {
+        return Variants.summary(variant, Staleness.STALE_READS)
+                .filter(any ->
+                        Variants.verdict(variant, Checks.LINEARIZABLE_WRITES).isPresent())
+                .map(any -> Finding.of(
+                        Kind.STALE_READS, Staleness.STALE_READS, variant, Variants.hadStaleReads(variant) ? 1 : 0))
+                .stream();
     }
 
     /** Finds expectations that were neither met nor broken, and the duration that would decide them. */

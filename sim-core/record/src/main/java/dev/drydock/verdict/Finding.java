@@ -64,6 +64,8 @@ public record Finding(
         SHORT_TRIALS(Role.OVERTURNS),
         /** A check held, but on weak evidence. */
         WEAK_PASS(Role.OVERTURNS),
+        /** Reads were not checked for linearizability; the weight is 1 if some were stale, and otherwise 0. */
+        STALE_READS(Role.OVERTURNS),
         /** Disks lied, but lost no write. */
         UNTESTED_LIES(Role.OVERTURNS),
         NOT_REPEATABLE(Role.OVERTURNS),

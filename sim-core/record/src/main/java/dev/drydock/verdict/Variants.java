@@ -11,6 +11,7 @@ import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.QueueMeasures;
+import dev.drydock.record.course.Staleness;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +33,9 @@ public final class Variants {
         return run.variants().stream()
                 .flatMap(variant -> variant.verdicts().stream())
                 .map(Verdict::name)
-                .filter(name -> Checks.OF_ANSWERS.contains(name) && !name.equals(Checks.LINEARIZABLE))
+                .filter(name -> Checks.OF_ANSWERS.contains(name)
+                        && !name.equals(Checks.LINEARIZABLE)
+                        && !name.equals(Checks.LINEARIZABLE_WRITES))
                 .distinct()
                 .toList();
     }
@@ -190,5 +193,13 @@ public final class Variants {
         return changed(from, to).stream()
                 .map(key -> key.substring(key.lastIndexOf('.') + 1))
                 .toList();
+    }
+
+    /** Returns true if reads were allowed to be stale, and some were. */
+    public static boolean hadStaleReads(VariantRecord variant) {
+        return verdict(variant, Checks.LINEARIZABLE_WRITES).isPresent()
+                && summary(variant, Staleness.STALE_READS)
+                        .filter(share -> share.max() > 0)
+                        .isPresent();
     }
 }

@@ -45,7 +45,7 @@ record LawsText(Subject<?, ?, ?> subject, List<Verdict> laws) {
             parts.add("writes");
             others.removeAll(Group.LOG_LAWS);
         }
-        if (others.remove(ClientLaws.READS)) {
+        if (others.remove(ClientLaws.READS) || others.remove(ClientLaws.WRITTEN)) {
             parts.add("reads");
         }
         boolean isOne = parts.isEmpty() && others.size() == 1;

@@ -2,6 +2,7 @@ package dev.drydock.cli.explore;
 
 import dev.drydock.check.explore.Sampling;
 import dev.drydock.check.explore.Widening;
+import dev.drydock.check.schedule.ClientLaws;
 import dev.drydock.check.schedule.Failure;
 import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.guided.Limits;
@@ -15,6 +16,7 @@ import dev.drydock.scenario.failure.StoryGroups;
 import dev.drydock.scenario.failure.Telling;
 import dev.drydock.sim.cluster.ProtocolSpec;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -51,9 +53,14 @@ record Subject<S, M extends Message, O extends Record>(
 
     /** Returns the laws that do not apply to the protocol, with the reason; empty if all do. */
     List<String> lawsLeftOut() {
-        return !hasClients() || spec.provider().replicatesLog()
-                ? List.of()
-                : List.of(String.join(" and ", Group.LOG_LAWS) + " (the protocol is no log: replicatesLog() is false)");
+        List<String> laws = new ArrayList<>();
+        if (hasClients() && !spec.provider().replicatesLog()) {
+            laws.add(String.join(" and ", Group.LOG_LAWS) + " (the protocol is no log: replicatesLog() is false)");
+        }
+        if (spec.readsMayBeStale()) {
+            laws.add(ClientLaws.READS + " (reads may be stale)");
+        }
+        return laws;
     }
 
     /** Returns the script of a failure. Below each command is what it does, which the player leaves out. */

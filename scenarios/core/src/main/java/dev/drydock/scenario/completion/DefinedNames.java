@@ -86,7 +86,7 @@ final class DefinedNames {
                 root.under("queues").keys();
             case "place" -> places();
             case "leader" -> nodesAndPlaces();
-            case "down", "spares" -> nodes();
+            case "down", "spares", "learners" -> nodes();
             case "containers", "on", "update", "scale", "rollback" ->
                 root.under("nodes", "containers").keys();
             case "drain", "activate", "upgrade" -> machines();

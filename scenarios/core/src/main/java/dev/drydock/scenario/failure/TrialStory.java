@@ -69,7 +69,7 @@ final class TrialStory {
     TrialStory(TrialSpec spec, long seed, String name, BooleanSupplier stop) {
         this.stop = stop;
         this.group = spec.cluster().orElseThrow().group();
-        this.members = group.members().size();
+        this.members = group.replicas().size();
         this.spares = group.spares().size();
         this.trial = new RecordedTrial(spec, seed, stop);
         this.fitsRandomScripts = spec.cluster().orElseThrow().faults().stream()

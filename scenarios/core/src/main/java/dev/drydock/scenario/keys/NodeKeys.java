@@ -4,6 +4,7 @@ import static dev.drydock.scenario.form.Forms.count;
 
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.ProtocolProvider;
+import dev.drydock.raft.RaftOptions;
 import dev.drydock.scenario.Deployed;
 import dev.drydock.scenario.NodeGroup;
 import dev.drydock.scenario.Nodes;
@@ -16,6 +17,7 @@ import dev.drydock.scenario.form.OneOrMoreForm;
 import dev.drydock.scenario.form.RecordForm;
 import dev.drydock.scenario.text.YamlValue;
 import dev.drydock.sim.cluster.ContainerNodes;
+import dev.drydock.sim.cluster.GroupSpec;
 import dev.drydock.sim.disk.DiskSpec;
 import dev.drydock.sim.network.Place;
 import dev.drydock.sim.node.ClockSpec;
@@ -60,7 +62,7 @@ final class NodeKeys {
             if (protocols.byName().containsKey(name)) {
                 form.key(
                         name,
-                        OptionKeys.of(provider),
+                        optionsOf(provider),
                         provider.defaults(),
                         about,
                         nodes -> nodes.options().get(name));
@@ -68,7 +70,7 @@ final class NodeKeys {
                 // An unused example stays out of resolved scenarios, which must also load with a plug-in of its name.
                 form.optional(
                         name,
-                        OptionKeys.of(provider),
+                        optionsOf(provider),
                         about,
                         "{}",
                         nodes -> Optional.ofNullable(nodes.options().get(name)));
@@ -178,6 +180,12 @@ final class NodeKeys {
                         List.of(),
                         "Nodes that run but are not members at first, for an operator to add.",
                         NodeGroup::spares)
+                .key(
+                        "learners",
+                        new ListForm<>(NameForms.NODE, true),
+                        List.of(),
+                        "Nodes that receive the log and can serve reads, but neither vote nor lead until an operator adds them.",
+                        NodeGroup::learners)
                 .optional(
                         "containers",
                         Forms.TEXT,
@@ -192,7 +200,29 @@ final class NodeKeys {
                         "Where the disk of a node in a container is: local, on the machine, where it stays; or network,"
                                 + " where it moves with the container.",
                         group -> group.containers().map(ContainerNodes::volume).orElse(ContainerNodes.Volume.LOCAL))
-                .build(NodeKeys::group);
+                .build(NodeKeys::group)
+                .recognising(NodeKeys::otherMembers);
+    }
+
+    private static Optional<String> otherMembers(String key) {
+        return switch (key) {
+            case "witnesses", "witness", "arbiters" ->
+                Optional.of(
+                        "witnesses, which vote but store no data, are not supported; remove the key to make them full voters");
+            case "observers", "nonVoters" ->
+                Optional.of("unknown key; nodes without a vote are called 'learners' here");
+            default -> Optional.empty();
+        };
+    }
+
+    /** Returns the form of a protocol's options. A scenario names Raft's learners with its other nodes. */
+    private static RecordForm<Record> optionsOf(ProtocolProvider<?, ?, ?> provider) {
+        RecordForm<Record> all = OptionKeys.of(provider);
+        return provider.defaults() instanceof RaftOptions
+                ? all.without("learners")
+                        .recognising(key -> Optional.of("unknown key; it belongs under 'nodes.group'")
+                                .filter(any -> key.equals("learners")))
+                : all;
     }
 
     private static NodeGroup group(MapOf map) {
@@ -212,10 +242,8 @@ final class NodeKeys {
                     "initialLog must have one number for each of the " + count + " nodes, not " + logs.size());
         }
         List<NodeId> spares = map.the("spares");
-        if (spares.stream().distinct().count() == count) {
-            throw new IllegalArgumentException(
-                    "not every node can be a spare: a group needs at least one initial member");
-        }
+        List<NodeId> learners = map.the("learners");
+        GroupSpec.requireVoter(count, spares, learners);
         Optional<String> workload = map.maybe("containers");
         ContainerNodes.Volume volume = map.the("volume");
         if (workload.isEmpty() && volume != ContainerNodes.Volume.LOCAL) {
@@ -228,6 +256,7 @@ final class NodeKeys {
                 logs,
                 map.the("down"),
                 spares,
+                learners,
                 workload.map(name -> new ContainerNodes(name, volume)),
                 map.maybe("leader"));
     }

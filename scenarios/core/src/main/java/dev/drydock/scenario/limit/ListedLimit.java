@@ -151,6 +151,12 @@ public record ListedLimit(Topic topic, String text) {
                     "etcd keeps a drawn timeout until its term or role changes; the model draws at every silence. This only shows if one leader falls silent repeatedly."),
             new ListedLimit(
                     GROUPS,
+                    "There are no witnesses, which vote but store no data. Only Raft has learners, and an operator cannot make a node one."),
+            new ListedLimit(
+                    GROUPS,
+                    "A restarted Raft node knows only its snapshot until it hears from a leader. Its stale reads are older than in a store that saves its commit index."),
+            new ListedLimit(
+                    GROUPS,
                     "etcd shortens its first timeout after a start, and counts no ticks while it is paused; the model does neither."),
             new ListedLimit(
                     GROUPS,

@@ -40,6 +40,9 @@ final class LeaderCheck {
         return group.startsAsMember(first)
                 ? Optional.empty()
                 : Optional.of("must be a member that runs from the start, but " + first + " is "
-                        + (group.down().contains(first) ? "down" : "a spare") + "; name another node");
+                        + (group.down().contains(first)
+                                ? "down"
+                                : group.learners().contains(first) ? "a learner" : "a spare")
+                        + "; name another node");
     }
 }

@@ -41,12 +41,19 @@ final class References {
                 .map(Integer::parseInt)
                 .orElse(stand.isEmpty() ? USUAL_COUNT : stand.size()));
         regions = regions(document.root().under("network"));
-        nodesAreClear = group.isPresent()
-                && group.get().entries().keySet().stream()
-                        .allMatch(
-                                List.of("protocol", "count", "place", "leader", "initialLog", "down", "spares")
-                                        ::contains)
-                && !document.isWrongAt("nodes.group", List.of("count", "place"));
+        nodesAreClear =
+                group.isPresent()
+                        && group.get().entries().keySet().stream()
+                                .allMatch(List.of(
+                                        "protocol",
+                                        "count",
+                                        "place",
+                                        "leader",
+                                        "initialLog",
+                                        "down",
+                                        "spares",
+                                        "learners")::contains)
+                        && !document.isWrongAt("nodes.group", List.of("count", "place"));
     }
 
     /** Notes an error for every name that does not exist. */

@@ -298,6 +298,11 @@ public final class ScenarioLoader {
         scenario.workload()
                 .flatMap(load -> load.whyNotFor(protocols.inScenarios().get(group.protocol())))
                 .ifPresent(why -> document.at("workload.kind").mistake(why));
+        try {
+            ProtocolSpec.of(protocols.inScenarios().get(group.protocol())).withLearners(group.learners());
+        } catch (IllegalArgumentException e) {
+            document.at("nodes.group.learners").mistake(String.valueOf(e.getMessage()));
+        }
         ProtocolSpec.whyUnadministrable(protocols.inScenarios().get(group.protocol()))
                 .ifPresent(why -> {
                     if (!scenario.operator().isEmpty()) {

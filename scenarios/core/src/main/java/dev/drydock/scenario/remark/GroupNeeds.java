@@ -5,7 +5,9 @@ import dev.drydock.paxos.multi.MultiPaxosOptions;
 import dev.drydock.raft.RaftOptions;
 import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.fault.Fault;
+import dev.drydock.sim.workload.Contact;
 import java.util.List;
+import java.util.Optional;
 
 /** What the keys of a consensus group and its clients need. */
 final class GroupNeeds implements RemarkRule {
@@ -14,6 +16,16 @@ final class GroupNeeds implements RemarkRule {
                     "nodes.raft.followerReads",
                     view -> cluster(view).workload().isPresent() || isUsedByOthers(view),
                     "there are no clients that read",
+                    "add a workload"),
+            Need.of(
+                    "nodes.raft.followerReads",
+                    view -> !view.trial().readsMayBeStale(),
+                    "with stale reads, followers answer without asking the leader",
+                    "choose other reads"),
+            Need.of(
+                    "nodes.raft.batchDelay",
+                    view -> cluster(view).workload().isPresent() || isUsedByOthers(view),
+                    "there are no clients that write",
                     "add a workload"),
             Need.of(
                     "nodes.raft.preVote",
@@ -121,6 +133,11 @@ final class GroupNeeds implements RemarkRule {
             NEEDS.forEach(need -> need.check(view, "", view));
             requirePreferredLeaders(view, cluster(view));
             requireHonestDisks(view, cluster(view));
+            if (view.trial().readsMayBeStale() && isUsedByOthers(view)) {
+                view.refuse(
+                        localReads(view).orElseThrow(),
+                        "stale reads need a group that is neither a registry nor an orchestrator's store; remove the key");
+            }
             if (cluster(view).group().protocol().options() instanceof RaftOptions raft) {
                 remarkOnUpperEnd(view, raft);
             }
@@ -166,6 +183,44 @@ final class GroupNeeds implements RemarkRule {
                 .toList();
     }
 
+    /** Finds keys that let followers answer reads, if no variant with them has a client that asks one. */
+    static List<Remark> unaskedFollowers(List<VariantView> views) {
+        List<VariantView> offering = views.stream()
+                .filter(view -> localReads(view).filter(view::isSet).isPresent())
+                .toList();
+        return offering.stream().allMatch(GroupNeeds::readsOnlyAtLeader)
+                ? offering.stream()
+                        .flatMap(view -> localReads(view).stream())
+                        .distinct()
+                        .map(key -> new Remark(
+                                key,
+                                "lets followers answer reads, but no client asks one while it knows the leader",
+                                "set workload.clients.reads to nearest"))
+                        .toList()
+                : List.of();
+    }
+
+    /** Returns the key that lets followers answer reads; empty if they do not. */
+    private static Optional<String> localReads(VariantView view) {
+        return view.trial()
+                .cluster()
+                .map(cluster -> cluster.group().protocol())
+                .flatMap(protocol -> protocol.readsMayBeStale()
+                        ? Optional.of("nodes." + protocol.provider().name() + ".reads")
+                        : Optional.of("nodes.raft.followerReads")
+                                .filter(any -> protocol.options() instanceof RaftOptions raft && raft.followerReads()));
+    }
+
+    private static boolean readsOnlyAtLeader(VariantView view) {
+        boolean anywhere = cluster(view).group().protocol().provider().servesAnywhere();
+        return !isUsedByOthers(view)
+                && cluster(view)
+                        .workload()
+                        .filter(load -> !load.stays() && load.requests().isEmpty())
+                        .flatMap(load -> load.clients().resolved(anywhere).reads())
+                        .equals(Optional.of(Contact.LEADER));
+    }
+
     private static void requirePreferredLeaders(VariantView view, ClusterSpec cluster) {
         if (!(cluster.group().protocol().options() instanceof RaftOptions raft)) {
             return;
@@ -177,6 +232,12 @@ final class GroupNeeds implements RemarkRule {
                 view.refuse(
                         "nodes.raft.preferredLeaders",
                         "there is no node " + name + "; the nodes are n1 to " + nodes.getLast());
+            } else if (cluster.operator().isEmpty()
+                    && List.of(raft.learners().split(",", -1)).contains(name)
+                    && !name.isEmpty()) {
+                view.refuse(
+                        "nodes.raft.preferredLeaders",
+                        "must name voters, but " + name + " is a learner; name another node");
             }
         }
     }

@@ -180,6 +180,7 @@ public final class Remarks {
                                         .noneMatch(other -> remark.key().endsWith(other.key())))
                                 .forEach(all::add));
         GroupNeeds.leaderless(earlier).forEach(remark -> unclear.add(remark, SomeVariants.NAMED));
+        all.addAll(GroupNeeds.unaskedFollowers(earlier));
         all.addAll(unclear.remarks(variants));
         all.addAll(weights.remarks());
         all.addAll(overloads.remarks());

@@ -1,11 +1,13 @@
 package dev.drydock.scenario.run;
 
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Checks;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.Verdict.Status;
 import dev.drydock.scenario.Expect;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -35,6 +37,26 @@ final class Judgement {
                         throw new IllegalArgumentException("still has a condition: " + with.text());
                 })
                 .toList();
+    }
+
+    /**
+     * Returns the verdicts that expectations are about. If reads may be stale, no trial has checked that all of its history is
+     * linearizable, so that never holds; a stale read refutes it.
+     *
+     * @param staleTrials number of trials with a stale read
+     */
+    static List<Verdict> withLinearizable(List<Verdict> verdicts, int staleTrials, int trials) {
+        List<Verdict> all = new ArrayList<>(verdicts);
+        if (!meant(Checks.LINEARIZABLE_WRITES, verdicts).isEmpty()) {
+            all.add(
+                    staleTrials > 0
+                            ? Verdict.broken(
+                                    Checks.LINEARIZABLE,
+                                    staleTrials + " of " + CountText.of(trials, "trial") + ", by stale reads")
+                            : Verdict.notChecked(
+                                    Checks.LINEARIZABLE, "reads may be stale, so only writes were checked"));
+        }
+        return all;
     }
 
     /** Returns the verdicts of a run, in which expected failures count as held. */

@@ -45,8 +45,8 @@ public final class ReplayedTrial {
             Consumer<TraceEvent> trace,
             BooleanSupplier unwanted,
             boolean wholeHistory) {
-        TrialRun run = TrialChecks.limited(Trials.of(spec, seed, trace), wholeHistory ? Integer.MAX_VALUE : 0);
-        CheckedTrial trial = TrialChecks.of(run.run(seed, number, unwanted));
+        TrialRun run = TrialChecks.limited(Trials.of(spec, seed, trace), spec, wholeHistory ? Integer.MAX_VALUE : 0);
+        CheckedTrial trial = TrialChecks.of(TrialChecks.withStaleReads(run.run(seed, number, unwanted), spec));
         return new TrialOutcome(trial.record(), trial.history(), trial.latencies());
     }
 }

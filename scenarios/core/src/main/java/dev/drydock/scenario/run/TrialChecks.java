@@ -2,12 +2,15 @@ package dev.drydock.scenario.run;
 
 import dev.drydock.check.cause.HistoryResult;
 import dev.drydock.check.running.RunningLinearizability;
+import dev.drydock.check.running.StaleReadsCheck;
 import dev.drydock.record.CheckedTrial;
 import dev.drydock.record.Checks;
 import dev.drydock.record.History;
 import dev.drydock.record.MeasureProvider;
+import dev.drydock.record.RunningCheck;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.TrialRecord;
+import dev.drydock.record.TrialRecordBuilder;
 import dev.drydock.record.Verdict;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.sim.measure.HistoryLimit;
@@ -19,6 +22,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Checks the histories of trials: that of a short one when it has ended, that of a long one while it runs. */
 final class TrialChecks {
@@ -41,7 +46,8 @@ final class TrialChecks {
      */
     static TrialRun prepare(TrialSpec spec, long seed, boolean written, List<MeasureProvider> measures) {
         boolean read = measures.stream().anyMatch(MeasureProvider::readsHistory);
-        return limited(Trials.of(spec, seed, null), read ? Integer.MAX_VALUE : written ? MOST_WRITTEN : MOST_KEPT);
+        return limited(
+                Trials.of(spec, seed, null), spec, read ? Integer.MAX_VALUE : written ? MOST_WRITTEN : MOST_KEPT);
     }
 
     /**
@@ -49,9 +55,12 @@ final class TrialChecks {
      *
      * @param whole the most operations of a history that it keeps whole
      */
-    static TrialRun limited(TrialRun run, int whole) {
+    static TrialRun limited(TrialRun run, TrialSpec spec, int whole) {
         for (Part part : run.parts()) {
-            part.limit(new HistoryLimit(MOST_KEPT, PIECE, new RunningLinearizability(), whole));
+            RunningCheck check = spec.readsMayBeStale()
+                    ? new StaleReadsCheck(spec.measure().warmupNanos())
+                    : new RunningLinearizability();
+            part.limit(new HistoryLimit(MOST_KEPT, PIECE, check, whole));
         }
         return run;
     }
@@ -84,7 +93,8 @@ final class TrialChecks {
      * @param variant from 0
      */
     static CheckedTrial kept(TrialOutcome outcome, TrialSpec spec, int variant, int number, Protocols protocols) {
-        CheckedTrial trial = of(ProvidedMeasures.added(outcome, spec.measure(), protocols.measureProviders()));
+        CheckedTrial trial =
+                of(ProvidedMeasures.added(withStaleReads(outcome, spec), spec.measure(), protocols.measureProviders()));
         CheckedTrial slim = hasHistory(variant, number) ? trial : trial.withoutHistory();
         return number <= KeptTrials.MOST || trial.hasFailedCheck() ? slim : slim.withoutCourse();
     }
@@ -94,7 +104,27 @@ final class TrialChecks {
         return variant == 0 && number == 1;
     }
 
-    /** Checks the history of a trial, if it has clients and was not checked while it ran. */
+    /** Checks and measures a history whose reads may be stale, unless that was done while the trial ran. */
+    static TrialOutcome withStaleReads(TrialOutcome outcome, TrialSpec spec) {
+        if (!spec.readsMayBeStale() || outcome.history().operations().isEmpty() || isChecked(outcome)) {
+            return outcome;
+        }
+        StaleReadsCheck check =
+                StaleReadsCheck.of(outcome.history(), spec.measure().warmupNanos());
+        SortedMap<String, Double> measures = new TreeMap<>(outcome.record().measures());
+        check.measure(measures);
+        List<Verdict> verdicts = new ArrayList<>(outcome.record().verdicts());
+        verdicts.add(check.verdict());
+        return outcome.with(
+                TrialRecordBuilder.builder(outcome.record())
+                        .measures(measures)
+                        .verdicts(verdicts)
+                        .conflict(check.conflict().orElse(null))
+                        .build(),
+                outcome.history());
+    }
+
+    /** Checks the history of a trial, if it has clients and has not been checked. */
     static CheckedTrial of(TrialOutcome outcome) {
         TrialRecord record = outcome.record();
         if (!outcome.history().operations().isEmpty() && !isChecked(outcome)) {
@@ -108,7 +138,6 @@ final class TrialChecks {
     }
 
     private static boolean isChecked(TrialOutcome outcome) {
-        return outcome.record().verdicts().stream()
-                .anyMatch(verdict -> verdict.name().equals(Checks.LINEARIZABLE));
+        return outcome.record().verdicts().stream().anyMatch(verdict -> Checks.OF_ANSWERS.contains(verdict.name()));
     }
 }

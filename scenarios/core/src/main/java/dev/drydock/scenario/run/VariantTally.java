@@ -9,6 +9,7 @@ import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.course.Staleness;
 import dev.drydock.record.files.Digest;
 import dev.drydock.scenario.EntryMeasures;
 import dev.drydock.scenario.Expect;
@@ -42,6 +43,7 @@ final class VariantTally {
     private final List<TrialRecord> kept = new ArrayList<>();
     private History firstHistory = new History(List.of());
     private int brokenKept;
+    private int staleTrials;
     private int trials;
     private long events;
     private long simulatedNanos;
@@ -86,6 +88,7 @@ final class VariantTally {
         bounds.add(trial);
         trial.latencies().forEach((kind, histogram) -> latencies.merge(kind, histogram, VariantTally::sum));
         verdicts.add(record);
+        staleTrials += record.measures().getOrDefault(Staleness.STALE_READS, 0.0) > 0 ? 1 : 0;
         causes.add(record);
         if (trials == 1) {
             firstHistory = trial.history();
@@ -162,7 +165,7 @@ final class VariantTally {
                         : Judgement.of(
                                 expects,
                                 new BoundWords(judge(), variant.scenario().services()),
-                                all,
+                                Judgement.withLinearizable(all, staleTrials, trials),
                                 trials),
                 kept,
                 latencies,

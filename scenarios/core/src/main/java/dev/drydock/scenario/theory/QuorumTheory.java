@@ -60,8 +60,9 @@ final class QuorumTheory {
                 || !scenario.network().equals(NetworkSpec.of(anywhere))) {
             return Optional.empty();
         }
+        NodeGroup group = nodes.group().orElseThrow();
         return Optional.of(latency.mean()
-                        * (2 + majority(nodes.group().orElseThrow().count())))
+                        * (2 + majority(group.count() - group.learners().size())))
                 .filter(nanos -> nanos / 1e9 * arrivals.perSecond() <= LIGHT_LOAD)
                 .filter(nanos -> 10 * nanos < workload.timeoutNanos());
     }

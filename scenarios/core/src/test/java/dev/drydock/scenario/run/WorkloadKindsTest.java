@@ -183,8 +183,8 @@ class WorkloadKindsTest {
     @Test
     void aLongHistoryIsCheckedWholeAndKeepsItsFinalReads() {
         TrialSpec spec = spec("kind: broadcast", "no-retries", PARTITION);
-        CheckedTrial cut =
-                TrialChecks.of(TrialChecks.limited(Trials.of(spec, 1, null), 3).run(1, 1, () -> false));
+        CheckedTrial cut = TrialChecks.of(
+                TrialChecks.limited(Trials.of(spec, 1, null), spec, 3).run(1, 1, () -> false));
 
         assertThat(cut.record()).isEqualTo(Trials.run(spec, 1, 1).record());
         assertThat(cut.history().exchanges()).hasSize(3 + 4);

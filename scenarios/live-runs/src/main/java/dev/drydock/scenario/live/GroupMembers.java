@@ -96,7 +96,8 @@ final class GroupMembers {
                 new FaultPlan(spec.faults(), spec.measure().durationNanos(), streams::stream),
                 new Agenda(spec.operator(), spec.measure().durationNanos(), streams::stream),
                 spec.measure().startsRunning()
-                        && !spec.group().protocol().provider().servesAnywhere());
+                        && !spec.group().protocol().provider().servesAnywhere(),
+                spec.group().protocol().learners());
     }
 
     /** Names of the initial members. */

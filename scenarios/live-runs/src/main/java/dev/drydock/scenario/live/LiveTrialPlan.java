@@ -69,6 +69,10 @@ final class LiveTrialPlan {
                 throw new InputException(why);
             });
         }
+        if (options.proof() && spec.readsMayBeStale()) {
+            throw new InputException(
+                    "--proof needs linearizable reads, because a stale one cannot show that a write was lost: remove --proof, or choose other reads");
+        }
         this.containers = spec.deployment().map(deployment -> new ContainerMembers(spec, seed, options));
         RandomStream random = new RandomStream(seed);
         this.group =
@@ -286,7 +290,8 @@ final class LiveTrialPlan {
                                         .map(load -> new TrialData.Patience(
                                                 load.timeoutNanos(),
                                                 load.giveUpNanos(),
-                                                cluster.group().protocol().tuning()))))
+                                                cluster.group().protocol().tuning())),
+                                cluster.group().protocol().learners()))
                         .orElse(TrialData.Layout.NONE),
                 collected.tenants());
     }

@@ -4,6 +4,7 @@ import dev.drydock.live.conduct.Member;
 import dev.drydock.live.fleet.ProcessAddress;
 import dev.drydock.live.plan.SystemPart;
 import dev.drydock.protocol.InputException;
+import dev.drydock.raft.RaftOptions;
 import dev.drydock.report.wording.Words;
 import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.fault.Fault;
@@ -50,6 +51,12 @@ record RealNodes(String system, boolean linked, String linkRemedy) {
                 !cluster.operator().isEmpty() || !cluster.group().spares().isEmpty(),
                 "changes of members",
                 "remove operator and nodes.group.spares");
+        refuseIf(!cluster.group().protocol().learners().isEmpty(), "learners", "remove nodes.group.learners");
+        refuseIf(
+                cluster.group().protocol().options() instanceof RaftOptions raft
+                        && !raft.batchDelay().isZero(),
+                "a wait for batches",
+                "remove nodes.raft.batchDelay");
         refuseIf(!cluster.group().initialLog().isEmpty(), "initial logs", "remove nodes.group.initialLog");
         refuseIf(!cluster.clock().equals(ClockSpec.TRUE), "wrong clocks", "remove nodes.clock");
         NetworkSpec network = cluster.network();

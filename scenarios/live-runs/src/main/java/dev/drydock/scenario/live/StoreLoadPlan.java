@@ -73,7 +73,7 @@ final class StoreLoadPlan {
                 until,
                 workload.valueBytes(),
                 nodes,
-                spec.group().members().stream().map(NodeId::number).toList(),
+                spec.group().replicas().stream().map(NodeId::number).toList(),
                 sites(),
                 contact(),
                 new StoreLoadPart.Patience(workload.timeoutNanos(), workload.giveUpNanos(), PROOF_NANOS),

@@ -53,6 +53,10 @@ final class StoreMembers {
                 !cluster.group().leaders().isEmpty() || !raft.preferredLeaders().isBlank(),
                 "a chosen leader",
                 "remove nodes.group.leader and nodes.raft.preferredLeaders");
+        real.refuseIf(
+                cluster.group().protocol().readsMayBeStale() && !system.readsLocally(plan),
+                "nodes.raft.reads: stale alone",
+                "add --system-option reads=" + system.options().get("reads").getLast() + ", or remove the key");
         real.refuseIf(options.trace(), "a trace of messages", "remove --trace");
     }
 

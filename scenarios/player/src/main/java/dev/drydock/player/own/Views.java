@@ -98,8 +98,7 @@ final class Views<S, M extends Message, O extends Record> implements NodeSource 
 
     /** The names of all laws that are checked. */
     List<String> laws() {
-        return Stream.concat(protocol.invariants().stream().map(Invariant::name), Group.CLIENT_LAWS.stream())
-                .filter(law -> group.style().isLog() || !Group.LOG_LAWS.contains(law))
+        return Stream.concat(protocol.invariants().stream().map(Invariant::name), group.style().laws().stream())
                 .toList();
     }
 }

@@ -1,6 +1,7 @@
 package dev.drydock.player.tape;
 
 import dev.drydock.check.cause.HistoryResult;
+import dev.drydock.check.running.StaleReadsCheck;
 import dev.drydock.engine.node.ClientReply;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Reply;
@@ -24,11 +25,11 @@ public final class WrongAnswer {
      * Checks the history of a trial as a run does, and adds the report's sentence to the violations of the tape. Does
      * nothing if there is no wrong answer in the recorded part of the trial.
      */
-    public static void mark(Tape tape, History history) {
+    public static void mark(Tape tape, History history, boolean readsMayBeStale) {
         if (history.operations().isEmpty()) {
             return;
         }
-        HistoryResult result = HistoryResult.of(history);
+        HistoryResult result = readsMayBeStale ? StaleReadsCheck.of(history, 0).result() : HistoryResult.of(history);
         result.conflict().ifPresent(conflict -> {
             int row = reply(tape.messages(), conflict.operations().get(conflict.culprit()));
             if (row >= 0) {

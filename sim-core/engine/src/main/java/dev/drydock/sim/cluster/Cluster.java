@@ -81,7 +81,7 @@ final class Cluster<S, M extends Message> {
         this.tracing = tracing;
         GroupSpec group = spec.group();
         network = new Network(world, spec.network(), endpoints(spec, resident != null), tracing);
-        membership = new Membership(group.members(), spec.leastMembers());
+        membership = new Membership(group.members(), protocol.learners(), spec.leastMembers());
         replicas = new Replicas(group.count());
         Surroundings plain = new Surroundings(
                 world, network, group.nodes(), membership, spec.disk(), spec.cpu(), spec.clock(), tracing);
@@ -150,9 +150,10 @@ final class Cluster<S, M extends Message> {
         disturbedAt = simulation.now();
     }
 
-    /** True if the node with this index may be a member, and is up. */
+    /** True if the node with this index may be a member or a learner, and is up. */
     boolean isMemberAndUp(int index) {
-        return nodes.get(index).isUp() && membership.includes(new NodeId(index + 1));
+        NodeId node = new NodeId(index + 1);
+        return nodes.get(index).isUp() && (membership.includes(node) || membership.isLearner(node));
     }
 
     /** True if a majority runs in every membership that may be in effect. */

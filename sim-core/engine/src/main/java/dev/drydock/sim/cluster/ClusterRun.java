@@ -16,6 +16,7 @@ import dev.drydock.record.course.Leadership;
 import dev.drydock.record.course.OperationMeasures;
 import dev.drydock.record.course.OperationStats;
 import dev.drydock.record.course.Recording;
+import dev.drydock.record.course.Staleness;
 import dev.drydock.record.workload.WorkloadCheck;
 import dev.drydock.record.workload.WorkloadMeasures;
 import dev.drydock.sim.Simulation;
@@ -435,6 +436,7 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
     public static List<Measure> measures() {
         return Stream.of(
                         OperationMeasures.all(),
+                        Staleness.measures(),
                         WorkloadMeasures.all(),
                         Leadership.measures(),
                         Cost.measures(),

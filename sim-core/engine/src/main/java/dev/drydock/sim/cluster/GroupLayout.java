@@ -64,6 +64,15 @@ final class GroupLayout implements GroupCondition.Layout {
     }
 
     @Override
+    public boolean isLearner(int node) {
+        return around.membership().isLearner(new NodeId(node + 1));
+    }
+
+    private int[] withoutLearners() {
+        return IntStream.range(0, nodes.size()).filter(node -> !isLearner(node)).toArray();
+    }
+
+    @Override
     public boolean majority(IntPredicate holds) {
         return links.majority(holds);
     }
@@ -79,7 +88,7 @@ final class GroupLayout implements GroupCondition.Layout {
         }
         long round = roundOfVotes();
         if (round > half && half > 0) {
-            return late(GroupKind.LONG_ROUND.of(Term.time(round), slow.onRounds(nodes.size())));
+            return late(GroupKind.LONG_ROUND.of(Term.time(round), slow.onRounds(withoutLearners().length)));
         } else if (leader < 0 && timeout.maxNanos() - timeout.minNanos() <= 2 * round) {
             return late(GroupKind.SPLIT_VOTES.of());
         } else if (nodes.stream().anyMatch(node -> network.loss(node.index()) >= HEAVY_LOSS)) {
@@ -148,9 +157,10 @@ final class GroupLayout implements GroupCondition.Layout {
     /** Returns the time in which the best placed node can hear from a majority that writes to its disks first. */
     private long roundOfVotes() {
         long best = Long.MAX_VALUE;
-        for (SimNode<?, ?> node : nodes) {
-            long[] trips = IntStream.range(0, nodes.size())
-                    .mapToLong(other -> network.roundTrip(node.index(), other)
+        int[] voters = withoutLearners();
+        for (int node : voters) {
+            long[] trips = Arrays.stream(voters)
+                    .mapToLong(other -> network.roundTrip(node, other)
                             + nodes.get(other).disk().meanNanos())
                     .toArray();
             Arrays.sort(trips);

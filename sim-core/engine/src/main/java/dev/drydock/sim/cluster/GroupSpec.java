@@ -52,15 +52,36 @@ public record GroupSpec(
         requireNodes(spares, count);
         leaders = List.copyOf(leaders);
         requireNodes(leaders, count);
-        if (spares.size() == count) {
-            throw new IllegalArgumentException(
-                    "not every node can be a spare: a group needs at least one initial member");
-        }
         if (containers.isPresent() && !down.isEmpty()) {
             throw new IllegalArgumentException(
                     "nodes in containers start with their containers; remove 'down' from the group");
         }
-        protocol.check(count - spares.size());
+        List<NodeId> learners = protocol.learners();
+        requireNodes(learners, count);
+        requireVoter(count, spares, learners);
+        protocol.withLearners(List.of()).check(count - spares.size() - learners.size());
+    }
+
+    /**
+     * Checks that spares and learners are different nodes, and leave one that votes.
+     *
+     * @throws IllegalArgumentException if they do not; the message is for the user
+     */
+    public static void requireVoter(int count, List<NodeId> spares, List<NodeId> learners) {
+        for (NodeId learner : learners) {
+            if (spares.contains(learner)) {
+                throw new IllegalArgumentException(
+                        learner + " cannot be both a learner and a spare; remove it from one list");
+            }
+        }
+        if (IntStream.rangeClosed(1, count)
+                .mapToObj(NodeId::new)
+                .allMatch(node -> spares.contains(node) || learners.contains(node))) {
+            throw new IllegalArgumentException(
+                    learners.isEmpty()
+                            ? "not every node can be a spare: a group needs at least one initial member"
+                            : "a group needs at least one voter; name fewer learners, or add nodes");
+        }
     }
 
     /** Creates nodes whose crashes are silent for clients. */
@@ -138,8 +159,14 @@ public record GroupSpec(
         return IntStream.rangeClosed(1, count()).mapToObj(NodeId::new).toList();
     }
 
-    /** Returns the initial members, in ascending order. */
+    /** Returns the initial members that vote, in ascending order. */
     public List<NodeId> members() {
+        List<NodeId> learners = protocol.learners();
+        return replicas().stream().filter(node -> !learners.contains(node)).toList();
+    }
+
+    /** Returns the nodes that receive the log at first, which are the members and the learners, in ascending order. */
+    public List<NodeId> replicas() {
         return nodes().stream().filter(node -> !spares.contains(node)).toList();
     }
 

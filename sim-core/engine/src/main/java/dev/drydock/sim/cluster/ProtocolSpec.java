@@ -2,6 +2,7 @@ package dev.drydock.sim.cluster;
 
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.Message;
+import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.Tuning;
@@ -43,6 +44,25 @@ public record ProtocolSpec<S, M extends Message, O extends Record>(ProtocolProvi
     /** Returns why a seed cannot repeat its trials; empty if it should. */
     public Optional<String> whyNotRepeatable() {
         return provider.whyNotRepeatable(options);
+    }
+
+    /** Returns true if nodes answer reads from their own state. */
+    public boolean readsMayBeStale() {
+        return provider.readsMayBeStale(options);
+    }
+
+    /** Returns the nodes that receive the log but do not vote at first, in ascending order. */
+    public List<NodeId> learners() {
+        return provider.learners(options);
+    }
+
+    /**
+     * Returns this protocol with these learners.
+     *
+     * @throws IllegalArgumentException if it cannot have any
+     */
+    public ProtocolSpec<S, M, O> withLearners(List<NodeId> learners) {
+        return new ProtocolSpec<>(provider, provider.withLearners(options, learners));
     }
 
     /** Returns the options that reports name as cures. */

@@ -94,6 +94,11 @@ public final class SimulatedNodes implements NodeMeans {
     }
 
     @Override
+    public boolean isLearner(NodeId node) {
+        return membership.isLearner(node);
+    }
+
+    @Override
     public int leastMembers() {
         return membership.least();
     }

@@ -46,6 +46,11 @@ public interface NodeMeans {
     /** True if a node may be a member of the group. */
     boolean isMember(NodeId node);
 
+    /** True if a node receives the log without a vote; it then counts neither as a member nor as a spare. */
+    default boolean isLearner(NodeId node) {
+        return false;
+    }
+
     /** Returns the smallest number of members that the group can have, whatever its operator does. */
     int leastMembers();
 

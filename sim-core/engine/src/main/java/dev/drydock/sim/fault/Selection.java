@@ -21,7 +21,8 @@ public final class Selection {
             case NodeSelector.Follower any ->
                 oneOf(node -> isRunning(node) && group.isMember(node) && !isLeader(node), random);
             case NodeSelector.Any any -> oneOf(node -> isRunning(node) && group.isMember(node), random);
-            case NodeSelector.Spare any -> oneOf(node -> isRunning(node) && !group.isMember(node), random);
+            case NodeSelector.Spare any ->
+                oneOf(node -> isRunning(node) && !group.isMember(node) && !group.isLearner(node), random);
             case NodeSelector.All all -> group.nodes();
             case NodeSelector.Others others -> group.nodes();
             case NodeSelector.Named(List<String> names) ->

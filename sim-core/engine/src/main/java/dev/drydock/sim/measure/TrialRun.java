@@ -340,6 +340,7 @@ public final class TrialRun {
                             endings));
         }
         recording.check().ifPresent(check -> verdicts.add(check.verdict()));
+        recording.check().ifPresent(check -> check.measure(measures));
         timeline.sort(Comparator.comparingLong(TimelineEvent::timeNanos));
         TrialRecord record = new TrialRecord(
                 number,

@@ -11,11 +11,12 @@ import java.util.function.UnaryOperator;
 
 /**
  * The members of a group as its operator knows them. If a requested change was never answered, it may have taken effect
- * or not, so that there are several possible memberships.
+ * or not, so that there are several possible memberships. Only voters count as members; learners are kept apart.
  */
 public final class Membership {
     private final List<NodeId> initial;
     private final int least;
+    private final NavigableSet<NodeId> learners = new TreeSet<>();
     private List<NavigableSet<NodeId>> settled;
     private UnaryOperator<NavigableSet<NodeId>> pending;
 
@@ -34,6 +35,23 @@ public final class Membership {
         this.settled = List.of(new TreeSet<>(initial));
     }
 
+    /** Creates a membership with learners. */
+    public Membership(List<NodeId> initial, List<NodeId> learners, int least) {
+        this(initial, least);
+        this.learners.addAll(learners);
+    }
+
+    /** True if a node began as a learner, and has been neither promoted nor removed as far as is known. */
+    public boolean isLearner(NodeId node) {
+        return learners.contains(node);
+    }
+
+    /** Records that a node was removed by name, which is the only way to remove a learner. */
+    public void removed(NodeId node) {
+        learners.remove(node);
+        knownIndices = null;
+    }
+
     /** Returns the initial members, in ascending order. */
     public List<NodeId> initial() {
         return initial;
@@ -44,7 +62,7 @@ public final class Membership {
         return least;
     }
 
-    /** Returns the nodes that clients ask: while the outcome of a change is open, the old and the new members. */
+    /** Returns the members: while the outcome of a change is open, the old and the new members. */
     public NavigableSet<NodeId> known() {
         List<NavigableSet<NodeId>> possible = possible();
         if (possible.size() == 1) {
@@ -55,11 +73,13 @@ public final class Membership {
         return known;
     }
 
-    /** Returns the indices of the {@link #known} members in ascending order. The array is shared: do not change it. */
+    /** Returns the indices of the nodes that clients ask, the {@link #known} members and the learners, in ascending order. The array is shared: do not change it. */
     public int[] knownIndices() {
         if (knownIndices == null) {
+            NavigableSet<NodeId> asked = new TreeSet<>(learners);
+            asked.addAll(known());
             knownIndices =
-                    known().stream().mapToInt(member -> member.number() - 1).toArray();
+                    asked.stream().mapToInt(member -> member.number() - 1).toArray();
         }
         return knownIndices;
     }
@@ -109,6 +129,7 @@ public final class Membership {
     /** Records that the requested change took effect. */
     public void changed() {
         settled = changed(settled);
+        learners.removeIf(learner -> settled.stream().allMatch(members -> members.contains(learner)));
         changing(null);
     }
 

@@ -71,7 +71,7 @@ final class NodeTimers<M extends Message> {
         slot.stamp++;
         slot.due = false;
         long nanos = random.nextBetween(minNanos, maxNanos);
-        slot.timer.arm(tickNanos == 0 ? clock.trueNanos(nanos) : untilTick(nanos / tickNanos));
+        slot.timer.arm(tickNanos == 0 || !name.countsTicks() ? clock.trueNanos(nanos) : untilTick(nanos / tickNanos));
     }
 
     /** Lets timers count ticks of this length, with a random phase. */

@@ -178,6 +178,9 @@ public abstract class Operator extends Client {
         end();
         if (current.changesMembers() && how == Kind.DONE) {
             membership.changed();
+            if (current.command() instanceof Administration.RemoveMember remove) {
+                membership.removed(remove.member());
+            }
         } else if (current.changesMembers() && !isExposed()) {
             membership.unchanged();
         }

@@ -274,11 +274,16 @@ public final class Diagnosis {
     private long ofMajority(int asked, ToLongFunction<NodeWaits> wait) {
         GroupCondition condition = causes.condition();
         long[] waits = nodes.stream()
-                .filter(node -> node.node() != asked && condition.hasQuorum(node.node()))
+                .filter(node ->
+                        node.node() != asked && !condition.isLearner(node.node()) && condition.hasQuorum(node.node()))
                 .mapToLong(wait)
                 .toArray();
         Arrays.sort(waits);
-        return waits.length == 0 ? 0 : waits[Math.min(waits.length, Math.max(1, nodes.size() / 2)) - 1];
+        int voters = 0;
+        for (int node = 0; node < nodes.size(); node++) {
+            voters += condition.isLearner(node) ? 0 : 1;
+        }
+        return waits.length == 0 ? 0 : waits[Math.min(waits.length, Math.max(1, voters / 2)) - 1];
     }
 
     /** Returns the node that has been shortest of processor time within this time. */

@@ -32,6 +32,11 @@ public final class GroupCondition implements Connectivity {
         /** Returns true if a node may be a member. */
         boolean isMember(int node);
 
+        /** Returns true if a node belongs to the group without a vote. */
+        default boolean isLearner(int node) {
+            return false;
+        }
+
         /** Returns true if the condition holds for a majority of the members. */
         boolean majority(IntPredicate holds);
 
@@ -208,7 +213,16 @@ public final class GroupCondition implements Connectivity {
 
     /** Returns true if a node that sends clients on does so because of a change that was asked for. */
     public boolean handsOver(int node) {
-        return operated || !layout.isMember(node);
+        return operated || !belongs(node);
+    }
+
+    private boolean belongs(int node) {
+        return layout.isMember(node) || isLearner(node);
+    }
+
+    /** Returns true if a node belongs to the group without a vote, so that no majority waits for it. */
+    public boolean isLearner(int node) {
+        return layout.isLearner(node);
     }
 
     /** Returns why a node has not answered a request that was sent at this time; null if it has been working. */
@@ -216,7 +230,7 @@ public final class GroupCondition implements Connectivity {
         settle(now);
         Node asked = nodes[node];
         if (asked.downUntil > since) {
-            return layout.isMember(node) ? OperationCause.NODE_DOWN : OperationCause.HANDOVER;
+            return belongs(node) ? OperationCause.NODE_DOWN : OperationCause.HANDOVER;
         } else if (2 * absent(node, since, now) > now - since) {
             return asked.absence.cause;
         } else if (asked.lostOfficeAt <= since) {

@@ -1,7 +1,7 @@
 package dev.drydock.check.explore;
 
 import dev.drydock.check.schedule.ClientLaws;
-import dev.drydock.check.schedule.Group;
+import dev.drydock.check.schedule.ClientStyle;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.SearchBounds;
 import dev.drydock.protocol.SearchBounds.Bound;
@@ -23,7 +23,7 @@ final class Assessment {
     private final List<String> goals;
     private final SearchBounds bounds;
     private final Reductions reductions;
-    private final boolean isLog;
+    private final ClientStyle style;
     private final boolean endsWithRead;
     private final Map<String, String> unsearchable = new LinkedHashMap<>();
     private Optional<String> notFolded = Optional.empty();
@@ -33,10 +33,10 @@ final class Assessment {
             List<SearchGoal<S>> goals,
             SearchBounds bounds,
             Reductions reductions,
-            boolean isLog,
+            ClientStyle style,
             boolean endsWithRead) {
         this.reductions = reductions;
-        this.isLog = isLog;
+        this.style = style;
         this.endsWithRead = endsWithRead;
         this.invariants = invariants.stream().map(Invariant::name).toList();
         this.goals = goals.stream().map(SearchGoal::name).toList();
@@ -58,10 +58,7 @@ final class Assessment {
                     found -> findings.violations.put(found.failure().law(), found));
         }
         List<Verdict> laws = new ArrayList<>();
-        Stream.concat(
-                        invariants.stream(),
-                        Group.CLIENT_LAWS.stream().filter(law -> isLog || !Group.LOG_LAWS.contains(law)))
-                .forEach(law -> laws.add(verdict(law, end, findings)));
+        Stream.concat(invariants.stream(), style.laws().stream()).forEach(law -> laws.add(verdict(law, end, findings)));
         List<String> gaps = gaps(findings, laws);
         laws.add(verdict(Exploration.PROGRESS, end, findings));
         return new Exploration(
@@ -102,7 +99,7 @@ final class Assessment {
                 ? Verdict.held(
                         law,
                         new Evidence(findings.endings, "ending"),
-                        (isLog ? "a new write follows all acknowledged ones" : "a new write is acknowledged")
+                        (style.isLog() ? "a new write follows all acknowledged ones" : "a new write is acknowledged")
                                 + (endsWithRead ? ", and a read is answered, in %s" : " in %s"))
                 : Verdict.held(law, new Evidence(findings.progress.states(), "state"), "it holds in %s");
     }
@@ -122,7 +119,8 @@ final class Assessment {
         return switch (law) {
             case Exploration.PROGRESS ->
                 unless(bounds.has(Switch.PROGRESS), bounds.get(Bound.WRITES) == 0 ? "no client writes" : "it is off");
-            case ClientLaws.READS -> unless(did(findings, NodeStep.ANSWERS_READ), "no read is answered");
+            case ClientLaws.READS, ClientLaws.WRITTEN ->
+                unless(did(findings, NodeStep.ANSWERS_READ), "no read is answered");
             case ClientLaws.WRITES -> unless(did(findings, NodeStep.ACKNOWLEDGES_WRITE), "no write is acknowledged");
             default -> unless(did(findings, NodeStep.APPLIES), "no command is applied");
         };

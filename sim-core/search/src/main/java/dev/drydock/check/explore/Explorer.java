@@ -115,10 +115,10 @@ public final class Explorer<S, M extends Message> {
         }
         bounds = bounds.with(Switch.PROGRESS, bounds.has(Switch.PROGRESS) && bounds.get(Bound.WRITES) > 0);
         List<Observer<S>> observers = new ArrayList<>(InvariantObserver.of(provider::invariants));
-        observers.add(new Observer.OfClients<>(style.isLog()));
+        observers.add(new Observer.OfClients<>(style));
         reductions = new Reductions(bounds);
         Assessment assessment =
-                new Assessment(provider.invariants(), goals, bounds, reductions, style.isLog(), progressCoversReads());
+                new Assessment(provider.invariants(), goals, bounds, reductions, style, progressCoversReads());
         Symmetry symmetry = symmetry(assessment);
         while (true) {
             Findings findings = new Findings();

@@ -1,6 +1,7 @@
 package dev.drydock.check.explore;
 
 import dev.drydock.check.schedule.ClientLaws;
+import dev.drydock.check.schedule.ClientStyle;
 import dev.drydock.check.schedule.Group;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,7 @@ interface Observer<S> {
     }
 
     /** The laws of clients. */
-    record OfClients<S>(boolean isLog) implements Observer<S> {
+    record OfClients<S>(ClientStyle style) implements Observer<S> {
         @Override
         public List<String> names() {
             return Group.CLIENT_LAWS;
@@ -46,7 +47,7 @@ interface Observer<S> {
         @Override
         public Instance<S> fresh() {
             List<String> broken = new ArrayList<>();
-            ClientLaws laws = new ClientLaws((law, how) -> broken.add(law), isLog);
+            ClientLaws laws = new ClientLaws((law, how) -> broken.add(law), style.isLog(), style.readsMayBeStale());
             return new Instance<>() {
                 @Override
                 public String see(Sight<S> sight) {

@@ -140,7 +140,7 @@ public record Widened(
         // Too few timeouts to serve a client are a gap of a world, not of the protocol.
         List<String> gaps = new ArrayList<>();
         served.forEach(world -> gaps.addAll(world.gaps()));
-        if (served.isEmpty() || !holds(ClientLaws.READS)) {
+        if (served.isEmpty() || ended(Exploration.End.COMPLETE).noneMatch(Widened::checksReads)) {
             gaps.addAll(smallest.gaps());
         }
         if (own.filter(undecided()::contains).isPresent()) {
@@ -158,16 +158,16 @@ public record Widened(
         return gaps.stream().distinct().toList();
     }
 
-    private boolean holds(String law) {
-        return ended(Exploration.End.COMPLETE)
-                .anyMatch(world -> held(world, law).isPresent());
+    private static boolean checksReads(Exploration world) {
+        return held(world, ClientLaws.READS)
+                .or(() -> held(world, ClientLaws.WRITTEN))
+                .isPresent();
     }
 
     private static boolean serves(Exploration world) {
         return held(world, ClientLaws.WRITES).isPresent()
                 && world.bounds().get(Bound.CAS) == 0
-                && (world.bounds().get(Bound.READS) == 0
-                        || held(world, ClientLaws.READS).isPresent());
+                && (world.bounds().get(Bound.READS) == 0 || checksReads(world));
     }
 
     private static Optional<Verdict> held(Exploration world, String name) {

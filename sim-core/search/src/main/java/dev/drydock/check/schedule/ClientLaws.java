@@ -27,6 +27,9 @@ public final class ClientLaws {
     /** The law that the answer to a read can break. */
     public static final String READS = "Linearizable Reads";
 
+    /** In place of {@link #READS} if reads may be stale: a read returns nothing, or a value that was written. */
+    public static final String WRITTEN = "Reads Return Written Values";
+
     /** The law that the reply to a write or a compare-and-set can break. */
     public static final String WRITES = "Linearizable Writes";
 
@@ -59,6 +62,7 @@ public final class ClientLaws {
     private final transient Map<Long, Client> clients = new TreeMap<>();
     private final transient TreeSet<RequestId> acknowledgedWrites = new TreeSet<>(BY_ID);
     private final transient BiConsumer<String, String> violations;
+    private final transient boolean staleReads;
     private transient long lastReader;
     private transient int answeredReads;
     private transient boolean refusedRead;
@@ -66,6 +70,12 @@ public final class ClientLaws {
 
     /** Starts to watch a run, and reports each violation as a law and a sentence. */
     public ClientLaws(BiConsumer<String, String> violations, boolean isLog) {
+        this(violations, isLog, false);
+    }
+
+    /** @param staleReads whether reads stay out of the histories, and need only keep {@link #WRITTEN} */
+    public ClientLaws(BiConsumer<String, String> violations, boolean isLog, boolean staleReads) {
+        this.staleReads = staleReads;
         this.violations = violations;
         log = isLog ? new LogLaws(violations) : null;
     }
@@ -145,8 +155,8 @@ public final class ClientLaws {
             earlier.askedAgain();
         } else if (earlier == null && RealCommands.of(request.command()) instanceof KeyValueCommand command) {
             int number = unknownPast ? (int) request.id().session() : client.number;
-            client.latest =
-                    keys.computeIfAbsent(command.key(), any -> new KeyCalls()).asked(request, number);
+            KeyCalls history = keys.computeIfAbsent(command.key(), any -> new KeyCalls());
+            client.latest = mayBeStale(request) ? new ClientCall(request, number, 0) : history.asked(request, number);
             client.waits = true;
             calls.put(request.id(), client.latest);
         } else {
@@ -184,9 +194,9 @@ public final class ClientLaws {
                     : command instanceof KeyValueCommand.Cas
                             ? new KeyValueResult.Compared(true)
                             : new KeyValueResult.Stored();
-            if (log != null && command.readOnly()) {
+            if (log != null && command.readOnly() && !staleReads) {
                 log.saw(request, client(request), writes);
-            } else if (log != null) {
+            } else if (log != null && !command.readOnly()) {
                 log.acknowledged(request, writes);
             }
         } else if (result instanceof Ledger.NotSwapped(int writes)) {
@@ -255,7 +265,19 @@ public final class ClientLaws {
             violations.accept(law(call), contradiction.get());
             return;
         }
-        keys.get(call.request.command().touches()).answered(call, result, checkedByLog);
+        KeyCalls history = keys.get(call.request.command().touches());
+        if (mayBeStale(call.request)) {
+            call.answered(result, 0);
+            ((KeyValueResult.Found) result)
+                    .value()
+                    .filter(value -> !unknownPast && !history.mayHold(value))
+                    .ifPresent(value -> violations.accept(
+                            WRITTEN,
+                            "client " + call.client + " read " + CommandText.value(value)
+                                    + ", which no write can have stored"));
+            return;
+        }
+        history.answered(call, result, checkedByLog);
         // A write that has just ended can always be the last of all.
         if (!(result instanceof KeyValueResult.Stored)) {
             judge(call);
@@ -294,7 +316,11 @@ public final class ClientLaws {
         }
     }
 
-    private static String law(ClientCall call) {
-        return call.request.command().readOnly() ? READS : WRITES;
+    private boolean mayBeStale(ClientRequest request) {
+        return staleReads && request.command().readOnly();
+    }
+
+    private String law(ClientCall call) {
+        return mayBeStale(call.request) ? WRITTEN : call.request.command().readOnly() ? READS : WRITES;
     }
 }

@@ -12,12 +12,13 @@ import java.util.function.Predicate;
  */
 public final class ClientStyle {
     /** For a protocol that has no provider: a log that gets {@link Word}s, and serves reads. */
-    public static final ClientStyle LOG_OF_WORDS = new ClientStyle(true, false, Channels.ANY, null);
+    public static final ClientStyle LOG_OF_WORDS = new ClientStyle(true, false, false, Channels.ANY, null);
 
     /** A protocol that needs more timeouts than this for its first answer has a fault that the search will report. */
     private static final int ROUNDS = 200;
 
     private final boolean log;
+    private final boolean staleReads;
     private final boolean inspects;
     private final Channels channels;
 
@@ -32,9 +33,10 @@ public final class ClientStyle {
         Group<?, ?> open(ClientStyle style);
     }
 
-    private ClientStyle(boolean log, boolean inspects, Channels channels, Opener opener) {
+    private ClientStyle(boolean log, boolean staleReads, boolean inspects, Channels channels, Opener opener) {
         this.channels = channels;
         this.log = log;
+        this.staleReads = staleReads;
         this.inspects = inspects;
         this.opener = opener;
     }
@@ -44,6 +46,7 @@ public final class ClientStyle {
             ProtocolProvider<S, M, O> provider, O options) {
         return new ClientStyle(
                 provider.replicatesLog(),
+                provider.readsMayBeStale(options),
                 provider.inspectsCommands(),
                 Channels.of(provider.searchBounds()),
                 style -> PlainGroups.open(members(provider, options), 0, provider.create(options), List.of(), style));
@@ -72,9 +75,22 @@ public final class ClientStyle {
         return log;
     }
 
+    /** Whether a read may return any value that was written. */
+    public boolean readsMayBeStale() {
+        return staleReads;
+    }
+
+    /** Returns those of {@link Group#CLIENT_LAWS} that apply. */
+    public List<String> laws() {
+        return Group.CLIENT_LAWS.stream()
+                .filter(law -> log || !Group.LOG_LAWS.contains(law))
+                .filter(law -> !law.equals(staleReads ? ClientLaws.READS : ClientLaws.WRITTEN))
+                .toList();
+    }
+
     /** Returns this style without the laws of a log, so that only the replies to clients are judged. */
     public ClientStyle withoutLog() {
-        return new ClientStyle(false, inspects, channels, opener);
+        return new ClientStyle(false, staleReads, inspects, channels, opener);
     }
 
     /** Returns a request as the protocol gets it: with {@link RealCommands}, unless it needs none or takes only words. */
@@ -107,7 +123,7 @@ public final class ClientStyle {
 
     private boolean probe(boolean asRealCommands, Predicate<Group<?, ?>> test) {
         try {
-            return test.test(opener.open(new ClientStyle(log, asRealCommands, channels, null)));
+            return test.test(opener.open(new ClientStyle(log, staleReads, asRealCommands, channels, null)));
         } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
             // If this is a fault, the group itself meets it, and reports it with its events.
             return false;

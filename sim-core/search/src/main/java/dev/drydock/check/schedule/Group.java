@@ -39,9 +39,9 @@ public final class Group<S, M extends Message> {
     /** The names of the laws that a replicated log keeps beyond those that its clients can see. */
     public static final List<String> LOG_LAWS = List.of(LogLaws.ONE_ORDER, LogLaws.EXACTLY_ONCE);
 
-    /** The names of the laws of clients, beginning with {@link #LOG_LAWS}. The others are checked with every protocol. */
+    /** The names of the laws of clients, beginning with {@link #LOG_LAWS}. {@link ClientStyle#laws} has those of one protocol. */
     public static final List<String> CLIENT_LAWS =
-            List.of(LogLaws.ONE_ORDER, LogLaws.EXACTLY_ONCE, ClientLaws.READS, ClientLaws.WRITES);
+            List.of(LogLaws.ONE_ORDER, LogLaws.EXACTLY_ONCE, ClientLaws.READS, ClientLaws.WRITTEN, ClientLaws.WRITES);
 
     static final int ENDLESS = 100_000;
 
@@ -74,7 +74,7 @@ public final class Group<S, M extends Message> {
     public Group(
             int members, Protocol<S, M> protocol, List<Invariant<S>> invariants, Words<S, M> words, ClientStyle style) {
         this.style = style;
-        this.steps = new Steps<>(protocol, invariants, style.isLog(), this::whole);
+        this.steps = new Steps<>(protocol, invariants, style, this::whole);
         this.links = new Links<>(
                 steps.reports(),
                 origins,

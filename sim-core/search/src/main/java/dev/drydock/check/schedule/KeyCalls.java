@@ -89,6 +89,14 @@ final class KeyCalls {
         call.answered(result, time);
     }
 
+    /** Whether a write of this value has been sent, and is not known to have failed. */
+    boolean mayHold(String value) {
+        return oldestFirst.reversed().stream()
+                .anyMatch(call -> !call.request.command().readOnly()
+                        && call.mayHaveWritten()
+                        && RealCommands.value(call.request.command()).equals(value));
+    }
+
     /**
      * Returns why the history is not linearizable, but only once.
      *

@@ -29,11 +29,11 @@ final class Steps<S, M extends Message> {
     Steps(
             Protocol<S, M> protocol,
             List<Invariant<S>> invariants,
-            boolean isLog,
+            ClientStyle style,
             Supplier<Optional<GroupState<S, M>>> whole) {
         this.whole = whole;
         this.protocol = protocol;
-        this.violations = new Violations<>(invariants, isLog);
+        this.violations = new Violations<>(invariants, style);
         this.reports = new Reports(violations::all);
     }
 

@@ -21,8 +21,9 @@ final class Violations<S> {
     /** Those over all nodes that have not been broken. */
     private final List<Invariant<S>> ofGroup;
 
-    Violations(List<Invariant<S>> invariants, boolean isLog) {
-        clientLaws = new ClientLaws((law, how) -> ofClients.add(new Breach(law, how)), isLog);
+    Violations(List<Invariant<S>> invariants, ClientStyle style) {
+        clientLaws = new ClientLaws(
+                (law, how) -> ofClients.add(new Breach(law, how)), style.isLog(), style.readsMayBeStale());
         List<Invariant<S>> laws = List.copyOf(invariants);
         ofGroup = new ArrayList<>(laws);
         ofGroup.removeIf(law -> !(law instanceof GroupInvariant));

@@ -117,7 +117,9 @@ final class Liveness<S, M extends Message, O extends Record> {
                             + "\nthan the shortest election timeout, and each must restart its receiver's timer.");
         }
         int first = play.dice.onceIn(3) ? play.anyNode() : leader;
-        for (int down = 0; down < (group.size() - 1) / 2; down++) {
+        int voters =
+                group.size() - subject.provider().learners(subject.options()).size();
+        for (int down = 0; down < (voters - 1) / 2; down++) {
             play.happen(new Action.Crash(1 + (first - 1 + down) % group.size()));
         }
         requireWrite(
