@@ -63,6 +63,7 @@ final class FigureData {
         return switch (line.style()) {
             case MEANS, POINTS -> "mean";
             case CURVE -> point.y().mean().filter(y -> y.samples() > 0).isPresent() ? "mean" : "curve";
+            case PERCENTILES -> "median-to-p99";
             case BARS -> "state";
         };
     }
@@ -98,7 +99,7 @@ final class FigureData {
         Estimate estimate = found.get();
         String value = scale.rows().isEmpty()
                 ? number(estimate.value() / scale.divisor())
-                : scale.rows().get((int) estimate.value());
+                : scale.rows().get((int) Math.round(estimate.value()));
         return estimate.samples() < 2 && estimate.low() == estimate.high()
                 ? List.of(value, "", "")
                 : List.of(value, number(estimate.low() / scale.divisor()), number(estimate.high() / scale.divisor()));

@@ -18,6 +18,7 @@ import dev.drydock.report.live.LiveFigure;
 import dev.drydock.report.print.Outlines;
 import dev.drydock.report.print.Pdf;
 import dev.drydock.report.print.Png;
+import dev.drydock.report.servers.PlaceFigures;
 import dev.drydock.report.sweep.SweepFigures;
 import dev.drydock.report.wording.Places;
 import dev.drydock.report.wording.PortableRun;
@@ -71,8 +72,10 @@ final class Figures {
     /** @param between is called before each picture, and may throw an exception to end the drawing */
     static Drawing of(RunRecord run, Optional<LiveComparison> beside, Runnable between) {
         List<PaperFigure> withPng = described(run, beside);
+        SweepFigures sweep = new SweepFigures(Places.in(PortableRun.of(run)));
+        sweep.ofLoad().ifPresent(withPng::add);
         List<PaperFigure> all = new ArrayList<>(withPng);
-        all.addAll(new SweepFigures(Places.in(PortableRun.of(run))).inFiles());
+        sweep.inFiles().stream().filter(figure -> !withPng.contains(figure)).forEach(all::add);
         SortedMap<String, byte[]> files = new TreeMap<>();
         List<Runnable> printing = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
@@ -141,6 +144,7 @@ final class Figures {
         if (contests.size() > 1 || figures.size() == before) {
             latency.ofAll("latency-all").ifPresent(figures::add);
         }
+        figures.addAll(PlaceFigures.of(run));
         DISTRIBUTIONS.forEach(measure -> DistributionFigure.of(run, measure).ifPresent(figures::add));
         beside.flatMap(comparison -> LiveFigure.of(run, comparison)).ifPresent(figures::add);
         return figures;

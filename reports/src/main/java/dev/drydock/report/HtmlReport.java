@@ -28,6 +28,8 @@ import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.player.PlayerCommand;
 import dev.drydock.report.player.PlayerControls;
 import dev.drydock.report.player.PlayerData;
+import dev.drydock.report.sweep.LoadCurves;
+import dev.drydock.report.sweep.PeakSection;
 import dev.drydock.report.sweep.SweepSection;
 import dev.drydock.report.sweep.SweptAxis;
 import dev.drydock.report.wording.Places;
@@ -111,7 +113,7 @@ public final class HtmlReport {
                 run.title(),
                 resource("report.css")
                         + (beside.isPresent() ? resource("live.css") : "")
-                        + (sweep.isPresent() ? resource("sweep.css") : "")
+                        + resource("sweep.css")
                         + (failure.isPresent() ? FailureSection.styles() : ""),
                 scripts,
                 Optional.of(charts),
@@ -174,7 +176,9 @@ public final class HtmlReport {
                 new Ranked(1100, ScenarioSection.of(run))));
         live.ifPresent(section -> all.add(new Ranked(LIVE_OR_RANKING, section)));
         boolean curved = sweep.isPresent() && SweptAxis.main(run).isPresent();
-        sweep.ifPresent(section -> all.add(new Ranked(curved ? CURVES : CURVES_OF_TWO_POINTS, section.html())));
+        sweep.ifPresent(section -> all.add(new Ranked(
+                LoadCurves.of(run).isPresent() ? PeakSection.RANK : curved ? CURVES : CURVES_OF_TWO_POINTS,
+                section.html())));
         if (ranks) {
             ComparisonSection comparison = new ComparisonSection(run, contests);
             all.add(new Ranked(LIVE_OR_RANKING, comparison.ranking()));

@@ -11,7 +11,9 @@ import dev.drydock.report.servers.ClientPlacesSection;
 import dev.drydock.report.servers.LoadSection;
 import dev.drydock.report.servers.MachinesSection;
 import dev.drydock.report.servers.ServicesSection;
+import dev.drydock.report.servers.UtilisationSection;
 import dev.drydock.report.servers.WorkloadsSection;
+import dev.drydock.report.sweep.PeakSection;
 import dev.drydock.report.theory.TheorySection;
 import dev.drydock.report.why.WhySection;
 import j2html.tags.DomContent;
@@ -27,6 +29,8 @@ final class Sections {
     private static final List<SectionProvider> OWN = List.of(
             new SearchSection(false),
             new SearchSection(true),
+            new PeakSection(),
+            new UtilisationSection(),
             new ServicesSection(),
             new ClientPlacesSection(),
             new WorkloadsSection(),
@@ -35,7 +39,7 @@ final class Sections {
             new TheorySection());
 
     /** Names of the sections that few people read. */
-    private static final List<String> FOLDED = List.of("theory", "places", "machines", "search-points");
+    private static final List<String> FOLDED = List.of("theory", "machines", "search-points");
 
     /** A section of a page, and its place among the others. */
     record Ranked(int rank, DomContent content) {}
@@ -60,7 +64,9 @@ final class Sections {
         List<Ranked> all = new ArrayList<>();
         why.html(run, html).ifPresent(content -> all.add(new Ranked(why.rank(), content)));
         for (Section section : of(OWN.stream(), run)) {
-            DomContent content = html.of(section);
+            DomContent content = section.name().equals(ClientPlacesSection.NAME)
+                    ? ClientPlacesSection.html(run, section, html)
+                    : html.of(section);
             all.add(new Ranked(section.rank(), FOLDED.contains(section.name()) ? PageFrame.folded(content) : content));
         }
         return all;

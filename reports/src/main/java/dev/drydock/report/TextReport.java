@@ -15,6 +15,9 @@ import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.failure.FailureText;
 import dev.drydock.report.live.LiveText;
 import dev.drydock.report.servers.ServicesSection;
+import dev.drydock.report.servers.UtilisationSection;
+import dev.drydock.report.sweep.LoadCurves;
+import dev.drydock.report.sweep.PeakSection;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.why.WhySection;
 import dev.drydock.report.wording.Failure;
@@ -28,6 +31,7 @@ import dev.drydock.verdict.RunVerdict;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -110,13 +114,20 @@ public final class TextReport {
         // The rows of the services of a chain have its main measures, and the answer has its largest cause.
         boolean chain = run.variants().size() == 1
                 && sections.stream().anyMatch(section -> section.name().equals(ServicesSection.NAME));
+        boolean peaks = live.isEmpty() && LoadCurves.inQuestion(run).isPresent();
+        Map<Boolean, List<Section>> leading = sections.stream()
+                .collect(Collectors.partitioningBy(
+                        section -> peaks && section.name().equals(PeakSection.NAME)));
+        leading.get(true).forEach(section -> screen.add(Need.MAIN, BlockText.titled(section)));
         if (run.search() == null && !Variants.measures(run).isEmpty()) {
             Need need = live.isPresent()
                     ? Need.NEVER
-                    : chain ? Need.EXTRA : failure.isPresent() && run.comparing() == null ? Need.USEFUL : Need.MAIN;
+                    : chain || peaks
+                            ? Need.EXTRA
+                            : failure.isPresent() && run.comparing() == null ? Need.USEFUL : Need.MAIN;
             MeasureText.add(run, screen, need, live.map(LiveText::hasIntervals).orElse(true));
         }
-        sections.forEach(section -> section(section, chain));
+        leading.get(false).forEach(section -> section(section, peaks ? Need.EXTRA : chain ? Need.USEFUL : Need.MAIN));
         new CheckText(run, failure, style).addTo(screen);
         String gaps = Interrupted.gaps(whole).stream()
                 .map(gap -> TextStyle.wrap(style.shown(gap), style.width() - 2, "  ") + "\n")
@@ -161,7 +172,7 @@ public final class TextReport {
     }
 
     /** A short screen has the beginning of a section, up to its first table. */
-    private void section(Section section, boolean chain) {
+    private void section(Section section, Need ofWhy) {
         List<Block> brief = new ArrayList<>();
         for (Block block : BlockText.titled(section)) {
             brief.add(block);
@@ -173,11 +184,11 @@ public final class TextReport {
                 .anyMatch(block -> block instanceof Block.Table table
                         && table.rows().stream().flatMap(List::stream).anyMatch(Cell::marked));
         Need need = switch (section.name()) {
-            case WhySection.NAME -> chain ? Need.USEFUL : Need.MAIN;
+            case WhySection.NAME -> ofWhy;
             case ServicesSection.NAME, "search" -> Need.MAIN;
             case "servers" -> remarkable ? Need.USEFUL : Need.NEVER;
             case "theory" -> Need.NEVER;
-            case "machines" -> Need.EXTRA;
+            case "machines", UtilisationSection.NAME -> Need.EXTRA;
             default -> Need.USEFUL;
         };
         screen.add(need, BlockText.of(section, style)).shortly(brief);

@@ -17,6 +17,7 @@ import dev.drydock.record.course.DiskLoss;
 import dev.drydock.report.comparison.RankingAnswer;
 import dev.drydock.report.live.LiveAnswer;
 import dev.drydock.report.matrix.LivenessAnswer;
+import dev.drydock.report.sweep.LoadCurves;
 import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.LimitNotes;
 import dev.drydock.report.wording.Means;
@@ -49,6 +50,7 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
             case LIVE -> List.of(LiveAnswer.of(run, beside.orElseThrow()).orElseThrow());
             case LIVENESS -> List.of(LivenessAnswer.of(run).orElseThrow());
             case VALUE -> value(finding);
+            case PEAK -> List.of(new PeakAnswer(run, LoadCurves.of(run).orElseThrow()).of(finding));
             case CHECKS ->
                 said(
                         finding,

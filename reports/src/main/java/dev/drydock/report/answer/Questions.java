@@ -9,6 +9,7 @@ import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.live.LiveAnswer;
 import dev.drydock.report.matrix.LivenessAnswer;
+import dev.drydock.report.sweep.LoadCurves;
 import dev.drydock.report.sweep.SweepMeasures;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.SearchWords;
@@ -18,6 +19,7 @@ import dev.drydock.verdict.Delay;
 import dev.drydock.verdict.Finding;
 import dev.drydock.verdict.Finding.Kind;
 import dev.drydock.verdict.LeftOut;
+import dev.drydock.verdict.Peak;
 import dev.drydock.verdict.Question;
 import dev.drydock.verdict.Ranking;
 import dev.drydock.verdict.Variants;
@@ -77,6 +79,18 @@ final class Questions {
                     false,
                     all,
                     all);
+        }
+        Optional<LoadCurves> load = LoadCurves.inQuestion(run);
+        if (load.isPresent()) {
+            List<VariantRecord> best =
+                    Peak.highest(load.get().peaks()).stream().map(Peak::variant).toList();
+            results.add(Finding.of(Kind.PEAK, Measures.THROUGHPUT, best));
+            values(run, measures(run)).stream()
+                    .filter(each -> each.kind() != Kind.VALUE)
+                    .forEach(results::add);
+            // A peak comes with its bottleneck, and so needs no other cause.
+            return new Question(
+                    run, results, List.of(results.getFirst().summary().measure()), true, all, List.of());
         }
         List<Measure> measures = isChosen(run) ? measures(run) : mostTelling(run);
         return new Question(run, values(run, measures), measures, isChosen(run), all, all);

@@ -36,7 +36,7 @@ final class Axes {
     }
 
     /** Draws both axes of an area and its grid; the horizontal one gets labels only if it is the lowest of a chart. */
-    static void draw(Picture picture, Area area, boolean lowest) {
+    static void draw(Picture picture, Area area, boolean lowest, boolean uprightGrid) {
         double left = area.left();
         double bottom = area.bottom();
         StringBuilder grid = new StringBuilder();
@@ -46,7 +46,7 @@ final class Axes {
         List<String> labels = labels(picture, area.y(), ticks);
         for (int i = 0; i < ticks.size(); i++) {
             double at = area.down(area.y().ofTick(ticks.get(i)));
-            grid.append(Paths.segment(left, at, area.right(), at));
+            grid.append(uprightGrid ? "" : Paths.segment(left, at, area.right(), at));
             frame.append(Paths.segment(left - 4, at, left, at));
             picture.text(left - 7, at + 4.5, labels.get(i), Picture.NORMAL, 1);
         }
@@ -55,6 +55,7 @@ final class Axes {
         for (int i = 0; i < ticks.size(); i++) {
             double at = area.across(area.x().ofTick(ticks.get(i)));
             frame.append(Paths.segment(at, bottom, at, bottom + 4));
+            grid.append(uprightGrid ? Paths.segment(at, area.top(), at, bottom) : "");
             if (lowest) {
                 picture.text(at, bottom + 17, labels.get(i), Picture.NORMAL, 0.5);
             }

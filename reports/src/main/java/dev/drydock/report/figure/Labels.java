@@ -134,8 +134,10 @@ public final class Labels {
 
     /** Among several settings a word has no key, to keep names short: {@code Raft, lease}. */
     private String withKey(String key, String value, boolean several) {
-        if (several && value.matches("(?!true$|false$|none$)[a-zA-Z][\\w ,-]*")) {
+        if (several && value.matches("(?!true$|false$|none$)[a-zA-Z][\\w ,-]*|\\d[\\d %]* [a-z]{4,}")) {
             return value;
+        } else if (several && key.equals("nodes.group.count") && !options.axes().containsKey(key)) {
+            return value + (value.equals("1") ? " node" : " nodes");
         }
         return ofKey(key, "", isNumber(value)).label().orElseThrow() + ": " + plain(value);
     }

@@ -14,6 +14,12 @@ public record Line(String name, Style style, Look look, List<Point> points, List
     /** A marker hides an earlier one whose centre is this near, in the units of a picture. */
     private static final double HIDING = 2.5;
 
+    /** The thickness of a bar of percentiles, in the same units. */
+    public static final double BAR = 9;
+
+    /** The opacity of such a bar, on which its marker must show. */
+    public static final double BAR_OPACITY = 0.4;
+
     /** Creates a line without boundaries. */
     public Line(String name, Style style, Look look, List<Point> points) {
         this(name, style, look, points, List.of());
@@ -28,10 +34,16 @@ public record Line(String name, Style style, Look look, List<Point> points, List
         /** Only the curve, which has a gap where a point has no value. */
         CURVE,
         /** The interval of each x, as a bar as thick as the line. */
-        BARS;
+        BARS,
+        /** A bar up to each x, which is a median, and a whisker to the upper end of its interval, which is the p99. */
+        PERCENTILES;
+
+        public boolean hasCurve() {
+            return this == MEANS || this == CURVE;
+        }
 
         public boolean hasMarkers() {
-            return this == MEANS || this == POINTS;
+            return this == MEANS || this == POINTS || this == PERCENTILES;
         }
     }
 
@@ -75,6 +87,11 @@ public record Line(String name, Style style, Look look, List<Point> points, List
                 .filter(point -> point.isDrawn() && x.has(point.x.orElseThrow().value()))
                 .flatMap(point -> point.y.mean().stream())
                 .toList();
+    }
+
+    /** Returns true if no x was measured, so that the intervals of y can form a band. */
+    public boolean hasExactPlaces() {
+        return points.stream().flatMap(point -> point.x.stream()).allMatch(at -> at.samples() == 0);
     }
 
     /** Returns the index after a run of sound points; after the point itself if it is not sound. */

@@ -45,6 +45,17 @@ public record LineChart(Scale x, List<Plot> plots, List<Estimate> spans) impleme
             return byName;
         }
 
+        /** Returns the height of a named row in lines of text. Bars of percentiles lie side by side in it. */
+        public double rowHeight() {
+            return Math.max(
+                    1,
+                    0.7
+                            * (1
+                                    + (double) lines.stream()
+                                            .filter(line -> line.style() == Style.PERCENTILES)
+                                            .count()));
+        }
+
         /** Theory that is known of only one of several series is called after it. */
         private String entry(Line line) {
             List<Line> others = lines.stream()
@@ -92,7 +103,7 @@ public record LineChart(Scale x, List<Plot> plots, List<Estimate> spans) impleme
             double top = picture.extend(8 + height(picture, plot)) + 8;
             Area area = new Area(x, plot.y, left, right, top, picture.extend(0), padding);
             spans.forEach(span -> picture.fill(strip(area, span), Look.VERMILION, 0.12));
-            Axes.draw(picture, area, i == plots.size() - 1);
+            Axes.draw(picture, area, i == plots.size() - 1, plot.rowHeight() > 1);
             new LinePainter(picture, area).draw(plot.lines);
             guides(picture, area, plot, notes);
         }
@@ -127,7 +138,9 @@ public record LineChart(Scale x, List<Plot> plots, List<Estimate> spans) impleme
 
     private double height(Picture picture, Plot plot) {
         if (!plot.y.rows().isEmpty()) {
-            return Lettering.LINE * Math.min(MOST_ROWS, plot.y.rows().size() + 0.2);
+            return Lettering.LINE
+                    * plot.rowHeight()
+                    * Math.min(MOST_ROWS, plot.y.rows().size() + 0.2);
         }
         double whole = Math.clamp(0.55 * picture.width(), 160, 320);
         return Math.rint(plots.size() == 1 ? whole : Math.max(120, 0.55 * whole));
@@ -146,7 +159,7 @@ public record LineChart(Scale x, List<Plot> plots, List<Estimate> spans) impleme
                         .allMatch(name -> name.lastIndexOf(": ") == common.length() - 1 && name.startsWith(common));
         Legend legend = new Legend(Picture.NORMAL);
         byName.forEach((name, lines) -> {
-            boolean wide = lines.stream().anyMatch(line -> line.style() == Style.MEANS || line.style() == Style.CURVE);
+            boolean wide = lines.stream().anyMatch(line -> line.style().hasCurve());
             double width = wide ? SAMPLE : 12;
             legend.add(
                     headed && names.contains(name) ? name.substring(common.length() + 1) : name,
@@ -160,7 +173,7 @@ public record LineChart(Scale x, List<Plot> plots, List<Estimate> spans) impleme
         Look look = line.look();
         if (line.style() == Style.BARS) {
             picture.fill(Paths.box(x, y - look.width() / 2, width, look.width()), look.colour(), 1);
-        } else if (line.style() != Style.POINTS) {
+        } else if (line.style().hasCurve()) {
             picture.shape(Paths.segment(x, y, x + width, y), "", 1, look.colour(), look.width(), look.dashes());
         }
         if (line.style().hasMarkers()) {

@@ -32,7 +32,13 @@ final class LinePainter {
         for (Line line : lines) {
             if (line.style() == Style.BARS) {
                 bars(line);
-            } else if (line.style() != Style.POINTS) {
+            } else if (line.style() == Style.PERCENTILES) {
+                line.points()
+                        .forEach(point -> picture.fill(
+                                Paths.box(area.left(), yOf(point) - Line.BAR / 2, xOf(point) - area.left(), Line.BAR),
+                                line.look().colour(),
+                                Line.BAR_OPACITY));
+            } else if (line.style().hasCurve()) {
                 curve(line);
             }
         }
@@ -46,8 +52,7 @@ final class LinePainter {
     /** Draws a band along each stretch of sound means whose x is exact, and whiskers for all other points. */
     private void intervals(Line line, double opacity) {
         List<Point> points = line.points();
-        boolean banded = (line.style() == Style.MEANS || points.size() > MOST_WHISKERS)
-                && points.stream().flatMap(point -> point.x().stream()).allMatch(at -> at.samples() == 0);
+        boolean banded = (line.style() == Style.MEANS || points.size() > MOST_WHISKERS) && line.hasExactPlaces();
         StringBuilder bands = new StringBuilder();
         StringBuilder whiskers = new StringBuilder();
         for (int from = 0, until; from < points.size(); from = until) {

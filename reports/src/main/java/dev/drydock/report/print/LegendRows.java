@@ -35,12 +35,11 @@ final class LegendRows {
 
     /** Adds one entry for some lines. */
     void add(String name, List<Line> lines) {
-        boolean wide =
-                lines.stream().anyMatch(line -> line.style() == Line.Style.MEANS || line.style() == Line.Style.CURVE);
+        boolean wide = lines.stream().anyMatch(line -> line.style().hasCurve());
         XYSeries sample = entry(name, wide ? WIDE : NARROW);
         for (Line line : lines) {
             Look look = line.look();
-            if (line.style() != Line.Style.POINTS) {
+            if (line.style().hasCurve() || line.style() == Line.Style.BARS) {
                 sample.setLineColor(Color.decode(look.colour()));
                 sample.setLineStyle(pen.stroke(look.width(), pen.dashes(look)));
             }
@@ -89,11 +88,15 @@ final class LegendRows {
         return chart;
     }
 
-    /** Adds its charts to a picture, each row centred on an x in units, and returns the pixel below them. */
+    /** Adds its charts to a picture, as a block centred on an x in units, and returns the pixel below them. */
     int place(List<Charts.Placed> placed, double middle, int top) {
         int y = top;
+        double widest = rows.stream()
+                .mapToDouble(row -> row.stream().mapToDouble(Entry::width).sum())
+                .max()
+                .orElse(0);
         for (List<Entry> row : rows) {
-            double x = middle - row.stream().mapToDouble(Entry::width).sum() / 2;
+            double x = middle - widest / 2;
             for (Entry entry : row) {
                 placed.add(new Charts.Placed(entry.chart, pen.pixels(x - entry.width), y));
                 x += entry.width;

@@ -24,7 +24,7 @@ import org.knowm.xchart.style.XYStyler;
 import org.knowm.xchart.style.lines.SeriesLines;
 import org.knowm.xchart.style.markers.Marker;
 
-/** One plot of a line chart as a chart of XChart. Levels and boundaries are left out: only sweeps have them, which get no PNG. */
+/** One plot of a line chart as a chart of XChart. Levels and boundaries are left out: only the curves of a search have them, which get no PNG. */
 final class PlotChart {
     /** Sizes of text: 7.2 and 7.8 points. */
     static final int TEXT = 12;
@@ -74,7 +74,7 @@ final class PlotChart {
         double usual = whole.plots().size() == 1 ? Math.clamp(0.58 * width, 160, TALLEST) : 130;
         height = plot.y().rows().isEmpty()
                 ? Math.clamp(upright - 10, usual, TALLEST)
-                : ROW * Math.clamp(plot.y().rows().size() + 0.2, 1.2, MOST_ROWS + 0.2);
+                : ROW * plot.rowHeight() * Math.clamp(plot.y().rows().size() + 0.2, 1.2, MOST_ROWS + 0.2);
         x = new Ruler(whole.x(), 0.8 * width, true);
         y = new Ruler(plot.y(), height, false);
         String below = index == whole.plots().size() - 1 ? whole.x().title() : "";
@@ -105,7 +105,8 @@ final class PlotChart {
                 .setYAxisLabelAlignment(TextAlignment.Right)
                 .setXAxisLabelAlignmentVertical(TextAlignment.Right)
                 .setPlotTicksMarksVisible(false)
-                .setPlotGridHorizontalLinesVisible(true)
+                .setPlotGridHorizontalLinesVisible(plot.rowHeight() <= 1)
+                .setPlotGridVerticalLinesVisible(plot.rowHeight() > 1)
                 .setPlotGridLinesColor(Color.decode(Picture.GRID))
                 .setPlotGridLinesStroke(pen.stroke(1, new float[0]));
         fit(pen.pixels(0.2 * width));
@@ -163,6 +164,7 @@ final class PlotChart {
         for (Line line : plot.lines()) {
             switch (line.style()) {
                 case BARS -> bars(line);
+                case PERCENTILES -> percentiles(line);
                 case CURVE -> curve(line);
                 case POINTS -> whiskers(line, line.points());
                 case MEANS -> {
@@ -184,6 +186,18 @@ final class PlotChart {
             double row = place(point)[1];
             box(point.x().orElseThrow(), row - half, row + half, colour(line));
         }
+    }
+
+    private void percentiles(Line line) {
+        double half = pen.pixels(Line.BAR) / yStep / 2;
+        Color solid = colour(line);
+        Color light = new Color(solid.getRed(), solid.getGreen(), solid.getBlue(), (int) (255 * Line.BAR_OPACITY));
+        for (Line.Point point : line.points()) {
+            double median = point.x().orElseThrow().value();
+            double row = place(point)[1];
+            box(new Estimate(median, 0, median, 1, 0), row - half, row + half, light);
+        }
+        whiskers(line, line.points());
     }
 
     /** Even the shortest span is wide enough to be seen. */
@@ -209,7 +223,7 @@ final class PlotChart {
     private void bands(Line line) {
         List<Line.Point> points = line.points();
         for (int from = 0, until; from < points.size(); from = until) {
-            until = line.endOfStretch(from);
+            until = line.hasExactPlaces() ? line.endOfStretch(from) : from + 1;
             List<double[]> outline = new ArrayList<>();
             if (until == from + 1) {
                 whiskers(line, points.subList(from, until));

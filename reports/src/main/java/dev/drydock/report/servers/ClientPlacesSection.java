@@ -1,5 +1,13 @@
 package dev.drydock.report.servers;
 
+import static j2html.TagCreator.details;
+import static j2html.TagCreator.div;
+import static j2html.TagCreator.each;
+import static j2html.TagCreator.h2;
+import static j2html.TagCreator.p;
+import static j2html.TagCreator.rawHtml;
+import static j2html.TagCreator.section;
+
 import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
 import dev.drydock.record.Column;
@@ -9,12 +17,16 @@ import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.Section;
 import dev.drydock.record.SectionProvider;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.report.block.BlockHtml;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.ShownMeasures;
 import dev.drydock.verdict.Variants;
+import j2html.TagCreator;
+import j2html.tags.DomContent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,12 +34,14 @@ import java.util.stream.Stream;
 
 /** The latency of a group's operations by the place of their clients, with the share that it leaves out. */
 public final class ClientPlacesSection implements SectionProvider {
-    private static final int MAX_VARIANTS = 24;
+    public static final String NAME = "places";
+
+    static final int MAX_VARIANTS = 24;
     private static final String USUAL = "all.mean";
 
     @Override
     public String name() {
-        return "places";
+        return NAME;
     }
 
     @Override
@@ -36,12 +50,13 @@ public final class ClientPlacesSection implements SectionProvider {
     }
 
     @Override
+    public int rank() {
+        return 260;
+    }
+
+    @Override
     public List<Block> blocks(RunRecord run) {
-        List<String> places = Variants.measures(run).stream()
-                .flatMap(measure -> PlaceMeasures.placeOf(measure.name()).stream())
-                .distinct()
-                .sorted()
-                .toList();
+        List<String> places = places(run);
         if (places.isEmpty()) {
             return List.of();
         }
@@ -53,9 +68,17 @@ public final class ClientPlacesSection implements SectionProvider {
         return blocks;
     }
 
-    /** Returns a row for each variant and a column for each place, with the latency that the run is about. */
-    private static List<Block> sideBySide(RunRecord run, List<String> places) {
-        String shown = Stream.concat(
+    static List<String> places(RunRecord run) {
+        return Variants.measures(run).stream()
+                .flatMap(measure -> PlaceMeasures.placeOf(measure.name()).stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the name of the latency that a run is about, without a place. */
+    static String shown(RunRecord run) {
+        return Stream.concat(
                         Stream.ofNullable(run.comparing()).map(Comparing::measure),
                         Stream.concat(ShownMeasures.named(run).stream(), ShownMeasures.expected(run).stream())
                                 .map(Measure::name))
@@ -63,7 +86,25 @@ public final class ClientPlacesSection implements SectionProvider {
                 .filter(name -> PlaceMeasures.plainNames().contains(name) && !name.startsWith("lost."))
                 .findFirst()
                 .orElse(USUAL);
-        Measure measure = Measures.named(shown).orElseThrow();
+    }
+
+    /** Returns the section of a page: the figures, and below them the tables, which are folded. */
+    public static DomContent html(RunRecord run, Section tables, BlockHtml html) {
+        return section(
+                h2(tables.title()),
+                each(
+                        PlaceFigures.of(run),
+                        figure -> each(
+                                div(rawHtml(figure.picture().svg()))
+                                        .withClass("drawing")
+                                        .attr("tabindex", "0"),
+                                p(figure.caption()).withClass("note"))),
+                details(TagCreator.summary("Tables"), html.of(tables.blocks())));
+    }
+
+    /** Returns a row for each variant and a column for each place, with the latency that the run is about. */
+    private static List<Block> sideBySide(RunRecord run, List<String> places) {
+        Measure measure = Measures.named(shown(run)).orElseThrow();
         List<Column> columns = new ArrayList<>(List.of(Column.text("variant")));
         places.forEach(place -> columns.add(Column.numberOf(place)));
         List<String> labels = VariantNames.labels(run);

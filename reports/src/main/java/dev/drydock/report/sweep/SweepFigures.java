@@ -27,6 +27,7 @@ import dev.drydock.verdict.Bound;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +45,11 @@ public final class SweepFigures {
     /** A second key with so many values is easier to read in a heat map than in curves. */
     private static final int MANY_VALUES = 5;
 
+    /** Plots below each other in one figure. */
+    private static final int MOST_PLOTS = 4;
+
     private final RunRecord run;
+    private final Optional<LoadCurves> load;
     private final List<SweptAxis> axes;
     private final Marks marks;
     private final List<View> views = new ArrayList<>();
@@ -69,6 +74,8 @@ public final class SweepFigures {
         this.axes = SweptAxis.of(run);
         this.marks = new Marks(run);
         this.labels = new Labels(run);
+        this.load = LoadCurves.of(run);
+        load.ifPresent(curves -> addLoadCurves(curves.axis()));
         boolean mapsFirst = axes.size() > 1 && axes.get(1).values().size() >= MANY_VALUES;
         if (mapsFirst) {
             addHeatMaps(axes.get(0), axes.get(1));
@@ -90,6 +97,11 @@ public final class SweepFigures {
                         .flatMap(measure -> of(measure).stream().limit(MOST_FILES))
                         .map(Figure::paper)
                         .toList();
+    }
+
+    /** Returns the first figure of a group's latency over its throughput; empty unless its load is swept. */
+    public Optional<PaperFigure> ofLoad() {
+        return load.flatMap(curves -> of(curves.latency()).stream().findFirst()).map(Figure::paper);
     }
 
     /** Returns the figures of a measure, the most informative first. */
@@ -123,13 +135,28 @@ public final class SweepFigures {
                     "over " + axis.name() + which,
                     "-over-" + plain(axis.name()) + number,
                     measure -> overKey(axis, panel, measure)));
-            if (axis.isLoad()) {
-                views.add(new View(
-                        "over throughput as " + axis.name() + " changes" + which,
-                        "-over-throughput-by-" + plain(axis.name()) + number,
-                        measure -> overThroughput(axis, panel, measure)));
+            if (axis.isLoad() && load(axis).isEmpty()) {
+                addOverThroughput(axis, List.of(panel), which, number);
             }
         }
+    }
+
+    /** Adds all curves in one figure, if they fit, and then each of several panels alone. */
+    private void addLoadCurves(SweptAxis axis) {
+        List<Panel> panels = Panel.of(axis, labels::of);
+        if (panels.size() <= MOST_PLOTS) {
+            addOverThroughput(axis, panels, "", "");
+        }
+        for (int i = 0; panels.size() > 1 && i < panels.size(); i++) {
+            addOverThroughput(axis, List.of(panels.get(i)), ", " + panels.get(i).label(), "-" + (i + 1));
+        }
+    }
+
+    private void addOverThroughput(SweptAxis axis, List<Panel> panels, String which, String number) {
+        views.add(new View(
+                "over throughput as " + axis.name() + " changes" + which,
+                "-over-throughput-by-" + plain(axis.name()) + number,
+                measure -> overThroughput(axis, panels, measure)));
     }
 
     private Optional<Shown> overKey(SweptAxis axis, Panel panel, Measure measure) {
@@ -138,7 +165,7 @@ public final class SweepFigures {
                 measure,
                 variant -> Optional.of(Value.exact(axis.at(variant))),
                 curve -> boundaries(axis, curve));
-        return chart(axis.scale(labels), measure, lines)
+        return chart(axis.scale(labels), measure, List.of(lines))
                 .map(chart -> new Shown(chart, words(axis.options(labels)), details(axis, panel, measure, lines)));
     }
 
@@ -150,33 +177,63 @@ public final class SweepFigures {
         return caption(panel.shared(), axis) + TheoryLines.models(panel.curves(), measure, lines) + marks.caption(true);
     }
 
-    private Optional<Shown> overThroughput(SweptAxis axis, Panel panel, Measure latency) {
+    /** Draws a plot for each panel, all with the same axes. */
+    private Optional<Shown> overThroughput(SweptAxis axis, List<Panel> panels, Measure latency) {
         if (!latency.is(Traits.Kind.LATENCY)) {
             return Optional.empty();
         }
         String name = latency.traits().ownable() ? latency.sibling(Measures.GOODPUT) : Measures.THROUGHPUT;
-        List<MeasureSummary> rates = panel.curves().values().stream()
-                .flatMap(List::stream)
-                .flatMap(variant -> Variants.summary(variant, name).stream())
+        List<List<Line>> plots = panels.stream()
+                .map(panel -> lines(
+                        withBottlenecks(axis, panel),
+                        latency,
+                        variant -> Variants.summary(variant, name).map(MeasureSummary::mean),
+                        curve -> List.of()))
                 .toList();
+        List<Line> lines = plots.stream().flatMap(List::stream).toList();
+        List<Estimate> rates = new ArrayList<>(Line.places(lines));
         if (rates.isEmpty()) {
             return Optional.empty();
         }
-        Measure rate = rates.getFirst().measure();
-        Scale x = Scale.measured(
-                labels.axis(rate),
-                rate.unit(),
-                rates.stream().map(MeasureSummary::mean).toList());
-        List<Line> lines = lines(
-                panel,
-                latency,
-                variant -> Variants.summary(variant, name).map(MeasureSummary::mean),
-                curve -> List.of());
-        return chart(x, latency, lines)
+        // Capacities are compared on a linear axis from 0.
+        load(axis).ifPresent(any -> rates.add(Value.exact(0)));
+        Measure rate = Variants.measure(run, name).orElseThrow();
+        Scale x = Scale.measured(labels.axis(rate), rate.unit(), rates);
+        boolean limits = load(axis).stream()
+                .flatMap(curves -> curves.peaks().stream())
+                .anyMatch(peak -> LoadCurves.bottleneck(peak).isPresent());
+        return chart(x, latency, plots)
                 .map(chart -> new Shown(
                         chart,
                         words(labels.axis(rate)),
-                        "One point for each value of " + axis.name() + ". " + details(axis, panel, latency, lines)));
+                        "One point for each value of " + axis.name() + ". "
+                                + (limits ? "The legend names the bottleneck of each curve. " : "")
+                                + (panels.size() == 1
+                                        ? details(axis, panels.getFirst(), latency, lines)
+                                        : caption("", axis) + marks.caption(true))));
+    }
+
+    private Optional<LoadCurves> load(SweptAxis axis) {
+        return load.filter(curves -> curves.axis().key().equals(axis.key()));
+    }
+
+    /** Gives the load curves of a group their full names, and adds their bottlenecks. */
+    private Panel withBottlenecks(SweptAxis axis, Panel panel) {
+        if (load(axis).isEmpty()) {
+            return panel;
+        }
+        Map<String, List<VariantRecord>> curves = new LinkedHashMap<>();
+        panel.curves().forEach((own, variants) -> {
+            String name = panel.shared().isEmpty()
+                    ? own
+                    : labels.of(SweptAxis.only(variants.getFirst().settings(), axis.rest()));
+            curves.put(
+                    LoadCurves.bottleneck(load.orElseThrow().peak(variants.getFirst()))
+                            .map(limit -> name.isEmpty() ? "Bottleneck: " + limit : name + " (" + limit + ")")
+                            .orElse(name),
+                    variants);
+        });
+        return new Panel(panel.shared(), panel.part(), curves);
     }
 
     private List<Line> lines(
@@ -226,7 +283,8 @@ public final class SweepFigures {
                 .toList();
     }
 
-    private Optional<LineChart> chart(Scale x, Measure measure, List<Line> lines) {
+    private Optional<LineChart> chart(Scale x, Measure measure, List<List<Line>> plots) {
+        List<Line> lines = plots.stream().flatMap(List::stream).toList();
         if (lines.stream()
                 .flatMap(line -> line.points().stream())
                 .allMatch(point -> point.y().mean().isEmpty())) {
@@ -236,7 +294,12 @@ public final class SweepFigures {
         List<Estimate> heights = new ArrayList<>(Line.heights(lines, x));
         bounds.forEach(bound -> heights.add(Value.exact(bound.y())));
         Scale y = Scale.measured(labels.axis(measure), measure.unit(), heights);
-        return Optional.of(new LineChart(x, new LineChart.Plot("", y, lines, bounds)));
+        return Optional.of(new LineChart(
+                x,
+                plots.stream()
+                        .map(some -> new LineChart.Plot("", y, some, bounds))
+                        .toList(),
+                List.of()));
     }
 
     /** Adds a map for each combination of the other keys in which these two form a whole grid. */

@@ -5,6 +5,7 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Traits;
 import dev.drydock.report.wording.ShownMeasures;
+import dev.drydock.verdict.Harmless;
 import dev.drydock.verdict.Variants;
 import java.util.Comparator;
 import java.util.List;
@@ -36,23 +37,38 @@ public final class SweepMeasures {
         return adapted(run, ShownMeasures.matrixMeasures(run));
     }
 
-    /** Returns the measures whose figures are files: those that are compared or named, and then the first few. */
-    static List<Measure> inFiles(RunRecord run) {
+    /** Returns the measures that are compared or named, and then the first few. */
+    private static List<Measure> leading(RunRecord run) {
         return Stream.of(compared(run), ShownMeasures.named(run).stream(), first(run))
                 .flatMap(each -> each)
                 .distinct()
                 .toList();
     }
 
-    private static List<Measure> adapted(RunRecord run, List<Measure> usual) {
-        return SweptAxis.main(run).isEmpty()
-                ? usual
-                : Stream.concat(inFiles(run).stream(), faultsLast(run, usual).stream())
-                        .distinct()
-                        .toList();
+    /** Returns the measures whose figures are files. The latency of a group's load curves comes first. */
+    static List<Measure> inFiles(RunRecord run) {
+        return Stream.concat(LoadCurves.of(run).map(LoadCurves::latency).stream(), leading(run).stream())
+                .distinct()
+                .toList();
     }
 
-    private static Stream<Measure> compared(RunRecord run) {
+    private static List<Measure> adapted(RunRecord run, List<Measure> usual) {
+        // Without faults, a table of load curves adds only the tail and the losses.
+        boolean calm =
+                !hasFaults(run) && Harmless.isCalm(run) && LoadCurves.of(run).isPresent();
+        List<Measure> expected = ShownMeasures.expected(run);
+        Stream<Measure> others = faultsLast(run, usual).stream()
+                .filter(measure -> !calm
+                        || expected.contains(measure)
+                        || measure.is(Traits.Kind.LOSS)
+                        || measure.name().equals(Measures.OVERLOADED)
+                        || measure.name().endsWith(".p99"));
+        return SweptAxis.main(run).isEmpty()
+                ? usual
+                : Stream.concat(leading(run).stream(), others).distinct().toList();
+    }
+
+    static Stream<Measure> compared(RunRecord run) {
         return run.comparing() == null
                 ? Stream.empty()
                 : named(run, run.comparing().measure());
@@ -75,10 +91,14 @@ public final class SweepMeasures {
         return Variants.measures(run).stream().filter(measure -> measure.name().equals(name));
     }
 
-    private static List<Measure> faultsLast(RunRecord run, List<Measure> measures) {
-        boolean faults = run.variants().stream()
+    static boolean hasFaults(RunRecord run) {
+        return run.variants().stream()
                 .flatMap(variant -> variant.trials().stream())
                 .anyMatch(trial -> !trial.faults().isEmpty());
+    }
+
+    private static List<Measure> faultsLast(RunRecord run, List<Measure> measures) {
+        boolean faults = hasFaults(run);
         List<Measure> expected = ShownMeasures.expected(run);
         return measures.stream()
                 .sorted(Comparator.comparing(measure -> !faults

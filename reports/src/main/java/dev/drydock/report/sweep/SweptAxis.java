@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -154,6 +155,22 @@ public record SweptAxis(
         return key.inner().isEmpty()
                 ? labels.of(Map.of(key.key(), written(variant)))
                 : options(labels).label().orElseThrow() + ": " + Labels.plain(written(variant));
+    }
+
+    /** Returns the heading of a column with the names of lines, such as {@code count, protocol}. */
+    public String lineHeading(RunRecord run) {
+        return rest.isEmpty()
+                ? name
+                : rest.stream().map(other -> VariantNames.shortKey(run, other)).collect(Collectors.joining(", "));
+    }
+
+    /** Returns the name of a variant's line in that column, such as {@code 3, raft}; its number if there is only one line. */
+    public String lineName(VariantRecord variant) {
+        return rest.isEmpty()
+                ? written(variant)
+                : rest.stream()
+                        .map(other -> VariantNames.shown(variant.settings().getOrDefault(other, "–")))
+                        .collect(Collectors.joining(", "));
     }
 
     boolean isCurved() {

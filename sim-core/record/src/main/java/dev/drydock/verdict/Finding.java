@@ -44,6 +44,8 @@ public record Finding(
         /** In which variants a group recovers from a permanent fault. */
         LIVENESS(Role.RESULT),
         VALUE(Role.RESULT),
+        /** The highest throughput along the load; its variants are the peaks of the best curves. */
+        PEAK(Role.RESULT),
         CHECKS(Role.RESULT),
         /** A cause that the trials recorded. */
         CAUSE(Role.CAUSE),
