@@ -124,10 +124,8 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
             case FAULT_BEGAN_IN_WARMUP -> said(finding, "a fault began in " + warmup());
             case BIASED_BOUND, BIASED_PERCENTILE -> said(finding, percentile(finding));
             case REORDERING ->
-                said(
-                        finding,
-                        "messages arrived out of order and were sent again, which can explain the gap: set " + subject
-                                + " to true");
+                List.of(Words.sentence("resending messages that arrived out of order can explain the gap: set "
+                        + subject + " to true"));
             case WARNING -> List.of("Warning: " + subject);
             case MODEL_LIMIT ->
                 run.limits().stream()
