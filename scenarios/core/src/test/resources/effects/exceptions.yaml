@@ -54,6 +54,8 @@
     - nodes.multi-paxos.maxBytesPerMessage
     - nodes.multi-paxos.maxInflightAccepts
     - nodes.multi-paxos.maxPending
+    - nodes.multi-paxos.thrifty
+    - nodes.multi-paxos.batchDelay
     - nodes.multi-paxos.snapshotEvery
     - nodes.multi-paxos.clockErrorBound
     - nodes.epaxos.maxPending

@@ -112,12 +112,14 @@
     - { leaderTimeout: -> 200ms..400ms, heartbeat: -> 20ms, window: -> 1, maxValuesPerMessage: -> 1, maxBytesPerMessage: -> 1 }
     - { maxInflightAccepts: -> 1, maxPending: -> 1, reads: -> log, snapshotEvery: -> 1 }
     - { phase1Quorum: -> 3, phase2Quorum: -> 3, grid: -> 1x3 }
+    - { thrifty: -> true, batchDelay: -> 5ms }
     - { reads: lease, clockErrorBound: -> 140ms }
 - given: { <<: *lagging, nodes.group.protocol: epaxos, faults: [{ at: 500ms, isolate: n1, for: 900ms }], workload.keys?: { uniform: 2 } }
   under: nodes.epaxos
   cases:
     - { resend: -> 100ms, recoveryTimeout: -> 400ms..450ms, maxPending: -> 1, checkpointEvery: -> 5 }
     - { checkpointEvery: 5, maxRetained: -> 5 }
+    - { thrifty: -> true }
 - given: { <<: *busy, nodes.group.protocol: fast-paxos, nodes.group.count: 5, nodes.containers.web.replicas?: 5, network.loss: 10%, duration: 1s }
   under: nodes.fast-paxos
   cases:

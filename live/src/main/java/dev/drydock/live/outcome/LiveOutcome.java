@@ -11,6 +11,7 @@ import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.Completeness;
+import dev.drydock.record.course.Cost;
 import dev.drydock.record.course.OperationStats;
 import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.Window;
@@ -153,6 +154,7 @@ public final class LiveOutcome {
         if (costs.isKnown()) {
             long succeeded = replay.operations.map(OperationStats::succeeded).orElse(0L);
             costs.at(window.endNanos()).measure(costs.at(window.warmupNanos()), succeeded, measures);
+            Cost.measureCommits(counted(), measures);
             measures.keySet()
                     .removeIf(name ->
                             name.equals(Measures.CHECKPOINT_BYTES) && !costs.knows(CounterReading.CHECKPOINT_BYTES));

@@ -20,7 +20,9 @@ final class Acceptance {
         step.promise(instance, step.state().instance(instance).accepted(ballot, value));
         Accepting begun = new Accepting(instance, step.state().rounds().count(), ballot, step.self());
         step.attempt(begun);
-        step.sendToPeers(new Accept(instance, ballot, value));
+        // A recovery suggests that some replica is down, so it asks all.
+        long spared = ballot.equals(Ballot.NONE) ? step.state().thrift().sparedSlow() : 0;
+        step.sendToPeers(spared, new Accept(instance, ballot, value));
         decide(step, begun);
     }
 

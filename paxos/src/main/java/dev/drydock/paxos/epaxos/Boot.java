@@ -22,12 +22,19 @@ final class Boot {
     private final PreAcceptance preAcceptance;
     private final Acceptance acceptance;
     private final Timeouts timeouts;
+    private final QuorumChoice choice;
 
-    Boot(Execution execution, PreAcceptance preAcceptance, Acceptance acceptance, Timeouts timeouts) {
+    Boot(
+            Execution execution,
+            PreAcceptance preAcceptance,
+            Acceptance acceptance,
+            Timeouts timeouts,
+            QuorumChoice choice) {
         this.execution = execution;
         this.preAcceptance = preAcceptance;
         this.acceptance = acceptance;
         this.timeouts = timeouts;
+        this.choice = choice;
     }
 
     /** Returns the state of a replica before its journal is read. */
@@ -41,7 +48,8 @@ final class Boot {
                 LongMap.empty(),
                 Waits.NONE,
                 Checkpoints.none(replicas),
-                new Rounds(0, Deps.none(replicas.size())));
+                new Rounds(0, Deps.none(replicas.size())),
+                Thrift.NONE);
     }
 
     void start(Step step, Start start) {
@@ -59,6 +67,7 @@ final class Boot {
         }
         replay(step, start);
         timeouts.startTimers(step);
+        choice.start(step);
     }
 
     private void replay(Step step, Start start) {

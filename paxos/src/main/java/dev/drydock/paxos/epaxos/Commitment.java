@@ -4,6 +4,7 @@ import dev.drydock.paxos.Ballot;
 import dev.drydock.paxos.epaxos.Attempt.Committing;
 import dev.drydock.paxos.epaxos.EPaxosMessage.Commit;
 import dev.drydock.paxos.epaxos.EPaxosRecord.InstanceChanged;
+import dev.drydock.protocol.CommitCounts;
 
 /** The commit phase (Figure 2): informs the other replicas of a decision, and executes it if possible. */
 final class Commitment {
@@ -31,6 +32,7 @@ final class Commitment {
         Instance instance = new Instance(step.replicas().self(), number);
         step.attempt(instance, Ballot.NONE, Committing.class).ifPresent(attempt -> {
             step.explain(() -> EPaxosReasons.commitsFast(instance));
+            step.effects().count(CommitCounts.FAST, 1);
             step.sendToPeers(new Commit(instance, attempt.value()));
             step.put(instance, step.state().instance(instance).committed(attempt.value()));
             step.abandon(instance);
@@ -40,6 +42,7 @@ final class Commitment {
 
     /** Commits a value that a majority has accepted, and informs the other replicas asynchronously. */
     void decide(Step step, Instance instance, Value value) {
+        step.effects().count(CommitCounts.SLOW, 1);
         step.sendToPeers(new Commit(instance, value));
         commit(step, instance, value);
     }

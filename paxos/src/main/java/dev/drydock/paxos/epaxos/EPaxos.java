@@ -6,6 +6,8 @@ import dev.drydock.paxos.epaxos.EPaxosMessage.Commit;
 import dev.drydock.paxos.epaxos.EPaxosMessage.Deferred;
 import dev.drydock.paxos.epaxos.EPaxosMessage.Fetch;
 import dev.drydock.paxos.epaxos.EPaxosMessage.Nack;
+import dev.drydock.paxos.epaxos.EPaxosMessage.Ping;
+import dev.drydock.paxos.epaxos.EPaxosMessage.Pong;
 import dev.drydock.paxos.epaxos.EPaxosMessage.PreAccept;
 import dev.drydock.paxos.epaxos.EPaxosMessage.PreAcceptReply;
 import dev.drydock.paxos.epaxos.EPaxosMessage.Prepare;
@@ -26,7 +28,7 @@ import dev.drydock.protocol.Start;
  *
  * <ul>
  *   <li>{@link PreAcceptance}: Phase 1; {@link Acceptance}: Phase 2; {@link Commitment}: the commit phase
- *   <li>{@link Execution}: the execution algorithm
+ *   <li>{@link Execution}: the execution algorithm; {@link QuorumChoice}: the quorums of a thrifty replica
  *   <li>{@link ExplicitPrepare} and {@link TryPreAcceptance}: recovery
  *   <li>{@link Timeouts}: timers; {@link CatchUp}: fetching missing instances; {@link Checkpointing}: dropping executed
  *     instances; {@link Boot}: start from the journal
@@ -43,6 +45,7 @@ public final class EPaxos implements Protocol<EPaxosState, EPaxosMessage> {
     private final CatchUp catchUp;
     private final Checkpointing checkpointing;
     private final Boot boot;
+    private final QuorumChoice choice;
 
     /** Creates EPaxos with these options. */
     public EPaxos(EPaxosOptions options) {
@@ -54,7 +57,8 @@ public final class EPaxos implements Protocol<EPaxosState, EPaxosMessage> {
         timeouts = new Timeouts(options, preAcceptance, acceptance, explicitPrepare, tryPreAcceptance);
         catchUp = new CatchUp(commitment);
         checkpointing = new Checkpointing(options, execution);
-        boot = new Boot(execution, preAcceptance, acceptance, timeouts);
+        choice = new QuorumChoice(options, timeouts);
+        boot = new Boot(execution, preAcceptance, acceptance, timeouts, choice);
     }
 
     @Override
@@ -78,9 +82,7 @@ public final class EPaxos implements Protocol<EPaxosState, EPaxosMessage> {
             case Input.Persisted<EPaxosMessage> persisted -> onPersisted(step, persisted.token());
             case Input.SnapshotTaken<EPaxosMessage> taken ->
                 checkpointing.onSnapshotTaken(step, taken.token(), taken.snapshot());
-            case Input.ClockReading<EPaxosMessage> reading -> {
-                // EPaxos never reads the clock.
-            }
+            case Input.ClockReading<EPaxosMessage> reading -> choice.onClockReading(step, reading.nanos());
         }
         execution.onKnown(step, state);
         tryPreAcceptance.reviewAll(step);
@@ -102,8 +104,10 @@ public final class EPaxos implements Protocol<EPaxosState, EPaxosMessage> {
             case RESEND -> {
                 timeouts.onResendTimeout(step);
                 catchUp.onResendTimeout(step);
+                choice.beginRound(step);
             }
             case RECOVERY -> timeouts.onRecoveryTimeout(step);
+            case PING -> choice.onPingTimeout(step);
         }
     }
 
@@ -122,6 +126,8 @@ public final class EPaxos implements Protocol<EPaxosState, EPaxosMessage> {
             case Nack m -> timeouts.onNack(step, from, m);
             case Progress m -> catchUp.onProgress(step, from, m);
             case Fetch m -> catchUp.onFetch(step, from, m);
+            case Ping m -> choice.onPing(step, from, m);
+            case Pong m -> choice.onPong(step, from, m);
             case Snapshot m -> checkpointing.onSnapshot(step, m.checkpoint());
         }
     }

@@ -14,6 +14,8 @@ import dev.drydock.paxos.epaxos.EPaxosMessage.Commit;
 import dev.drydock.paxos.epaxos.EPaxosMessage.Deferred;
 import dev.drydock.paxos.epaxos.EPaxosMessage.Fetch;
 import dev.drydock.paxos.epaxos.EPaxosMessage.Nack;
+import dev.drydock.paxos.epaxos.EPaxosMessage.Ping;
+import dev.drydock.paxos.epaxos.EPaxosMessage.Pong;
 import dev.drydock.paxos.epaxos.EPaxosMessage.PreAccept;
 import dev.drydock.paxos.epaxos.EPaxosMessage.PreAcceptReply;
 import dev.drydock.paxos.epaxos.EPaxosMessage.Prepare;
@@ -66,6 +68,8 @@ final class EPaxosDisplay implements Display<EPaxosState, EPaxosMessage> {
             case Nack m -> "Nack " + m.instance() + " promised=" + m.promised();
             case EPaxosMessage.Progress m -> "Progress committed=" + m.committed() + " durable=" + m.durable();
             case Fetch m -> "Fetch " + m.instances();
+            case Ping m -> "Ping";
+            case Pong m -> m.ready() ? "Pong ready" : "Pong";
             case Snapshot m -> "Snapshot executed=" + m.checkpoint().executed();
         };
     }

@@ -170,4 +170,24 @@ public sealed interface EPaxosMessage extends Message {
             return 8 + checkpoint.bytes();
         }
     }
+
+    /** A thrifty replica measures its round trips, from this reading of its clock. */
+    record Ping(long sentAt) implements EPaxosMessage {
+        @Override
+        public int bytes() {
+            return 12;
+        }
+    }
+
+    /**
+     * One of the two replies to a {@link Ping}.
+     *
+     * @param ready false for the one sent at once, true for the one sent after the pending writes
+     */
+    record Pong(long sentAt, boolean ready) implements EPaxosMessage {
+        @Override
+        public int bytes() {
+            return 13;
+        }
+    }
 }

@@ -19,6 +19,7 @@ import java.time.Duration;
  * @param checkpointEvery number of executed commands after which a replica writes a checkpoint; at least 1
  * @param maxRetained number of executed instances that a replica keeps for replicas that lag or are down; beyond it,
  *     those that a majority has in checkpoints are dropped; at least 0
+ * @param thrifty whether a command leader sends PreAccept and Accept only to its nearest quorum at first
  */
 @RecordBuilder
 public record EPaxosOptions(
@@ -35,12 +36,15 @@ public record EPaxosOptions(
         int checkpointEvery,
 
         @About("Number of executed instances that a replica keeps for replicas that lag or are down.")
-        int maxRetained)
+        int maxRetained,
+
+        @About("Whether a replica proposes only to its nearest quorum; the others get just the commit.")
+        boolean thrifty)
         implements EPaxosOptionsBuilder.With {
 
     /** For round trips of up to about 300 ms, as between continents. */
     public static final EPaxosOptions DEFAULTS =
-            new EPaxosOptions(Duration.ofMillis(400), TimeRange.millis(1_000, 2_000), 16_384, 10_000, 20_000);
+            new EPaxosOptions(Duration.ofMillis(400), TimeRange.millis(1_000, 2_000), 16_384, 10_000, 20_000, false);
 
     /** @throws IllegalArgumentException if the options contradict each other; the message is for the user */
     public EPaxosOptions {

@@ -173,4 +173,9 @@ final class EPaxosReasons {
                         + " instances that are missing here"
                 : "does not need the checkpoint: it contains nothing new, or lacks something that was dropped here";
     }
+
+    static String choosesQuorum(List<NodeId> peers) {
+        return "proposes to " + Phrases.nodes(peers)
+                + " from now on: the nearest fast quorum that answered its ping (thrifty)";
+    }
 }

@@ -15,6 +15,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param waits volatile: the progress of execution and what it waits for
  * @param checkpoints the progress of checkpoints, here and at other replicas
  * @param rounds volatile: the rounds of the recovery timer since the start
+ * @param thrift volatile: the peers that it leaves out, and why
  */
 @RecordBuilder
 public record EPaxosState(
@@ -25,7 +26,8 @@ public record EPaxosState(
         LongMap<ClientRequest> clients,
         Waits waits,
         Checkpoints checkpoints,
-        Rounds rounds)
+        Rounds rounds,
+        Thrift thrift)
         implements EPaxosStateBuilder.With {
 
     /**

@@ -7,5 +7,7 @@ public enum EPaxosTimer implements TimerName {
     /** A replica must repeat unanswered messages and report its progress. */
     RESEND,
     /** A replica must recover instances that were already uncommitted when this timer last fired (section 4.6). */
-    RECOVERY
+    RECOVERY,
+    /** A thrifty replica stops waiting for more answers to its ping. */
+    PING
 }

@@ -56,7 +56,8 @@ final class PreAcceptance {
     /**
      * Proposes a command. The command leader chooses its next available instance and the command's attributes, and
      * sends PreAccept to all other replicas, so that the fastest ones form the quorum and every replica learns of the
-     * command at once. It sends the messages only when its own record is durable. Otherwise an instance could be used
+     * command at once; a thrifty one only to a fast quorum.
+     * It sends the messages only when its own record is durable. Otherwise an instance could be used
      * twice, and a crash, a restart and another failed replica could block its recovery for ever. This costs one write
      * on the fast path.
      */
@@ -69,7 +70,7 @@ final class PreAcceptance {
         InstanceState unknown = InstanceState.unknown(replicas.size());
         step.promise(instance, unknown.preAccepted(request, attributes, attributes));
         step.become(step.state().withClients(step.state().clients().with(instance.number(), request)));
-        step.sendToPeers(new PreAccept(instance, request, attributes));
+        step.sendToPeers(step.state().thrift().sparedFast(), new PreAccept(instance, request, attributes));
         PreAccepting begun = new PreAccepting(instance, step.state().rounds().count(), step.self(), 1, attributes);
         step.attempt(begun);
         decide(step, begun, replicas.fastQuorum());

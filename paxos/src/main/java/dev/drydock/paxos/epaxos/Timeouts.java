@@ -67,6 +67,11 @@ final class Timeouts {
 
     void onResendTimeout(Step step) {
         startResendTimer(step);
+        repeatAll(step);
+    }
+
+    /** Sends the messages of unfinished attempts to all replicas that have not answered. */
+    void repeatAll(Step step) {
         // The original messages may not have been sent yet, because they are waiting for the disk.
         step.effects().awaitPersisted();
         List<Attempt> attempts = new ArrayList<>();

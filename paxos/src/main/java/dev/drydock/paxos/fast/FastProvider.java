@@ -99,6 +99,11 @@ public final class FastProvider implements ProtocolProvider<FastState, FastMessa
     }
 
     @Override
+    public boolean hasCoordinator() {
+        return true;
+    }
+
+    @Override
     public SearchBounds searchBounds() {
         return SearchBounds.DEFAULTS.with(SearchBounds.Bound.WRITES, 1).with(SearchBounds.Bound.TIMEOUTS, 1);
     }

@@ -4,6 +4,7 @@ import dev.drydock.paxos.fast.Coordinator.Leading;
 import dev.drydock.paxos.log.Decision;
 import dev.drydock.paxos.log.LogKeeper;
 import dev.drydock.paxos.log.Value;
+import dev.drydock.protocol.CommitCounts;
 import dev.drydock.protocol.Effects;
 import dev.drydock.protocol.NodeId;
 
@@ -40,7 +41,7 @@ final class Learning {
         if (tally.chooses(vote, state.quorums())) {
             Value chosen = vote.value();
             effects.explain(() -> FastReasons.isChosen(slot, tally, chosen));
-            return decide(counted, new Decision(slot, chosen), effects);
+            return decide(counted, new Decision(slot, chosen), vote.round(), effects);
         }
         effects.explain(() -> FastReasons.countsVote(slot, tally, vote, state.quorums()));
         return counted.coordinator() instanceof Leading leading && vote.round().equals(Round.fast(leading.ballot()))
@@ -48,8 +49,9 @@ final class Learning {
                 : counted;
     }
 
-    private FastState decide(FastState state, Decision decision, Effects<FastMessage> effects) {
+    private FastState decide(FastState state, Decision decision, Round round, Effects<FastMessage> effects) {
         if (state.coordinator() instanceof Leading) {
+            effects.count(round.isFast() ? CommitCounts.FAST : CommitCounts.SLOW, 1);
             state.group().broadcast(keeper.message(decision), effects);
         }
         return state.with(keeper.decide(state.log(), decision, effects));

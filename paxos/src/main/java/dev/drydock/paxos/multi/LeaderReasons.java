@@ -159,4 +159,17 @@ final class LeaderReasons {
     static String handsOver(NodeId heir) {
         return "asks " + heir + " to start a higher ballot at once and to take over";
     }
+
+    static String spares(List<NodeId> spared) {
+        return "sends proposals to the phase-2 quorum that answered its heartbeat first"
+                + (spared.isEmpty() ? "" : ", and to " + Phrases.nodes(spared) + " only in batches") + " (thrifty)";
+    }
+
+    static String fillsBatch(int requests) {
+        return "holds " + CountText.of(requests, "request") + " back to fill a batch (batchDelay)";
+    }
+
+    static String closesBatch(int requests) {
+        return "closes its batch of " + CountText.of(requests, "request");
+    }
 }

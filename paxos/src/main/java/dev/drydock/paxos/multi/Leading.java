@@ -8,6 +8,7 @@ import dev.drydock.paxos.multi.log.Value;
 import dev.drydock.paxos.multi.membership.Configuration;
 import dev.drydock.paxos.multi.role.Backlog;
 import dev.drydock.paxos.multi.role.Leader;
+import dev.drydock.paxos.multi.role.OpenBatch;
 import dev.drydock.paxos.multi.role.Phase1;
 import dev.drydock.paxos.multi.role.Progress;
 import dev.drydock.paxos.quorum.QuorumSystem;
@@ -28,6 +29,7 @@ final class Leading {
     private final Replication replication;
     private final Operators operators;
     private final Reads reads;
+    private final QuorumChoice choice;
 
     Leading(MultiPaxosOptions options, Transitions transitions, Learner learner) {
         this.options = options;
@@ -37,6 +39,7 @@ final class Leading {
         this.replication = new Replication(options);
         this.operators = new Operators(options, transitions);
         this.reads = new Reads(options, replication);
+        this.choice = new QuorumChoice(options, replication);
     }
 
     /** Starts to lead after phase 1: proposes the values that phase 1 found, then those of clients. */
@@ -60,6 +63,9 @@ final class Leading {
             return state;
         }
         Value value = new Value.Command(request);
+        if (!options.batchDelay().isZero()) {
+            return addToBatch(state, leader, value, effects);
+        }
         if (isNext(state, leader)) {
             List<Value> values = List.of(value);
             effects.explain(() -> LeaderReasons.proposes(leader.lastSlot() + 1, values, leader));
@@ -71,6 +77,32 @@ final class Leading {
             effects.explain(() -> LeaderReasons.waitsForWindow(state, after, options.window()));
         }
         return filled;
+    }
+
+    /** Holds a value back until its batch fills a message or the window, or the first of the batch has waited long enough. */
+    private MultiPaxosState addToBatch(
+            MultiPaxosState state, Leader leader, Value value, Effects<MultiPaxosMessage> effects) {
+        OpenBatch batch = leader.batch().with(value);
+        Leader more =
+                leader.with().backlog(leader.backlog().with(value)).batch(batch).build();
+        if (batch.values() >= Math.min(options.maxValuesPerMessage(), options.window())
+                || batch.bytes() >= options.maxBytesPerMessage()) {
+            effects.cancelTimer(MultiPaxosTimer.BATCH);
+            return closeBatch(state, more, effects);
+        }
+        if (batch.values() == 1) {
+            long delay = options.batchDelay().toNanos();
+            effects.setTimer(MultiPaxosTimer.BATCH, delay, delay);
+        }
+        effects.explain(() -> LeaderReasons.fillsBatch(batch.values()));
+        return state.withRole(more);
+    }
+
+    /** Proposes the values that were held back, as far as the window allows. */
+    MultiPaxosState closeBatch(MultiPaxosState state, Leader leader, Effects<MultiPaxosMessage> effects) {
+        effects.explain(() -> LeaderReasons.closesBatch(leader.batch().values()));
+        Leader closed = leader.withBatch(OpenBatch.NONE);
+        return fill(state.withRole(closed), closed, effects);
     }
 
     /** True if {@link #fill} would propose a new command at once and alone, so that it need not pass the backlog. */
@@ -114,7 +146,8 @@ final class Leading {
         }
         Progress learned = leader.progressOf(from)
                 .answered(reply.sequence(), reply.firstSlot(), reply.lastSlot(), reply.decided());
-        Leader updated = leader.withProgress(leader.progress().with(from, learned));
+        Leader updated =
+                choice.afterReply(state, leader.withProgress(leader.progress().with(from, learned)), effects);
         MultiPaxosState proceeded = proceed(count(state.withRole(updated), updated, effects), effects);
         return proceeded.role() instanceof Leader latest
                         && latest.progress().get(from).isPresent()
@@ -187,7 +220,8 @@ final class Leading {
     MultiPaxosState fill(MultiPaxosState state, Leader leader, Effects<MultiPaxosMessage> effects) {
         long first = leader.lastSlot() + 1;
         long settledFrom = state.configurations().latest().from();
-        if (leader.backlog().size() == 0 && isCaughtUp(state, leader)) {
+        int due = leader.backlog().size() - leader.batch().values();
+        if (due == 0 && isCaughtUp(state, leader)) {
             return state;
         }
         long limit = limit(state, leader);
@@ -204,7 +238,7 @@ final class Leading {
                     .map(Proposal::value)
                     .orElse(new Value.NoOp()));
         }
-        int taken = (int) Math.min(leader.backlog().size(), limit - first + 1 - values.size());
+        int taken = (int) Math.min(due, limit - first + 1 - values.size());
         values.addAll(leader.backlog().first(taken));
         // Fills the slots up to where a change of acceptors takes effect, even if no commands arrive.
         while (first + values.size() < Math.min(limit + 1, settledFrom)) {
@@ -236,7 +270,7 @@ final class Leading {
             Effects<MultiPaxosMessage> effects) {
         long first = leader.lastSlot() + 1;
         MultiPaxosState proposed = state.withLog(state.log().accept(state.promisedBallot(), first, values));
-        Leader sent = leader.proposed(first + values.size() - 1, left);
+        Leader sent = choice.afterProposal(leader.proposed(first + values.size() - 1, left));
         sent = replication.sendValues(proposed, sent, effects);
         effects.persist(new AcceptedValues(state.promisedBallot(), state.decided(), first, values));
         return proposed.withRole(sent.awaitsDisk() ? sent : awaitDisk(proposed, sent, effects));
@@ -257,12 +291,17 @@ final class Leading {
         transitions.restartHeartbeatTimer(effects);
         return options.reads() == ReadMode.LEASE
                 ? reads.heartbeatWithReading(state, leader, effects)
-                : state.withRole(replication.sendHeartbeats(state, leader, effects));
+                : choice.afterHeartbeats(state.withRole(replication.sendHeartbeats(state, leader, effects)), effects);
+    }
+
+    MultiPaxosState onOwnRowTimeout(MultiPaxosState state, Leader leader, Effects<MultiPaxosMessage> effects) {
+        return state.withRole(choice.onOwnRowTimeout(state, leader, effects));
     }
 
     MultiPaxosState onClockReading(
             MultiPaxosState state, Leader leader, long nanos, Effects<MultiPaxosMessage> effects) {
-        return proceed(reads.onClockReading(state, leader, nanos, effects), effects);
+        MultiPaxosState read = reads.onClockReading(state, leader, nanos, effects);
+        return proceed(leader.lease().heartbeatDue() ? choice.afterHeartbeats(read, effects) : read, effects);
     }
 
     /** Steps down if no phase-2 quorum has replied for a leader timeout, so that a node that can serve may lead. */

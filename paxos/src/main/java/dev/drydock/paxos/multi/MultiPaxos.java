@@ -24,7 +24,8 @@ import dev.drydock.protocol.Start;
  * Multi-Paxos. This class passes each input to the rules that handle it:
  *
  * <ul>
- *   <li>{@link Campaigns}: phase 1, becoming leader; {@link Leading}: phase 2; {@link Replication}: its messages
+ *   <li>{@link Campaigns}: phase 1, becoming leader; {@link Leading}: phase 2; {@link Replication}: its messages;
+ *     {@link QuorumChoice}: their receivers
  *   <li>{@link Acceptor}: promises and acceptances; {@link Learner}: chosen values; {@link Snapshotting}: trimming the
  *     log
  *   <li>{@link Reads}: reads without a slot; {@link Operators}: changes of members and leaders
@@ -38,6 +39,7 @@ public final class MultiPaxos implements Protocol<MultiPaxosState, MultiPaxosMes
     private final Leading leading;
     private final Learner learner;
     private final Snapshotting snapshotting;
+    private final boolean readsLocally;
 
     /** Creates Multi-Paxos with these options. */
     public MultiPaxos(MultiPaxosOptions options) {
@@ -48,6 +50,7 @@ public final class MultiPaxos implements Protocol<MultiPaxosState, MultiPaxosMes
         acceptor = new Acceptor(options, transitions, learner);
         leading = new Leading(options, transitions, learner);
         campaigns = new Campaigns(options, transitions, learner, leading);
+        readsLocally = options.reads() == ReadMode.STALE;
     }
 
     @Override
@@ -106,6 +109,9 @@ public final class MultiPaxos implements Protocol<MultiPaxosState, MultiPaxosMes
             MultiPaxosState state, MultiPaxosTimer timer, Effects<MultiPaxosMessage> effects) {
         return switch (timer) {
             case LEASE -> acceptor.onLeaseTimeout(state, effects);
+            case BATCH -> state.role() instanceof Leader leader ? leading.closeBatch(state, leader, effects) : state;
+            case OWN_ROW ->
+                state.role() instanceof Leader leader ? leading.onOwnRowTimeout(state, leader, effects) : state;
             case LEADER ->
                 state.role() instanceof Leader leader
                         ? leading.onLeaderTimeout(state, leader, effects)
@@ -121,6 +127,12 @@ public final class MultiPaxos implements Protocol<MultiPaxosState, MultiPaxosMes
 
     private MultiPaxosState onRequest(
             MultiPaxosState state, ClientRequest request, Effects<MultiPaxosMessage> effects) {
+        if (readsLocally && request.command().readOnly()) {
+            effects.explain(() ->
+                    "answers the read from its own state, up to slot " + state.decided() + ", which may be stale");
+            effects.read(request);
+            return state;
+        }
         if (!(state.role() instanceof Leader leader)) {
             effects.explain(() -> LeaderReasons.redirects(state));
             effects.reply(request.id(), new Reply.NotLeader(state.role().leaderHint()));

@@ -30,6 +30,8 @@ import java.time.Duration;
  * @param phase1Quorum number of acceptors in a phase-1 quorum; 0 for a majority
  * @param phase2Quorum number of acceptors in a phase-2 quorum; 0 for a majority
  * @param grid rows and columns of a grid of acceptors, such as {@code 2x3}; empty for none
+ * @param thrifty whether the leader sends each proposal at once only to the quickest phase-2 quorum
+ * @param batchDelay longest time for which the leader holds a command back to fill a message; 0 for none
  */
 @RecordBuilder
 public record MultiPaxosOptions(
@@ -53,7 +55,8 @@ public record MultiPaxosOptions(
         @About("Maximum number of unfinished writes, and of unfinished reads, that a leader accepts.")
         int maxPending,
 
-        @About("How reads are served: through the log, confirmed by a quorum, or under a lease of the leader.")
+        @About(
+                "How reads are served: through the log, confirmed by a quorum, under a lease of the leader, or by any node from its own state, which may be stale.")
         ReadMode reads,
 
         @About("Maximum error of a leader's clock over the length of a lease.")
@@ -69,7 +72,14 @@ public record MultiPaxosOptions(
         int phase2Quorum,
 
         @About("A grid of acceptors such as 2x3, with columns as phase-1 and rows as phase-2 quorums; empty for none.")
-        String grid)
+        String grid,
+
+        @About(
+                "Whether the leader sends proposals only to the quickest phase-2 quorum; the others get them in a batch with each heartbeat.")
+        boolean thrifty,
+
+        @About("Longest time for which the leader holds a write back to fill a batch; 0 to propose it at once.")
+        Duration batchDelay)
         implements MultiPaxosOptionsBuilder.With {
 
     /** For a local network, with majorities. */
@@ -87,6 +97,8 @@ public record MultiPaxosOptions(
             .phase1Quorum(0)
             .phase2Quorum(0)
             .grid("")
+            .thrifty(false)
+            .batchDelay(Duration.ZERO)
             .build();
 
     /** @throws IllegalArgumentException if the options contradict each other; the message is for the user */
@@ -104,6 +116,7 @@ public record MultiPaxosOptions(
         requireAtLeast(1, maxBytesPerMessage, "maxBytesPerMessage");
         requireAtLeast(1, maxInflightAccepts, "maxInflightAccepts");
         requireAtLeast(1, maxPending, "maxPending");
+        require(!batchDelay.isNegative(), "batchDelay must not be less than 0");
         require(!clockErrorBound.isNegative(), "clockErrorBound must not be less than 0");
         require(
                 clockErrorBound.toNanos() < shortest,

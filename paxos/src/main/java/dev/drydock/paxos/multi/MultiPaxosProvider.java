@@ -13,6 +13,7 @@ import dev.drydock.paxos.multi.invariant.OneLeaderPerBallot;
 import dev.drydock.paxos.multi.invariant.StateLaws;
 import dev.drydock.paxos.multi.log.Value;
 import dev.drydock.protocol.Display;
+import dev.drydock.protocol.Hold;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.Protocol;
@@ -100,6 +101,21 @@ public final class MultiPaxosProvider
     @Override
     public Duration clockErrorBound(MultiPaxosOptions options) {
         return options.clockErrorBound();
+    }
+
+    @Override
+    public boolean readsMayBeStale(MultiPaxosOptions options) {
+        return options.reads() == ReadMode.STALE;
+    }
+
+    @Override
+    public Optional<Hold> hold(MultiPaxosOptions options, MultiPaxosState state) {
+        return Holds.of(options, state);
+    }
+
+    @Override
+    public String retentionKey() {
+        return "snapshotEvery";
     }
 
     @Override

@@ -9,5 +9,9 @@ public enum MultiPaxosTimer implements TimerName {
     /** A leader must send heartbeats; or a candidate must repeat its requests. */
     HEARTBEAT,
     /** The lease that this acceptor granted has ended. */
-    LEASE
+    LEASE,
+    /** A leader has waited long enough to fill a batch. */
+    BATCH,
+    /** A thrifty leader stops waiting for its own row of a grid, which would need one message less. */
+    OWN_ROW
 }

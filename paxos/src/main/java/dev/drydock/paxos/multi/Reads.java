@@ -96,9 +96,11 @@ final class Reads {
     /** Sends one round of heartbeats for all waiting reads. */
     private MultiPaxosState startRound(MultiPaxosState state, Leader leader, Effects<MultiPaxosMessage> effects) {
         Leader asked = leader.withProgress(leader.progress()
-                .map((peer, progress) -> replication
-                        .sendHeartbeat(state, peer, progress, effects)
-                        .markRead()));
+                .map((peer, progress) -> leader.thrift().spares(peer)
+                        ? progress.markNextRead()
+                        : replication
+                                .sendHeartbeat(state, peer, progress, effects)
+                                .markRead()));
         return state.withRole(asked.withReads(leader.reads().startRound()));
     }
 

@@ -20,16 +20,16 @@ final class Replication {
         this.batches = new Batches(options);
     }
 
-    /** Sends new proposals to every acceptor. */
+    /** Sends every acceptor the proposals that are due to it. */
     Leader sendValues(MultiPaxosState state, Leader leader, Effects<MultiPaxosMessage> effects) {
         return leader.withProgress(leader.progress()
-                .map((peer, progress) -> sendValues(state, leader.lastSlot(), peer, progress, effects)));
+                .map((peer, progress) -> sendValues(state, leader.dueTo(peer), peer, progress, effects)));
     }
 
     /** Sends new proposals to one acceptor. */
     Leader sendValues(MultiPaxosState state, Leader leader, NodeId peer, Effects<MultiPaxosMessage> effects) {
         Progress before = leader.progressOf(peer);
-        Progress sent = sendValues(state, leader.lastSlot(), peer, before, effects);
+        Progress sent = sendValues(state, leader.dueTo(peer), peer, before, effects);
         return sent.equals(before)
                 ? leader
                 : leader.withProgress(leader.progress().with(peer, sent));

@@ -58,6 +58,9 @@ final class Transitions {
             effects.cancelTimer(MultiPaxosTimer.HEARTBEAT);
         }
         if (before.role() instanceof Leader leader) {
+            if (leader.batch().values() > 0) {
+                effects.cancelTimer(MultiPaxosTimer.BATCH);
+            }
             Reply turnedAway = new Reply.NotLeader(follower.leader());
             for (ClientRequest read : leader.reads().all()) {
                 effects.reply(read.id(), turnedAway);

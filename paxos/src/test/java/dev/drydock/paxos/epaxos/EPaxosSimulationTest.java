@@ -69,11 +69,13 @@ class EPaxosSimulationTest {
     }
 
     private static List<String> failures(int seed) {
+        boolean thrifty = seed % 7 < 2;
         int parts = 1 + seed / 2 % 3;
         Odds odds = seed % 5 == 0 ? EPaxosWords.TROUBLE : EPaxosWords.ODDS;
         Group<EPaxosState, EPaxosMessage> group =
-                EPaxosWords.group(3 + 2 * (seed % 2), new EPaxos(EPaxosWords.OPTIONS));
-        RandomSchedule schedule = new RandomSchedule(group, odds.withParts(parts), seed);
+                EPaxosWords.group(3 + 2 * (seed % 2), new EPaxos(EPaxosWords.OPTIONS.withThrifty(thrifty)));
+        RandomSchedule schedule = new RandomSchedule(
+                group, (thrifty ? odds.withTimer(EPaxosTimer.PING, 20) : odds).withParts(parts), seed);
         schedule.run(1_500);
         int before = group.acknowledged();
         if (group.isSound()) {

@@ -36,7 +36,10 @@ class RandomFaultsSimulationTest {
     private static List<String> failures(int first, int last) {
         return Clusters.failures(first, last, seed -> {
             int keys = seed / 2 % 2 == 0 ? 12 : 100;
-            return randomFaults(EPaxosClusters.group(EPaxosClusters.LOCAL, 3 + 2 * (seed % 2)), keys, ALL_FAULTS);
+            return randomFaults(
+                    EPaxosClusters.group(EPaxosClusters.LOCAL.withThrifty(seed % 3 == 0), 3 + 2 * (seed % 2)),
+                    keys,
+                    ALL_FAULTS);
         });
     }
 }

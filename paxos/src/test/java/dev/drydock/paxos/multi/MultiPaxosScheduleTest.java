@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.Odds;
 import dev.drydock.check.schedule.RandomSchedule;
+import java.time.Duration;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -44,6 +45,26 @@ class MultiPaxosScheduleTest {
     @Property(tries = 60)
     void keepsItsPromisesInAGrid(@ForAll long seed, @ForAll boolean small) {
         play(seed, 6, options(small, false).withGrid("2x3"), MultiPaxosWords.ODDS);
+    }
+
+    @Property(tries = 60)
+    void keepsItsPromisesWhenThriftyAndBatching(
+            @ForAll long seed,
+            @ForAll @IntRange(min = 1, max = 6) int size,
+            @ForAll boolean small,
+            @ForAll boolean delays) {
+        MultiPaxosOptions options = options(small, false)
+                .withThrifty(true)
+                .withBatchDelay(Duration.ofMillis(delays ? 1 : 0))
+                .withGrid(size == 6 ? "2x3" : "");
+        play(
+                seed,
+                size,
+                options,
+                MultiPaxosWords.ODDS
+                        .withTimer(MultiPaxosTimer.BATCH, 40)
+                        .withTimer(MultiPaxosTimer.OWN_ROW, 20)
+                        .withAdministration(10));
     }
 
     @Tag("long")

@@ -8,6 +8,7 @@ import dev.drydock.paxos.Clusters;
 import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.fault.RandomFault;
 import dev.drydock.testing.FixedSeeds;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,7 +35,7 @@ class RandomFaultsSimulationTest {
     }
 
     private static List<String> failures(int first, int last) {
-        return Clusters.failures(first, last, seed -> spec(3 + 2 * (seed % 2), mode(seed)));
+        return Clusters.failures(first, last, seed -> spec(3 + 2 * (seed % 2), mode(seed), seed % 5));
     }
 
     private static ReadMode mode(int seed) {
@@ -45,9 +46,12 @@ class RandomFaultsSimulationTest {
         };
     }
 
-    private static ClusterSpec spec(int nodes, ReadMode reads) {
+    /** @param variation 0 for thrifty, 2 for delayed batches, 1 for both; otherwise neither */
+    private static ClusterSpec spec(int nodes, ReadMode reads, int variation) {
         MultiPaxosOptions options = MultiPaxosOptions.DEFAULTS
                 .withReads(reads)
+                .withThrifty(variation <= 1)
+                .withBatchDelay(Duration.ofMillis(variation == 1 || variation == 2 ? 5 : 0))
                 .withWindow(32)
                 .withSnapshotEvery(50)
                 .withMaxValuesPerMessage(16)

@@ -58,7 +58,9 @@ public record Answer(String text, List<String> notices, List<String> rest) {
         List<String> details = new ArrayList<>();
         for (Finding finding : words.told()) {
             List<String> all = words.of(finding);
-            if (finding.kind() == Kind.WARNING || finding.kind() == Kind.MODEL_LIMIT) {
+            if (finding.kind() == Kind.WARNING
+                    || finding.kind() == Kind.MODEL_LIMIT
+                    || finding.kind() == Kind.EXAMPLE) {
                 notices.add(all.getFirst());
             } else if (words.isAttached(finding)) {
                 text.setLength(text.length() - 1);

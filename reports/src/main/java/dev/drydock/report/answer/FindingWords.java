@@ -127,7 +127,7 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
                 List.of(Words.sentence("resending messages that arrived out of order can explain the gap: set "
                         + subject + " to true"));
             case WARNING -> List.of("Warning: " + subject);
-            case MODEL_LIMIT ->
+            case EXAMPLE, MODEL_LIMIT ->
                 run.limits().stream()
                         .filter(limit -> limit.name().equals(subject))
                         .map(LimitNotes::sentence)

@@ -286,6 +286,12 @@ public record Protocols(
         return all;
     }
 
+    /** Returns true if scenarios get a simplified example by this name. */
+    public boolean isExample(String name) {
+        return SERVING_EXAMPLES.stream()
+                .anyMatch(example -> example.equals(inScenarios().get(name)));
+    }
+
     /** Returns all protocols that scripts and searches can use: those of scenarios, and two-phase commit. */
     public SortedMap<String, ProtocolProvider<?, ?, ?>> withExamples() {
         SortedMap<String, ProtocolProvider<?, ?, ?>> all = inScenarios();

@@ -135,6 +135,11 @@ public abstract class ForwardingProvider<S, M extends Message, O extends Record>
     }
 
     @Override
+    public boolean hasCoordinator() {
+        return provider.hasCoordinator();
+    }
+
+    @Override
     public boolean replicatesLog() {
         return provider.replicatesLog();
     }

@@ -172,6 +172,11 @@ public interface ProtocolProvider<S, M extends Message, O extends Record> {
         return false;
     }
 
+    /** Returns true if nodes that {@linkplain #servesAnywhere serve anywhere} still elect a leader, for which a trial waits before time 0. */
+    default boolean hasCoordinator() {
+        return false;
+    }
+
     /**
      * Returns true if all nodes apply the writes to a key in one order, each of them once. Searches then check the laws
      * of a replicated log, which find many faults before a client can see them. What clients see is checked either way.

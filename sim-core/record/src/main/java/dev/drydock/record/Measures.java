@@ -37,6 +37,7 @@ public final class Measures {
     public static final String BYTES_PER_OPERATION = "bytesPerOperation";
     public static final String OUT_OF_ORDER = "rejectedOutOfOrder";
     public static final String SYNCS_PER_OPERATION = "syncsPerOperation";
+    public static final String FAST_COMMITS = "fastCommits";
     public static final String RECOVERY = "recovery";
     public static final String LEADERLESS_MESSAGES = "leaderless.messages";
     public static final String LEADERLESS_BYTES = "leaderless.bytes";

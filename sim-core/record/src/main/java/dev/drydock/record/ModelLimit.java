@@ -18,4 +18,10 @@ public record ModelLimit(
         @Json("What the model does, and what a real system would do.")
         String text,
 
-        @Json("The page of the manual that lists it.") String page) {}
+        @Json("The page of the manual that lists it.") String page) {
+
+    /** Returns true if it says that a protocol is only an example, whose values must not be ranked. */
+    public boolean concernsExample() {
+        return name.startsWith("example-");
+    }
+}

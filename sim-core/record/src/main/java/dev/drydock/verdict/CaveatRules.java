@@ -61,7 +61,11 @@ record CaveatRules(Question question, VariantRecord variant) {
                         run.variants().stream().flatMap(variant -> new CaveatRules(question, variant).undecided()),
                         Harmless.finding(question).stream(),
                         run.warnings().stream().map(warning -> Finding.of(Kind.WARNING, warning, run.variants())),
-                        run.limits().stream().map(limit -> Finding.of(Kind.MODEL_LIMIT, limit.name(), run.variants())))
+                        run.limits().stream()
+                                .map(limit -> Finding.of(
+                                        limit.concernsExample() ? Kind.EXAMPLE : Kind.MODEL_LIMIT,
+                                        limit.name(),
+                                        run.variants())))
                 .flatMap(each -> each);
     }
 

@@ -77,6 +77,8 @@ public record Finding(
         BIASED_BOUND(Role.OVERTURNS),
         /** Unordered links may decide a comparison; the subject is the key, the weight the share of rejected messages. */
         REORDERING(Role.OVERTURNS),
+        /** The limit of a protocol that is only an example. */
+        EXAMPLE(Role.OVERTURNS),
         /** A part of the scenario had no effect; the subject is the text of the warning. */
         WARNING(Role.OVERTURNS),
         MEMBER_BEHIND(Role.CAVEAT),

@@ -4,6 +4,7 @@ import dev.drydock.record.Comparing;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.ModelLimit;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.stats.Comparison;
@@ -22,7 +23,7 @@ public final class Stars {
     /**
      * Returns the position of the variant that has the best value of a measure. Empty if there is no clear winner, if a
      * variant lacks the measure in some trial or has only one trial, or unless the variants {@linkplain
-     * Variants#areRivals are rivals}.
+     * Variants#areRivals are rivals}. Beside an example protocol there is none either: the real one might do better or worse.
      */
     public static OptionalInt best(RunRecord run, Measure measure) {
         Comparing terms = run.comparing();
@@ -31,6 +32,7 @@ public final class Stars {
                 .toList();
         if (rivals.size() < 2
                 || !Variants.areRivals(run)
+                || run.limits().stream().anyMatch(ModelLimit::concernsExample)
                 || !rivals.stream().allMatch(variant -> hasInterval(variant, measure))) {
             return OptionalInt.empty();
         }

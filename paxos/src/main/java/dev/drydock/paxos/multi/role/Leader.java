@@ -29,6 +29,8 @@ import java.util.Optional;
  * @param reads the unanswered reads
  * @param lease the lease, if reads are by lease
  * @param operator the unfinished requests of operators
+ * @param thrift the acceptors that get proposals late
+ * @param batch the part of the backlog that waits for more values
  */
 @RecordBuilder
 public record Leader(
@@ -45,7 +47,9 @@ public record Leader(
         Backlog backlog,
         PendingReads<ClientRequest> reads,
         Lease lease,
-        Operator operator)
+        Operator operator,
+        Thrift thrift,
+        OpenBatch batch)
         implements MultiPaxosRole, LeaderBuilder.With {
     private static final Progress NO_PROGRESS = Progress.unknown(1, 0);
 
@@ -66,7 +70,9 @@ public record Leader(
                 Backlog.empty(),
                 PendingReads.none(),
                 Lease.NONE,
-                Operator.NOTHING);
+                Operator.NOTHING,
+                Thrift.NONE,
+                OpenBatch.NONE);
     }
 
     /** Returns this leader after more promises, which may contain proposals for later slots. */
@@ -97,6 +103,7 @@ public record Leader(
                 .sequence(highest)
                 .reads(reads.restart())
                 .lease(lease.lost())
+                .thrift(Thrift.NONE)
                 .build();
     }
 
@@ -122,6 +129,11 @@ public record Leader(
     /** Whether a confirmation from the disk is pending. */
     public boolean awaitsDisk() {
         return awaitedSlot > durableSlot;
+    }
+
+    /** Returns the last slot whose value is due to a peer. */
+    public long dueTo(NodeId peer) {
+        return thrift.spares(peer) ? thrift.releasedSlot() : lastSlot;
     }
 
     /** Returns the progress of a peer; that of a node without any progress if it is not a peer. */

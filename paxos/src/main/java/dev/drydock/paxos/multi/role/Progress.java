@@ -87,6 +87,11 @@ public record Progress(
         return withReadMark(sent);
     }
 
+    /** Marks the next message as the one that confirms reads. */
+    public Progress markNextRead() {
+        return withReadMark(sent + 1);
+    }
+
     /** Marks the latest message as the one that requests a lease. */
     public Progress markLease() {
         return withLeaseMark(sent);

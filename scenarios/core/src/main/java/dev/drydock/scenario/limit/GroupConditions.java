@@ -3,10 +3,13 @@ package dev.drydock.scenario.limit;
 import dev.drydock.raft.RaftOptions;
 import dev.drydock.record.Measures;
 import dev.drydock.record.TimelineEvent;
+import dev.drydock.record.Traits;
 import dev.drydock.scenario.Nodes;
 import dev.drydock.scenario.Preset;
 import dev.drydock.scenario.PresetCosts;
 import dev.drydock.scenario.RegistryGroup;
+import dev.drydock.scenario.example.AbdProvider;
+import dev.drydock.scenario.example.ChainReplicationProvider;
 import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.registry.zookeeper.ZooKeeperSpec;
 import java.util.function.Predicate;
@@ -23,6 +26,31 @@ final class GroupConditions {
     private static final double QUICK_ELECTION_NANOS = 1e9;
 
     private GroupConditions() {}
+
+    static boolean measuresChain(Situation at) {
+        return measures(at, ChainReplicationProvider.class);
+    }
+
+    static boolean measuresAbd(Situation at) {
+        return measures(at, AbdProvider.class);
+    }
+
+    /** Returns true if the group runs this example, and is compared or asked for its speed or cost. */
+    private static boolean measures(Situation at, Class<?> example) {
+        return at.trial()
+                        .cluster()
+                        .filter(cluster ->
+                                example.isInstance(cluster.group().protocol().provider()))
+                        .isPresent()
+                && (!at.results().settings().isEmpty()
+                        || at.asked().stream().anyMatch(each -> each.measure().is(Traits.Kind.LATENCY))
+                        || at.asks(
+                                Measures.THROUGHPUT,
+                                Measures.MESSAGES,
+                                Measures.BYTES_SENT,
+                                Measures.OUTAGE,
+                                Measures.RECOVERY));
+    }
 
     static boolean writesAtOnce(Situation at) {
         return at.scenario()

@@ -16,6 +16,16 @@ import java.util.function.Predicate;
  * which way the truth lies. Limits without a condition are in {@link ListedLimit}.
  */
 public enum Limit {
+    @ShownIf("`chain-replication` is one of several variants, or the answer is about its speed or cost")
+    EXAMPLE_CHAIN(
+            GROUPS,
+            "This chain is only an example: every message resends all open writes, and dead nodes stay in it. A real one can be far faster.",
+            GroupConditions::measuresChain),
+    @ShownIf("`abd` is one of several variants, or the answer is about its speed or cost")
+    EXAMPLE_ABD(
+            GROUPS,
+            "abd is an example: a register without compare-and-set, batches or resending. Its speed is not that of a real store.",
+            GroupConditions::measuresAbd),
     @ShownIf(
             "a service without `calls` is short of processor time, with 50 ms of `work` or more, at least 8 threads and 4 for each core")
     ALL_WORK_COMPUTES(

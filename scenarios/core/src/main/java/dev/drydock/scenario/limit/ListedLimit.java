@@ -148,6 +148,9 @@ public record ListedLimit(Topic topic, String text) {
                     "Proxies and servers have no overhead. With requests of 60 ms, live latencies were 1 to 9 % higher behind nginx and HAProxy."),
             new ListedLimit(
                     GROUPS,
+                    "EPaxos, Fast Paxos and Synod have no batches: every command has its own instance and messages. Under load, that favours Raft and Multi-Paxos."),
+            new ListedLimit(
+                    GROUPS,
                     "etcd keeps a drawn timeout until its term or role changes; the model draws at every silence. This only shows if one leader falls silent repeatedly."),
             new ListedLimit(
                     GROUPS,

@@ -22,6 +22,7 @@ import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Determines what a scenario compares, and adds what is missing. */
 final class ComparisonSetup {
@@ -335,7 +336,24 @@ final class ComparisonSetup {
                 against,
                 gap ? WORST : "",
                 gap ? BEST : "",
-                references);
+                Stream.concat(references.stream(), names.stream().filter(this::isExample))
+                        .toList());
+    }
+
+    /** Returns true if a contender runs only example protocols, and would be ranked against another protocol. */
+    private boolean isExample(String contender) {
+        List<String> own = protocolsOf(loaded.variants().stream()
+                .filter(variant -> variant.settings().containsKey(key)
+                        && Comparing.contender(compared(), variant.settings()).equals(contender)));
+        return !own.isEmpty()
+                && own.stream().allMatch(protocols::isExample)
+                && !own.containsAll(protocolsOf(loaded.variants().stream()));
+    }
+
+    private List<String> protocolsOf(Stream<Variant> variants) {
+        return variants.flatMap(variant -> variant.scenario().trial(protocols).cluster().stream())
+                .map(cluster -> cluster.group().protocol().provider().name())
+                .toList();
     }
 
     /** Finds a policy or protocol by name, with or without its options. */

@@ -361,6 +361,14 @@ final class LimitCases {
                     "duration:",
                     "nodes: { group: { protocol: multi-paxos } }\nduration:"),
             of(
+                    Limit.EXAMPLE_CHAIN,
+                    example("chain-replication"),
+                    "chain-replication",
+                    "raft",
+                    "throughput",
+                    "operations.failed"),
+            of(Limit.EXAMPLE_ABD, example("abd"), "abd", "chain-replication"),
+            of(
                     Limit.MESSAGES_WITHOUT_FRAMES,
                     like("etcd", "leaderless.bytes"),
                     "leaderless.bytes",
@@ -401,4 +409,13 @@ final class LimitCases {
                       changes: [ { at: 5s, update: web } ]
                     answer: web.rollout
                     """, "100ms", "10s", "web.rollout", "web.serving.min"));
+
+    private static String example(String protocol) {
+        return """
+                duration: 1s
+                nodes: { group: { protocol: %s } }
+                workload: { operations: { write: 100%% }, arrivals: { constant: 20/s } }
+                answer: throughput
+                """.formatted(protocol);
+    }
 }

@@ -2,10 +2,12 @@ package dev.drydock.scenario.limit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.record.Measure;
 import dev.drydock.record.ModelLimit;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.JsonReport;
+import dev.drydock.report.answer.Answer;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.wording.LimitNotes;
 import dev.drydock.scenario.Protocols;
@@ -13,9 +15,12 @@ import dev.drydock.scenario.limit.LimitCases.Case;
 import dev.drydock.scenario.run.ComparisonChoices;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.verdict.Stars;
+import dev.drydock.verdict.Variants;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -116,6 +121,26 @@ class LimitsTest {
         assertThat(sweep.compared(choices).run().limits())
                 .extracting(ModelLimit::where)
                 .containsExactly("store, with 0.2");
+    }
+
+    @Test
+    void anExampleIsNamedInTheAnswerAndNotRanked() {
+        ScenarioRun sweep = read("""
+                duration: 1s
+                measure: { trials: 2 }
+                nodes: { group: { protocol: [raft, synod, chain-replication] } }
+                workload: { operations: { write: 100% }, arrivals: { constant: 20/s } }
+                """);
+        RunRecord run = sweep.run();
+        Measure messages = Variants.summary(run.variants().getFirst(), "messages")
+                .orElseThrow()
+                .measure();
+        ComparisonChoices choices = new ComparisonChoices("nodes.group.protocol", null, "messages", null, false, 2);
+
+        assertThat(Answer.to(run, Optional.empty()).notices()).anyMatch(each -> each.contains("only an example"));
+        assertThat(Stars.best(run.modelled(List.of(), run.systems()), messages)).hasValue(2);
+        assertThat(Stars.best(run, messages)).isEmpty();
+        assertThat(sweep.compared(choices).run().comparing().references()).containsExactly("chain-replication");
     }
 
     @Test

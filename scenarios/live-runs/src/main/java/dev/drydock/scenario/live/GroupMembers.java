@@ -95,8 +95,7 @@ final class GroupMembers {
                 spec.group()::named,
                 new FaultPlan(spec.faults(), spec.measure().durationNanos(), streams::stream),
                 new Agenda(spec.operator(), spec.measure().durationNanos(), streams::stream),
-                spec.measure().startsRunning()
-                        && !spec.group().protocol().provider().servesAnywhere(),
+                spec.measure().startsRunning() && spec.group().protocol().electsLeader(),
                 spec.group().protocol().learners());
     }
 

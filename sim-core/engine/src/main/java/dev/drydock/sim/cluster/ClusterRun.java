@@ -79,10 +79,9 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
             Resident resident) {
         this.spec = spec;
         this.hastened = resident != null && resident.hastensFirstElection();
-        // A registry is in its steady state at once, and a protocol that serves anywhere has no leader to wait for.
+        // A registry is in its steady state at once.
         boolean early = spec.measure().startsRunning()
-                && (spec.group().containers().isPresent()
-                        || !(hastened || protocol.provider().servesAnywhere()));
+                && (spec.group().containers().isPresent() || (!hastened && protocol.electsLeader()));
         this.cluster = new Cluster<>(spec, protocol, early ? simulation.prelude() : simulation, tracing, resident);
         this.quiet = new QuietEnding(cluster.simulation, cluster.faults);
         this.ofGuests = spec.workload()
@@ -203,6 +202,7 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
         if (before != null) {
             OperationStats operations = cluster.recorder.operations;
             ResourceUse.of(cluster).measure(before, operations == null ? 0 : operations.succeeded(), cost);
+            Cost.measureCommits(cluster.simulation.counts().sums(), cost);
             cluster.replicas.measure(cluster.recorder.leadership.firstLeader() >= 0, cluster::isMemberAndUp, cost);
         }
         if (cluster.clients != null && !isOver()) {

@@ -78,4 +78,9 @@ public record ProtocolSpec<S, M extends Message, O extends Record>(ProtocolProvi
     void check(int members) {
         provider.check(options, members);
     }
+
+    /** Returns true if a running group has a leader. */
+    public boolean electsLeader() {
+        return !provider.servesAnywhere() || provider.hasCoordinator();
+    }
 }

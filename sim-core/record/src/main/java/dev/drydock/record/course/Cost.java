@@ -1,5 +1,6 @@
 package dev.drydock.record.course;
 
+import dev.drydock.protocol.CommitCounts;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import java.util.List;
@@ -81,6 +82,15 @@ public record Cost(
         });
     }
 
+    /** Adds the share of fast commits, if the protocol's counts in the measured time include any commit. */
+    public static void measureCommits(Map<String, Long> counted, Map<String, Double> measures) {
+        long fast = counted.getOrDefault(CommitCounts.FAST, 0L);
+        long all = fast + counted.getOrDefault(CommitCounts.SLOW, 0L);
+        if (all > 0) {
+            measures.put(Measures.FAST_COMMITS, (double) fast / all);
+        }
+    }
+
     /** Declares what this measures. */
     public static List<Measure> measures() {
         return Measure.group(
@@ -115,6 +125,13 @@ public record Cost(
                         .phrased("number of disk syncs per operation")
                         .ranked(410)
                         .tolerating(0.25),
+                Measure.share(
+                                Measures.FAST_COMMITS,
+                                "Fast commits",
+                                "Share of the commits of EPaxos or Fast Paxos that took the fast path.")
+                        .preferring(Measure.Better.HIGHER)
+                        .phrased("share of fast commits")
+                        .ranked(385),
                 Measure.bytes(
                                 Measures.JOURNAL_BYTES,
                                 "Bytes written to journals",

@@ -5,7 +5,8 @@ import java.util.TreeMap;
 
 /** What protocols and policies count for measures of their own. */
 public final class Counts {
-    private final SortedMap<String, Long> sums = new TreeMap<>();
+    /** Each sum is in an array of one, so that counting allocates nothing. */
+    private final SortedMap<String, long[]> sums = new TreeMap<>();
 
     /**
      * Adds to a count.
@@ -16,16 +17,18 @@ public final class Counts {
         if (amount < 0) {
             throw new IllegalArgumentException("the amount counted for " + name + " must be at least 0, not " + amount);
         }
-        sums.merge(name, amount, Long::sum);
+        sums.computeIfAbsent(name, first -> new long[1])[0] += amount;
     }
 
     /** Starts again from 0, and remembers what has been counted at all. */
     public void reset() {
-        sums.replaceAll((name, sum) -> 0L);
+        sums.values().forEach(sum -> sum[0] = 0);
     }
 
     /** Returns the counts so far, by name. */
     public SortedMap<String, Long> sums() {
-        return new TreeMap<>(sums);
+        SortedMap<String, Long> copy = new TreeMap<>();
+        sums.forEach((name, sum) -> copy.put(name, sum[0]));
+        return copy;
     }
 }
