@@ -69,10 +69,6 @@ final class LiveTrialPlan {
                 throw new InputException(why);
             });
         }
-        if (options.proof() && spec.readsMayBeStale()) {
-            throw new InputException(
-                    "--proof needs linearizable reads, because a stale one cannot show that a write was lost: remove --proof, or choose other reads");
-        }
         this.containers = spec.deployment().map(deployment -> new ContainerMembers(spec, seed, options));
         RandomStream random = new RandomStream(seed);
         this.group =
@@ -174,7 +170,7 @@ final class LiveTrialPlan {
                 group.map(nodes -> nodes.plan(streams)),
                 serverFaults,
                 new Window(measure.durationNanos(), measure.warmupNanos(), grace(), measure.intervalNanos()),
-                options.proof() && load.isPresent(),
+                testsDurability() && load.isPresent(),
                 streams::stream,
                 services.stream().findFirst().flatMap(ServiceMembers::registry),
                 Optional.empty(),
@@ -294,6 +290,11 @@ final class LiveTrialPlan {
                                 cluster.group().protocol().learners()))
                         .orElse(TrialData.Layout.NONE),
                 collected.tenants());
+    }
+
+    /** Returns true if all keys are to be read back after a crash. A stale read could not show that a write was lost. */
+    boolean testsDurability() {
+        return options.proof() && !spec.readsMayBeStale();
     }
 
     /** The timeline does not show how a registry filled its lists before the run. */

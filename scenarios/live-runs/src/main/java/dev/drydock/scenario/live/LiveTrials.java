@@ -116,7 +116,7 @@ public final class LiveTrials implements TrialRunner {
                             + " then counts as of unknown outcome.",
                     number,
                     plan.lastedNanos(collected) / 1e9);
-        } else if (stopped && options.proof() && !isComplete(plan.finalReads(collected))) {
+        } else if (stopped && plan.testsDurability() && !isComplete(plan.finalReads(collected))) {
             cut = "Trial " + number + " was stopped after its load, before every key was read back.";
         }
         return !cut.isEmpty();
@@ -150,6 +150,9 @@ public final class LiveTrials implements TrialRunner {
             seen.ran(plan.realSystem(collected));
             seen.warned(plan.warnings());
             seen.noted(measured.notes());
+            if (options.proof() && !plan.testsDurability()) {
+                seen.noted(List.of("Durability was not tested, because stale reads cannot show a lost write."));
+            }
             measured.javaCores().ifPresent(seen::javaUsed);
             LiveRecord measurements = plan.measurements(collected);
             int cores = Runtime.getRuntime().availableProcessors();
