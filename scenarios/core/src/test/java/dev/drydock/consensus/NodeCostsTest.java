@@ -107,14 +107,15 @@ class NodeCostsTest {
     @CsvSource({"920, 710us, 660, 340", "3200, 1600us, 230, 80"})
     void batchesMakeWritesCheaperAsInEtcd(int rate, String sync, double leader, double follower) {
         Result result = run(
-                "nodes.cpu={ perRequest: 165us, perEntry: 25us, perSync: 400us }",
+                "nodes.cpu={ perRequest: 80us, perMessage: 220us, perEntry: 35us, perSync: 105us }",
+                "nodes.raft.maxInflightAppends=2",
                 "nodes.disk={ blocking: true, sync: " + sync + " }",
                 "workload.arrivals.constant=" + rate + "/s");
         var micros = result.nodes().stream()
                 .mapToDouble(node -> node.waits().worked() / 1e3 / (2 * rate))
                 .summaryStatistics();
-        assertThat(micros.getMax()).isCloseTo(leader, withinPercentage(20));
-        assertThat(micros.getMin()).isCloseTo(follower, withinPercentage(20));
+        assertThat(micros.getMax()).isCloseTo(leader, withinPercentage(10));
+        assertThat(micros.getMin()).isCloseTo(follower, withinPercentage(10));
     }
 
     @Test
