@@ -103,6 +103,11 @@ final class GroupNeeds implements RemarkRule {
                             || cluster(view).cpu().batchesTakeTime(),
                     "disks take no time, so no append ever waits for another",
                     "set nodes.disk.sync, such as 1ms"),
+            new Need<>(
+                    "nodes.disk.groupCommit",
+                    view -> cluster(view).workload().isPresent() || isUsedByOthers(view),
+                    "has little or no effect: there are no clients that write",
+                    "add a workload"),
             Need.of(
                     "nodes.disk.blocking",
                     view -> IdleFaults.diskTakesTime(cluster(view).disk()),
