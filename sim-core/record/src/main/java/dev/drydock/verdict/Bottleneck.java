@@ -32,6 +32,9 @@ public record Bottleneck(Kind kind, String who, double utilisation, Optional<Cau
 
     private static final double SATURATED = 0.9;
 
+    /** An open loop without a growing backlog gets what it asks for, unless the trial is too short to show that growth. */
+    private static final double EXHAUSTED = 0.99;
+
     /** From this utilisation on, it is enough that operations pile up there: the load need not be even over time. */
     private static final double OFTEN_BUSY = 0.5;
 
@@ -70,12 +73,13 @@ public record Bottleneck(Kind kind, String who, double utilisation, Optional<Cau
         Optional<Cause> longest = longest(variant, any -> true);
         boolean troubled = behind || (closed && share(variant, Bottleneck::isOrdinary) < SATURATED);
         Optional<Cause> obstacle = troubled && !behind ? longest(variant, cause -> !isOrdinary(cause)) : longest;
+        double limit = closed || behind ? SATURATED : EXHAUSTED;
         return resources.stream()
-                .filter(each -> each.utilisation >= SATURATED)
+                .filter(each -> each.utilisation >= limit)
                 .filter(each -> each.kind != Kind.LINK || longest.isEmpty() || each.share(variant) >= NOTICEABLE)
                 .reduce((one, other) -> other.share(variant) > one.share(variant) ? other : one)
                 .or(() -> Optional.of(window)
-                        .filter(any -> window.utilisation >= SATURATED
+                        .filter(any -> window.utilisation >= limit
                                 || (closed && window.utilisation >= OFTEN_BUSY && window.waitedFor.equals(longest))))
                 .or(() -> Stream.concat(resources.stream(), Stream.of(window))
                         .filter(each -> behind && each.utilisation >= OFTEN_BUSY && each.share(variant) >= SATURATED)

@@ -6,6 +6,7 @@ import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.TimerName;
+import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.course.GroupCondition;
 import dev.drydock.record.course.OperationCauses;
 import dev.drydock.sim.Simulation;
@@ -14,7 +15,9 @@ import dev.drydock.sim.network.Endpoints;
 import dev.drydock.sim.network.Network;
 import dev.drydock.sim.network.Place;
 import dev.drydock.sim.node.ForwardingObserver;
+import dev.drydock.sim.node.Holds;
 import dev.drydock.sim.node.Membership;
+import dev.drydock.sim.node.NodeAccounts;
 import dev.drydock.sim.node.NodeHost;
 import dev.drydock.sim.node.NodeLinks;
 import dev.drydock.sim.node.NodeObserver;
@@ -105,6 +108,11 @@ final class Cluster<S, M extends Message> {
                 .orElse(null);
         observer = topology == null ? observer : new ForwardingObserver<>(observer, topology);
         addNodes(group, protocol, around, resident == null ? observer : resident.hearing(observer));
+        recorder.accounts = new NodeAccounts(
+                around,
+                nodes,
+                spec.network().bitsPerSecond().isPresent(),
+                group.containers().isPresent());
         if (group.containers().isEmpty() && spec.cpu().sharedMillicores().isPresent()) {
             Processor host = new Processor(world, spec.cpu().sharedMillicores().getAsLong());
             nodes.forEach(
@@ -118,6 +126,9 @@ final class Cluster<S, M extends Message> {
         }
         SlowFaults slow = new SlowFaults(simulation);
         clients = spec.workload().isPresent() ? addClients(spec.workload().get(), around, spec, slow) : null;
+        if (clients != null) {
+            watchHolds(protocol);
+        }
         means = new SimulatedNodes(List.copyOf(nodes), network, membership, recorder.leadership::leader, group::named);
         means.slow = clients == null ? null : slow;
         faults = spec.faults().isEmpty()
@@ -247,6 +258,18 @@ final class Cluster<S, M extends Message> {
         return connections;
     }
 
+    /** A hold begins with a request, so most steps need not be looked at. */
+    private <O extends Record> void watchHolds(ProtocolSpec<S, M, O> protocol) {
+        Holds holds = recorder.accounts.holds;
+        recorder.holding = (state, node) -> {
+            if (holds.holds(node) || nodes.get(node).waits().from() >= nodes.size()) {
+                holds.set(
+                        node,
+                        protocol.provider().hold(protocol.options(), state).orElse(null));
+            }
+        };
+    }
+
     private Clients addClients(WorkloadSpec workload, Surroundings around, ClusterSpec spec, SlowFaults slow) {
         ProtocolProvider<?, ?, ?> provider = spec.group().protocol().provider();
         WorkloadSpec resolved = workload.with(workload.clients().resolved(provider.servesAnywhere()))
@@ -257,12 +280,18 @@ final class Cluster<S, M extends Message> {
         if (!workload.resendsTo(provider)) {
             causes.endAtTimeout();
         }
+        if (spec.clientPlaces().stream().distinct().count() <= PlaceMeasures.MOST_PLACES) {
+            causes.splitByPlace(spec.clientPlaces());
+        }
+        recorder.laggards = new Laggards(this, condition, spec.measure().window());
         Diagnosis diagnosis = new Diagnosis(
                 causes,
                 network,
                 spec.group().protocol().tuning(),
-                spec.group().containers().isPresent(),
-                slow);
+                spec.group().containers().isPresent()
+                        || spec.cpu().sharedMillicores().isPresent(),
+                slow,
+                recorder.accounts);
         if (spec.group().protocol().whyNotRepeatable().isPresent()) {
             diagnosis.lacksControl();
         }

@@ -192,6 +192,7 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
     public void markWarmup() {
         before = ResourceUse.of(cluster);
         cluster.replicas.markWarmup();
+        cluster.recorder.accounts.markWarmup();
     }
 
     /** Marks the end of the load: clients start no more operations. */
@@ -203,6 +204,7 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
             OperationStats operations = cluster.recorder.operations;
             ResourceUse.of(cluster).measure(before, operations == null ? 0 : operations.succeeded(), cost);
             Cost.measureCommits(cluster.simulation.counts().sums(), cost);
+            cluster.recorder.accounts.measure(cluster.clients != null, cost);
             cluster.replicas.measure(cluster.recorder.leadership.firstLeader() >= 0, cluster::isMemberAndUp, cost);
         }
         if (cluster.clients != null && !isOver()) {
@@ -334,6 +336,7 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
         if (cluster.clients != null && !isOver()) {
             cluster.recorder.operations.record(cluster.clients.begun(), cluster.clients.outstanding(), recording);
             cluster.causes.record(cluster.recorder.operations, recording);
+            cluster.recorder.laggards.record(spec.group().protocol().provider().retentionKey(), recording);
         }
     }
 
@@ -382,6 +385,8 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
         if (caughtUp != null) {
             verdicts.add(caughtUp);
         }
+        CapacityLaw.verdict(spec, cluster.nodes, cluster.network, cluster.recorder.accounts.elapsed())
+                .ifPresent(verdicts::add);
         if (cluster.clients != null && !isOver()) {
             if (ofGuests != null) {
                 ofGuests.verdict().ifPresent(verdicts::add);

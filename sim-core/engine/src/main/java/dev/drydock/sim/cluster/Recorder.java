@@ -1,6 +1,7 @@
 package dev.drydock.sim.cluster;
 
 import dev.drydock.engine.node.guest.GuestState;
+import dev.drydock.protocol.Administration;
 import dev.drydock.protocol.LargeValue;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Note;
@@ -19,6 +20,7 @@ import dev.drydock.record.course.TimelineRecorder;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.fault.FaultObserver;
 import dev.drydock.sim.measure.MeasureSpec;
+import dev.drydock.sim.node.NodeAccounts;
 import dev.drydock.sim.node.NodeObserver;
 import dev.drydock.sim.node.Replicas;
 import dev.drydock.sim.node.SimNode;
@@ -32,6 +34,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -56,6 +59,14 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
 
     /** Null without clients. */
     GroupCondition condition;
+
+    /** Null without clients. */
+    Laggards laggards;
+
+    /** Takes the state of a node after each step, to find out whether it holds back writes; null without clients. */
+    ObjIntConsumer<S> holding;
+
+    NodeAccounts accounts;
 
     /** Null unless the nodes are guests. */
     CatchUp catchUp;
@@ -110,6 +121,9 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
     public void stepped(int node, S before, S after) {
         invariants.stepped(simulation.now(), node, before, after);
         observe(node, after);
+        if (holding != null) {
+            holding.accept(after, node);
+        }
     }
 
     private void observe(int node, S state) {
@@ -129,6 +143,7 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
                 }
                 leadership.startedEarlier(ofNodes.now() - simulation.now());
                 leadership.changeRole(simulation.now(), node, role, term);
+                accounts.leads(leadership.leader());
                 course.add(simulation.now(), kind(role), name, term, "");
                 if (tracing.on()) {
                     tracing.tell(What.ROLE, name, "-", role + " in term " + term);
@@ -184,6 +199,8 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
             }
             default -> throw new IllegalArgumentException("a node does not become " + kind);
         }
+        accounts.leads(leadership.leader());
+        accounts.holds.set(node, null);
     }
 
     @Override
@@ -217,8 +234,24 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
     }
 
     @Override
+    public void asks(Administration command) {
+        int leader = leadership.leader();
+        if (laggards != null) {
+            laggards.asked(command, leader);
+        }
+        // A leader that falls during any other change was not asked to go.
+        operates(
+                switch (command) {
+                    case Administration.TransferLeadership transfer -> true;
+                    case Administration.AddMember add -> false;
+                    case Administration.RemoveMember(NodeId member) -> member.number() == leader + 1;
+                    case Administration.ChangeMembers(List<NodeId> members) ->
+                        leader >= 0 && !members.contains(nodes.get(leader));
+                });
+    }
+
+    @Override
     public void asked(String what) {
-        operates(true);
         operatorBand = course.open(simulation.now(), "operator: " + what, Disruption.TASK);
         course.add(simulation.now(), Kind.ASKED, "-", 0, what);
     }

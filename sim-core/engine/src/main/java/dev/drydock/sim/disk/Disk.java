@@ -68,9 +68,16 @@ public final class Disk extends Entity {
     private long bytes;
     private long syncs;
     private long busyNanos;
+
+    /** The share of the current write that a larger batch would not save, and such time of all earlier writes. */
+    private double usedShare;
+
+    private long usedNanos;
+    private long writtenBytes;
     private long journalBytes;
     private long checkpointBytes;
     private double factor = 1;
+    private double leastFactor = 1;
     private boolean full;
     private int corruptAt = Integer.MAX_VALUE;
     private Condition condition = Condition.INTACT;
@@ -211,6 +218,26 @@ public final class Disk extends Entity {
         return syncs;
     }
 
+    /** Returns the part of {@link #busyNanos} that larger batches would not save. */
+    public long usedNanos() {
+        return usedNanos + (long) (usedShare * (busyNanos() - busyNanos));
+    }
+
+    /** Returns the size of all completed writes; 0 without a bandwidth. */
+    public long writtenBytes() {
+        return writtenBytes;
+    }
+
+    /** Returns the smallest factor by which its times were ever multiplied. */
+    public double leastFactor() {
+        return leastFactor;
+    }
+
+    /** True while a write is in progress. */
+    public boolean isWriting() {
+        return underWay > 0;
+    }
+
     /** Returns for how long it has been writing so far. */
     public long busyNanos() {
         return busyNanos + (underWay > 0 ? simulation.now() - writingSince : 0);
@@ -221,6 +248,8 @@ public final class Disk extends Entity {
         if (argument != epoch) {
             return;
         }
+        writtenBytes += spec.bytesPerSecond().isPresent() ? batchBytes() : 0;
+        usedNanos = usedNanos();
         busyNanos = busyNanos();
         durable = underWay;
         mend();
@@ -240,6 +269,7 @@ public final class Disk extends Entity {
      */
     public void crash(boolean torn) {
         epoch++;
+        usedNanos = usedNanos();
         busyNanos = busyNanos();
         ends.clear();
         int kept = underWay > durable ? (int) random.nextBetween(durable, underWay) : durable;
@@ -381,6 +411,7 @@ public final class Disk extends Entity {
             completeIn(left);
         }
         factor = slowness;
+        leastFactor = Math.min(leastFactor, factor);
     }
 
     private void completeIn(long nanos) {
@@ -394,9 +425,11 @@ public final class Disk extends Entity {
         if (spec.sync().isPresent()) {
             nanos += spec.sync().get().sample(random);
         }
+        long fixed = nanos;
         if (spec.bytesPerSecond().isPresent()) {
             nanos += (long) (batchBytes() * 1e9 / spec.bytesPerSecond().getAsLong());
         }
+        usedShare = !ends.isEmpty() ? 1 : nanos == fixed ? 0 : 1 - (double) fixed / nanos;
         return factor == 1 ? nanos : (long) (nanos * factor);
     }
 

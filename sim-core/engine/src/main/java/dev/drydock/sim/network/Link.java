@@ -13,13 +13,18 @@ final class Link {
     private final Distribution oneWay;
     private final Distribution jitter;
     final double loss;
-    private final long bitsPerSecond;
+    final long bitsPerSecond;
     private long freeAt;
     private long passages;
     private long lastArrival;
 
     /** The longest time that a message has needed to pass the bottleneck. */
     long longestPassage;
+
+    /** The time that its messages need by their size, and when the last of them is through. */
+    double neededNanos;
+
+    long lastLeft;
 
     /** Number of faults that cut the link. */
     int cuts;

@@ -54,6 +54,7 @@ public final class Network extends Entity {
     /** By node; empty without a bandwidth. */
     private final Card[] cards;
 
+    private final boolean limited;
     private final boolean ordered;
     private final boolean connections;
 
@@ -87,6 +88,8 @@ public final class Network extends Entity {
             cards[node] = new Card(simulation, this, spec.bitsPerSecond().getAsLong(), count);
         }
         this.connections = spec.connections();
+        this.limited =
+                cards.length > 0 || Arrays.stream(links).anyMatch(link -> link != null && link.bitsPerSecond > 0);
         this.ordered = spec.ordered();
         this.lostAt = new long[nodes];
         Arrays.fill(lostAt, Long.MIN_VALUE);
@@ -206,6 +209,10 @@ public final class Network extends Entity {
         int from = link.from;
         int to = link.to;
         long left = link.leaves(simulation.now(), size) + delayNanos;
+        if (link.bitsPerSecond > 0) {
+            link.neededNanos += Math.floor(size * 8e9 / link.bitsPerSecond);
+            link.lastLeft = Math.max(link.lastLeft, left);
+        }
         if (connections && link.cuts == 0) {
             if (link.connection == null) {
                 link.connection = new Connection(link);
@@ -364,6 +371,31 @@ public final class Network extends Entity {
         return link == null
                 ? 0
                 : Math.max(node < cards.length ? cards[node].backlog(link) : 0, link.freeAt() - simulation.now());
+    }
+
+    /** True if any card or link has a bandwidth. */
+    public boolean isLimited() {
+        return limited;
+    }
+
+    /** True if the link from one endpoint to another has a bandwidth of its own. */
+    public boolean isLimited(int from, int to) {
+        return limited && links[from * count + to] != null && links[from * count + to].bitsPerSecond > 0;
+    }
+
+    /** Returns the time that the messages of a limited link need by their size. */
+    public double linkNeededNanos(int from, int to) {
+        return links[from * count + to].neededNanos;
+    }
+
+    /** Returns when the last message of a limited link is through. */
+    public long linkDoneAt(int from, int to) {
+        return links[from * count + to].lastLeft;
+    }
+
+    /** Returns the mean time from one endpoint to another now, in nanoseconds. */
+    public long oneWay(int from, int to) {
+        return from == to ? 0 : (long) (meanLatency(from, to) * now.slower());
     }
 
     /** Returns for how long a link has been sending so far; 0 if it has no bandwidth of its own. */

@@ -19,6 +19,8 @@ final class NodeProcessor {
     /** Null if moving data takes no time. */
     final TransferCosts costs;
 
+    final NodeWork work = new NodeWork(this);
+
     private final Simulation simulation;
     private final SimNode<?, ?> node;
     private final CpuSpec cpu;
@@ -71,6 +73,7 @@ final class NodeProcessor {
             thread = new NodeThread(simulation, node, inbox);
         }
         speed = host.speed();
+        work.runsAt(slowness / speed);
         thread.moveTo(host);
     }
 
@@ -100,10 +103,12 @@ final class NodeProcessor {
     /** Slows all further work by this factor. */
     void slow(double factor) {
         slowness = factor;
+        work.runsAt(slowness / speed);
     }
 
     /** Drops all work, because the node has gone down. */
     void reset() {
+        work.goesDown();
         if (thread != null) {
             thread.dropLate();
         }

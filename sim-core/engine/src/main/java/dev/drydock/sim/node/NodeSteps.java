@@ -137,6 +137,7 @@ final class NodeSteps<S, M extends Message> {
     /** Handles a message or a request; see {@link NodeWaits#handles}. */
     @SuppressWarnings("unchecked") // Only nodes of this protocol send to its nodes.
     void process(int from, Object message, long waited, long lost) {
+        node.work().handled(message);
         if (waits != null) {
             waits.handles(from, message, waited, lost);
         }

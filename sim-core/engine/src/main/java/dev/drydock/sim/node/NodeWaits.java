@@ -35,7 +35,9 @@ public final class NodeWaits extends Wait {
     /** The number of entries in {@link #writes}. */
     private int queuedWrites;
 
-    private final SentWaits sent = new SentWaits();
+    /** Null until a message has waited. */
+    private SentWaits sent;
+
     private long resumedAt;
 
     /** Since when a blocking disk holds back what the node sends. */
@@ -52,6 +54,11 @@ public final class NodeWaits extends Wait {
         this.node = node;
         this.cpu = cpu;
         this.observer = observer;
+    }
+
+    /** Returns the time since the nodes started, which may have been before the trial. */
+    public long now() {
+        return simulation.now();
     }
 
     /** Returns the index of the node. */
@@ -117,9 +124,11 @@ public final class NodeWaits extends Wait {
         return cpu.longestBlock(withinNanos);
     }
 
-    /** Returns for how long the oldest write that is not durable has waited. */
+    /** Returns for how long the oldest write that is not durable has waited; 0 while it waits for the processor. */
     public long unwritten() {
-        if (plainWrite != NONE) {
+        if (!node.disk().isWriting() && cpu.costs != null) {
+            return 0;
+        } else if (plainWrite != NONE) {
             return simulation.now() - plainAt;
         }
         return queuedWrites == 0 ? 0 : simulation.now() - writes.first().at;
@@ -137,8 +146,8 @@ public final class NodeWaits extends Wait {
     }
 
     /** Returns the waits before the node sent a message; null if it had none, or did not send it within this time. */
-    public Wait before(Object message, long withinNanos) {
-        return sent.before(message, simulation.now() - withinNanos);
+    public Wait before(Object message, int to, long withinNanos) {
+        return sent == null ? null : sent.before(message, to, simulation.now() - withinNanos);
     }
 
     /** Notes that a message enters the processor's queue, this long after its arrival. */
@@ -159,6 +168,7 @@ public final class NodeWaits extends Wait {
     void handles(int from, Object message, long waited, long lost) {
         begins(from, message);
         sinceArrival = waited;
+        arrived -= waited;
         if (waited > 0) {
             processor = Math.min(waited, simulation.now() - resumedAt);
             processorLost = Math.min(lost, processor);
@@ -181,6 +191,7 @@ public final class NodeWaits extends Wait {
             processorLost = 0;
             diskLost = 0;
         }
+        arrived = simulation.now();
         this.from = from;
         this.message = message;
     }
@@ -212,6 +223,7 @@ public final class NodeWaits extends Wait {
         if (number != NONE && number <= durable) {
             plainWrite = NONE;
             begins(plainFrom, plainMessage);
+            arrived = plainAt;
         } else if (queuedWrites > 0 && writes.first().write <= durable) {
             queuedWrites--;
             Wait wait = writes.remove();
@@ -240,9 +252,11 @@ public final class NodeWaits extends Wait {
         }
     }
 
-    void sends(Object message) {
-        if (processor + disk > 0) {
-            sent.add(message, this, simulation.now());
+    /** Notes a message that has just been sent; see {@link Wait#unsent}. */
+    void sends(Object message, int to, long leaving) {
+        if (processor + disk + leaving > 0) {
+            sent = sent == null ? new SentWaits() : sent;
+            sent.add(message, to, this, leaving, simulation.now());
         }
     }
 

@@ -8,6 +8,7 @@ import dev.drydock.record.TimelineEvent;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 
 /** Follows the nodes of a group: how far each has applied the log, their snapshots, and whether one has lost writes. */
@@ -26,6 +27,7 @@ public final class Replicas {
     private long taken;
     private long sent;
     private boolean forgotten;
+    private IntConsumer beforeReceived = node -> {};
 
     /** Starts with this number of nodes, which have applied nothing. */
     public Replicas(int nodes) {
@@ -47,13 +49,31 @@ public final class Replicas {
     }
 
     void restores(int node, Bytes snapshot, boolean received) {
-        sent += received ? 1 : 0;
+        if (received) {
+            sent++;
+            beforeReceived.accept(node);
+        }
         applies(node, snapshots.getOrDefault(snapshot.hashCode(), 0L));
     }
 
     void forgets(int node) {
         forgotten = true;
         applied[node] = 0;
+    }
+
+    /** Sets what is given a node before it restores the snapshot of another. */
+    public void beforeReceived(IntConsumer listener) {
+        beforeReceived = listener;
+    }
+
+    /** Returns the highest index that a node has applied. */
+    public long applied(int node) {
+        return applied[node];
+    }
+
+    /** Returns the highest index that any node has applied. */
+    public long highest() {
+        return highest;
     }
 
     /** True once a disk has lost writes that it had confirmed, which voids what protocols assume. */

@@ -164,6 +164,11 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         return steps.hasTimedOut();
     }
 
+    /** Returns what its processor has done. */
+    public NodeWork work() {
+        return processor.work;
+    }
+
     /** Returns the node's disk. */
     public Disk disk() {
         return disk;

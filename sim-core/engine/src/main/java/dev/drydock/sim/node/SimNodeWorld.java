@@ -88,6 +88,7 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
 
     /** Sends a message or a reply whose work the processor has done. */
     void sendQueued(int to, Object message) {
+        processor.work.sent(message);
         if (message instanceof ClientReply reply) {
             noteReply(reply);
             network.sendAnnounced(index, to, reply.bytes(), reply, 0);
@@ -104,7 +105,7 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
     private void sendNow(int to, Message message) {
         network.sendAnnounced(index, to, message.bytes(), message, 0);
         if (steps.waits != null) {
-            steps.waits.sends(message);
+            steps.waits.sends(message, to, network.isLimited() ? network.cardWait(index, to) : 0);
         }
     }
 
@@ -172,6 +173,7 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
         node.events().applying(index, request);
         replicas.applies(this.index, index);
         processor.apply();
+        processor.work.applies();
     }
 
     @Override

@@ -4,6 +4,8 @@ package dev.drydock.sim.node;
 public sealed class Wait permits NodeWaits {
     long at;
     long write;
+    long arrived;
+    long unsent;
     long processor;
     long disk;
     long processorLost;
@@ -36,6 +38,21 @@ public sealed class Wait permits NodeWaits {
         return from;
     }
 
+    /** Returns when the work arrived, by the {@linkplain NodeWaits#now clock of the nodes}. */
+    public long arrived() {
+        return arrived;
+    }
+
+    /** For a message that was sent: returns when. */
+    public long sent() {
+        return at;
+    }
+
+    /** For a message that was sent: returns how long it would take to leave if nothing were sent after it. */
+    public long unsent() {
+        return unsent;
+    }
+
     /** Returns the message. */
     public Object message() {
         return message;
@@ -43,6 +60,7 @@ public sealed class Wait permits NodeWaits {
 
     /** Copies another wait. */
     public void set(Wait other) {
+        arrived = other.arrived;
         processor = other.processor;
         disk = other.disk;
         processorLost = other.processorLost;

@@ -118,6 +118,7 @@ public abstract class Operator extends Client {
         if (current.changesMembers()) {
             membership.changing(current::applied);
         }
+        observer.asks(current.command());
         observer.asked(current.text());
         ask(target());
     }

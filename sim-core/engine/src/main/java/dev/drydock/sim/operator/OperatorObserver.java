@@ -1,5 +1,6 @@
 package dev.drydock.sim.operator;
 
+import dev.drydock.protocol.Administration;
 import dev.drydock.record.TimelineEvent;
 
 /** Receives reports of the operator's requests and their outcomes. */
@@ -11,6 +12,9 @@ public interface OperatorObserver {
      * @param what a few words, such as {@code add n6}
      */
     void asked(String what);
+
+    /** Called before {@link #asked}, with the command itself. */
+    default void asks(Administration command) {}
 
     /**
      * Called when the last request has ended.

@@ -1,11 +1,13 @@
 package dev.drydock.sim.workload;
 
+import dev.drydock.record.NodeResource;
 import dev.drydock.record.course.GroupCondition;
 import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.Setbacks;
 import dev.drydock.sim.network.Network;
+import dev.drydock.sim.node.Meter;
+import dev.drydock.sim.node.NodeAccounts;
 import dev.drydock.sim.node.NodeWaits;
-import dev.drydock.sim.node.Wait;
 import java.util.List;
 
 /** Splits the time of an attempt that was answered among the things that it waited for. */
@@ -17,18 +19,26 @@ final class AttemptSplit {
     private final Network network;
     private final List<NodeWaits> nodes;
     private final SlowFaults slow;
+    private final NodeAccounts accounts;
+    private final AnswerPath path;
 
     AttemptSplit(Diagnosis diagnosis) {
         this.diagnosis = diagnosis;
         this.network = diagnosis.network;
         this.nodes = diagnosis.nodes;
         this.slow = diagnosis.slow;
+        this.accounts = diagnosis.accounts;
+        this.path = new AnswerPath(network, nodes);
     }
 
     /** Splits the time of an attempt whose answer arrives now. */
     void split(AttemptTrace attempt, Setbacks setbacks, long now) {
         GroupCondition condition = diagnosis.causes.condition();
-        addNetwork(setbacks, OperationCause.CLIENT_NETWORK, setbacks.skip(attempt.arrived), attempt.sent, attempt.sent);
+        accounts.sample(now - attempt.sent);
+        accounts.noteWaits();
+        long there = setbacks.skip(attempt.arrived);
+        there -= take(setbacks, OperationCause.MESSAGE_LOST, attempt.requestResent, there);
+        addWay(setbacks, attempt, attempt.site, attempt.node, there, 0, attempt.sent);
         long inside = attempt.answered - attempt.arrived;
         long left = setbacks.answered(attempt.answered);
         long troubled = inside - left;
@@ -38,10 +48,9 @@ final class AttemptSplit {
             left -= take(setbacks, condition.absence(attempt.node), absent - troubled, left);
         }
         NodeWaits node = nodes.get(attempt.node);
-        left -= takeLost(setbacks, node, attempt.queuedLost + attempt.last.diskLost(), left);
+        left -= takeLost(setbacks, node, attempt.queuedLost, left);
         left -= takeProcessor(setbacks, attempt, node, attempt.queued - attempt.queuedLost, left);
-        left -= takeDisk(setbacks, attempt, node, attempt.last.disk() - attempt.last.diskLost(), left);
-        if (left > 0 && attempt.last.from() >= 0 && attempt.last.from() < nodes.size()) {
+        if (left > 0) {
             left = splitRounds(attempt, setbacks, left, now);
         }
         left -= takeHeld(attempt, setbacks, left, now);
@@ -58,46 +67,112 @@ final class AttemptSplit {
             setbacks.add(among, left);
         }
         long back = setbacks.skip(now);
-        back -= takeProcessor(setbacks, attempt, node, attempt.blocked, back);
-        back -= takeLost(setbacks, node, attempt.blockedLost, back);
-        back -= take(setbacks, OperationCause.BANDWIDTH, attempt.unsent, back);
-        addNetwork(setbacks, OperationCause.CLIENT_NETWORK, back, now - back, now - back);
+        back -= takeProcessor(setbacks, attempt, nodes.get(attempt.answerer), attempt.blocked, back);
+        back -= takeLost(setbacks, nodes.get(attempt.answerer), attempt.blockedLost, back);
+        back -= take(setbacks, OperationCause.MESSAGE_LOST, attempt.replyResent, back);
+        long sending = network.cardBusyNanos(attempt.answerer) - attempt.cardBusy;
+        addWay(setbacks, attempt, attempt.answerer, attempt.site, back, sending, now - back);
+    }
+
+    /** Adds the way to or from the client, during which the sender's card was busy for some time. */
+    private void addWay(
+            Setbacks setbacks, AttemptTrace attempt, int from, int to, long nanos, long cardBusy, long sent) {
+        long beyond = Math.max(0, nanos - network.oneWay(from, to));
+        long left = nanos - takeSending(setbacks, from, to, network.isLimited(from, to) ? nanos : cardBusy, beyond);
+        left -= take(setbacks, OperationCause.AVOIDED, attempt.detour / 2, left);
+        addNetwork(setbacks, OperationCause.CLIENT_NETWORK, left, sent, sent);
     }
 
     /**
-     * Follows the message that led to an answer back to the waits of its sender. Time beyond that round is taken for
-     * earlier rounds like it. What the network cannot explain then belongs to the node's processor, as far as that was busy.
+     * Takes the waits on the {@link AnswerPath}. The time before it belongs to the leader's holds, then to earlier rounds like it, and
+     * then to what is saturated on the path. A window that is full because of a saturated resource counts as that resource.
      *
      * @return what remains of the time that was left
      */
     private long splitRounds(AttemptTrace attempt, Setbacks setbacks, long whole, long now) {
-        NodeWaits sender = nodes.get(attempt.last.from());
-        Wait peer = sender.before(attempt.last.message(), now - attempt.arrived);
-        NodeWaits node = nodes.get(attempt.node);
-        long own = attempt.last.processor() - attempt.last.processorLost();
-        long processor = own;
-        long disk = 0;
-        long peerLost = 0;
-        if (peer != null) {
-            processor += peer.processor() - peer.processorLost();
-            disk = peer.disk() - peer.diskLost();
-            peerLost = peer.processorLost() + peer.diskLost();
+        long held = attempt.writes ? attempt.held : 0;
+        path.follow(attempt, held > 0, now);
+        long left = whole;
+        Meter saturated = null;
+        for (int i = 0; i < path.length; i++) {
+            AnswerPath.Hop hop = path.hop(i);
+            left -= takeLost(setbacks, hop.node, hop.lost, left);
+            saturated = path.before > 0 ? diagnosis.busiest(saturated, hop.node.node(), hop.to) : null;
         }
         // A loss of processor time is no sample of what earlier rounds took.
-        long lost = takeLost(setbacks, node, attempt.last.processorLost(), whole);
-        long nanos = whole - lost - takeLost(setbacks, sender, peerLost, whole - lost);
-        if (processor + disk + attempt.ahead + attempt.worked == 0) {
-            return nanos;
+        long round = Math.max(1, attempt.answered - attempt.handled - path.before - (whole - left));
+        long before = Math.max(0, Math.min(path.before, left - round));
+        held = Math.min(held, before);
+        long delayed = take(
+                setbacks,
+                OperationCause.BATCH_DELAY,
+                (long) ((double) held * attempt.delayed / Math.max(1, attempt.held)),
+                held);
+        held -= delayed;
+        long full = slow.isCalmSince(attempt.sent) && 2 * attempt.full > attempt.held - attempt.delayed ? held : 0;
+        long earlier = Math.min(before - delayed - full, Math.max(held - full, EARLIER_ROUNDS * round));
+        long rest = before - delayed - full - earlier;
+        left -= delayed;
+        long waits = takePath(attempt, setbacks, 1 + (double) earlier / round, left);
+        left -= waits;
+        // Of the rounds that a write waited out for the next batch, a larger window would save the time in the network.
+        long window =
+                full + (long) (Math.min(held - full, round) * Math.max(0, 1 - (double) waits / (round + earlier)));
+        if (saturated != null) {
+            return left - takeSaturated(setbacks, attempt, saturated, Math.min(window + rest, left));
         }
-        long trip = network.roundTrip(attempt.node, attempt.last.from());
-        long round = Math.max(1, processor + disk + attempt.ahead + trip);
-        double rounds = Math.max(1, Math.min(1 + EARLIER_ROUNDS, (double) nanos / round));
-        long left = nanos - takeProcessor(setbacks, attempt, node, (long) (rounds * own), nanos);
-        left -= takeProcessor(setbacks, attempt, sender, (long) (rounds * processor) - (long) (rounds * own), left);
-        left -= takeDisk(setbacks, attempt, sender, (long) (rounds * disk), left);
-        left -= take(setbacks, OperationCause.BANDWIDTH, (long) (rounds * attempt.ahead), left);
-        long busy = Math.min(left - (1 + EARLIER_ROUNDS) * trip, attempt.worked - (nanos - left));
-        return left - takeProcessor(setbacks, attempt, node, Math.max(0, busy), left);
+        left -= take(setbacks, OperationCause.WINDOW, window, left);
+        long busy = path.length == 1 ? 0 : Math.max(0, Math.min(rest, attempt.worked - waits));
+        return left - takeProcessor(setbacks, attempt, nodes.get(attempt.node), busy, left);
+    }
+
+    private long takePath(AttemptTrace attempt, Setbacks setbacks, double rounds, long whole) {
+        long left = whole;
+        for (int i = 0; i < path.length; i++) {
+            AnswerPath.Hop hop = path.hop(i);
+            left -= takeProcessor(setbacks, attempt, hop.node, (long) (rounds * hop.processor), left);
+            left -= takeDisk(setbacks, attempt, hop.node, (long) (rounds * hop.disk), left);
+            left -= takeSending(setbacks, hop.node.node(), hop.to, (long) (rounds * hop.sending), left);
+        }
+        return whole - left;
+    }
+
+    private long takeSaturated(Setbacks setbacks, AttemptTrace attempt, Meter meter, long nanos) {
+        NodeWaits node = nodes.get(meter.node);
+        if (meter.resource == NodeResource.CPU) {
+            long lost = takeLost(
+                    setbacks,
+                    node,
+                    (long) (nanos * accounts.recent(accounts.of(NodeResource.CPU_WAIT, meter.node))),
+                    nanos);
+            return lost + takeProcessor(setbacks, attempt, node, nanos, nanos - lost);
+        } else if (meter.resource == NodeResource.DISK_CAPACITY) {
+            return takeDisk(setbacks, attempt, node, nanos, nanos);
+        }
+        meter.waited(nanos);
+        return take(setbacks, OperationCause.BANDWIDTH, nanos, nanos);
+    }
+
+    private long takeSending(Setbacks setbacks, int from, int to, long nanos, long left) {
+        long taken = take(setbacks, OperationCause.BANDWIDTH, nanos, left);
+        if (taken > 0) {
+            note(from < nodes.size() ? accounts.of(NodeResource.CARD, from) : null, taken);
+            note(accounts.ofLink(from, to), taken);
+        }
+        return taken;
+    }
+
+    private void note(NodeResource one, NodeResource other, NodeWaits node, long nanos) {
+        if (nanos > 0) {
+            note(accounts.of(one, node.node()), nanos);
+            note(accounts.of(other, node.node()), nanos);
+        }
+    }
+
+    private static void note(Meter meter, long nanos) {
+        if (meter != null) {
+            meter.waited(nanos);
+        }
     }
 
     /** Takes what the network cannot explain of a wait for other nodes, as far as a node was short of processor time. */
@@ -139,6 +214,7 @@ final class AttemptSplit {
 
     private long takeProcessor(Setbacks setbacks, AttemptTrace attempt, NodeWaits node, long nanos, long left) {
         long taken = Math.min(nanos, left);
+        note(NodeResource.CPU, NodeResource.CPU_WAIT, node, taken);
         long slowed = slow.processors.blameQueue(node, taken, attempt.arrived, attempt.answered);
         setbacks.add(OperationCause.SLOW_PROCESSOR, slowed);
         setbacks.add(OperationCause.PROCESSOR, taken - slowed);
@@ -147,6 +223,7 @@ final class AttemptSplit {
 
     private long takeDisk(Setbacks setbacks, AttemptTrace attempt, NodeWaits node, long nanos, long left) {
         long taken = Math.min(nanos, left);
+        note(NodeResource.DISK, NodeResource.DISK_CAPACITY, node, taken);
         long slowed = slow.disks.blame(node.node(), taken, attempt.arrived, attempt.answered);
         setbacks.add(OperationCause.SLOW_DISK, slowed);
         setbacks.add(OperationCause.DISK, taken - slowed);
@@ -161,9 +238,10 @@ final class AttemptSplit {
     }
 
     /** Takes time that a node has lost in its container. */
-    private static long takeLost(Setbacks setbacks, NodeWaits node, long nanos, long left) {
+    private long takeLost(Setbacks setbacks, NodeWaits node, long nanos, long left) {
         long taken = Math.min(nanos, left);
         if (taken > 0) {
+            note(NodeResource.CPU, NodeResource.CPU_WAIT, node, taken);
             long throttled = (long) (taken * node.throttledShare());
             setbacks.add(OperationCause.THROTTLED, throttled);
             setbacks.add(OperationCause.CORES_SHARED, taken - throttled);

@@ -1,11 +1,36 @@
 package dev.drydock.sim.workload;
 
+import dev.drydock.sim.node.Holds;
 import dev.drydock.sim.node.NodeWaits;
 import dev.drydock.sim.node.Wait;
 
 /** How far one attempt of an operation has come. Times are by the clock of the trial; -1 until they have passed. */
 final class AttemptTrace {
     int node;
+
+    /** The endpoint of the client, and the node that answered: another one if the request was passed on. */
+    int site;
+
+    int answerer;
+    boolean writes;
+
+    /** By how much the way there and back is longer than to a working node that the client avoided. */
+    long detour;
+
+    /** By how much retransmissions delayed the request and the reply. */
+    long requestResent;
+
+    long replyResent;
+
+    /** The node's times of {@link Holds} when it handled the request; once that is answered, their growth since. */
+    long held;
+
+    long full;
+    long delayed;
+
+    /** For how long the card had been sending when the answer was given to it. */
+    long cardBusy;
+
     long sent;
     long arrived;
     long handled;
@@ -45,14 +70,21 @@ final class AttemptTrace {
 
     void send(int to, long now) {
         node = to;
+        detour = 0;
+        requestResent = 0;
+        replyResent = 0;
         sent = now;
         handled = -1;
         turnedAway = false;
         answered = -1;
     }
 
-    void handle(NodeWaits at, long backlog, long now) {
-        ahead = backlog;
+    void handle(NodeWaits at, Diagnosis diagnosis, long now) {
+        ahead = diagnosis.network.cardBacklog(node);
+        Holds holds = diagnosis.accounts.holds;
+        held = holds.held(node);
+        full = holds.full(node);
+        delayed = holds.delayed(node);
         unsent = 0;
         withheld = 0;
         worked = at.worked();
@@ -62,9 +94,15 @@ final class AttemptTrace {
         queuedLost = at.processorLost();
     }
 
-    void answer(NodeWaits at, long backlog, long now) {
-        unsent = backlog;
-        worked = at.worked() - worked;
+    void answer(NodeWaits at, Diagnosis diagnosis, long now) {
+        answerer = at.node();
+        unsent = diagnosis.unsent(answerer, site);
+        cardBusy = diagnosis.network.cardBusyNanos(answerer);
+        Holds holds = diagnosis.accounts.holds;
+        held = holds.held(node) - held;
+        full = holds.full(node) - full;
+        delayed = holds.delayed(node) - delayed;
+        worked = diagnosis.nodes.get(node).worked() - worked;
         answered = now;
         blocked = at.blocked();
         blockedLost = 0;

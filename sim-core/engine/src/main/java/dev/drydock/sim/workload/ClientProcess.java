@@ -67,7 +67,7 @@ final class ClientProcess extends StoreClient {
         this.clients = clients;
         this.source = source;
         this.seat = seat;
-        this.trace = new OperationTrace(clients.diagnosis);
+        this.trace = new OperationTrace(clients.diagnosis, clients.diagnosis.network.site(number));
     }
 
     /** Starts an operation, which will be at this position in the history. */
@@ -147,6 +147,13 @@ final class ClientProcess extends StoreClient {
         sends++;
         connected = false;
         trace.send(node, world().now());
+        if (clients.diagnosis.hadSilence
+                && attempts == 1
+                && clients.listed == null
+                && !stays()
+                && clients.asksNearest(action instanceof Action.Read)) {
+            trace.prefers(clients.search.first(number(), true, Long.MAX_VALUE), world().now());
+        }
         clients.send(this, node, request);
     }
 

@@ -295,6 +295,15 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
     }
 
     @Override
+    public void delayed(Object message, long nanos) {
+        OperationTrace trace =
+                traceOf(message instanceof ClientReply reply ? reply.request() : ((ClientRequest) message).id());
+        if (trace != null) {
+            trace.resent(message instanceof ClientReply, nanos);
+        }
+    }
+
+    @Override
     public void handled(RequestId request, NodeWaits node) {
         OperationTrace trace = traceOf(request);
         if (trace != null) {

@@ -2,13 +2,17 @@ package dev.drydock.sim.workload;
 
 import dev.drydock.protocol.TimeRange;
 import dev.drydock.protocol.Tuning;
+import dev.drydock.record.NodeResource;
 import dev.drydock.record.cause.GroupKind;
 import dev.drydock.record.cause.Term;
 import dev.drydock.record.course.GroupCondition;
 import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.OperationCauses;
+import dev.drydock.record.course.OperationRules;
 import dev.drydock.record.course.Setbacks;
 import dev.drydock.sim.network.Network;
+import dev.drydock.sim.node.Meter;
+import dev.drydock.sim.node.NodeAccounts;
 import dev.drydock.sim.node.NodeWaits;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,6 +31,9 @@ public final class Diagnosis {
     /** A node that has work for this share of its time is saturated. */
     static final double SATURATED = 0.8;
 
+    /** A resource that is this busy explains why writes wait in the protocol. */
+    private static final double NO_ROOM = 0.9;
+
     /** Its container is to blame for that if it loses this share of its time. */
     private static final double LARGE_LOSS = 0.25;
 
@@ -37,10 +44,14 @@ public final class Diagnosis {
     final boolean inContainers;
     final List<NodeWaits> nodes = new ArrayList<>();
     final SlowFaults slow;
+    final NodeAccounts accounts;
     final AttemptSplit times;
 
     /** False if the nodes run by a clock of their own, so that their time cannot be told from the simulator's delay. */
     boolean controlsNodes = true;
+
+    /** True once a node has not answered, after which clients may avoid it. */
+    boolean hadSilence;
 
     private final List<Setbacks> unused = new ArrayList<>();
 
@@ -48,14 +59,27 @@ public final class Diagnosis {
     private final long recoveryNanos;
 
     /** Creates a diagnosis without nodes. */
-    public Diagnosis(OperationCauses causes, Network network, Tuning tuning, boolean inContainers, SlowFaults slow) {
+    public Diagnosis(
+            OperationCauses causes,
+            Network network,
+            Tuning tuning,
+            boolean inContainers,
+            SlowFaults slow,
+            NodeAccounts accounts) {
+        this.accounts = accounts;
         this.inContainers = inContainers;
         this.causes = causes;
         this.network = network;
         this.slow = slow;
         this.times = new AttemptSplit(this);
         this.recoveryNanos = tuning.timeout().map(TimeRange::minNanos).orElse(Long.MAX_VALUE);
-        causes.condition().rules().leaderIsBusiestIf(this::isLeaderBusiest);
+        OperationRules rules = causes.condition().rules();
+        rules.leaderIsBusiestIf(this::isLeaderBusiest);
+        rules.detailLater(OperationCause.WINDOW, () -> accounts.holds.detail(false));
+        rules.detailLater(OperationCause.BATCH_DELAY, () -> accounts.holds.detail(true));
+        if (!accounts.has(NodeResource.LINK)) {
+            rules.onlyCardsAreLimited();
+        }
     }
 
     /** Returns true if the leader has worked over one and a half times as much as any other node. */
@@ -85,8 +109,8 @@ public final class Diagnosis {
     }
 
     /** Returns the time until a message that a node sends now begins to leave it. */
-    long unsent(int node) {
-        return network.cardBacklog(node);
+    long unsent(int node, int to) {
+        return network.isLimited() ? network.cardWait(node, to) : 0;
     }
 
     /** Notes the state of a node's container when an attempt is sent to it. */
@@ -232,7 +256,15 @@ public final class Diagnosis {
         long lost = attempt.handled < 0 ? node.shortage(age) : Math.max(attempt.queuedLost, node.shortage(age));
         NodeWaits lacking = node;
         long disk = Math.max(node.unwritten(), node.held(age));
-        long link = network.backlog(attempt.node);
+        long link = attempt.handled < 0
+                ? unsent(attempt.site, attempt.node)
+                : attempt.answered >= 0
+                        ? unsent(attempt.answerer, attempt.site)
+                        : network.isLimited()
+                                ? Math.max(
+                                        unsent(attempt.node, attempt.site),
+                                        ofMajority(attempt.node, peer -> unsent(attempt.node, peer.node())))
+                                : 0;
         if (attempt.handled >= 0 && attempt.answered < 0) {
             processor = Math.max(processor, ofMajority(attempt.node, NodeWaits::backlog));
             disk = Math.max(disk, ofMajority(attempt.node, peer -> Math.max(peer.unwritten(), peer.held(age))));
@@ -255,11 +287,49 @@ public final class Diagnosis {
         OperationCause among = amongNodes(attempt.node, now - attempt.handled, now);
         if (among != OperationCause.REPLICATION) {
             return among;
+        }
+        boolean full = attempt.writes && 2 * (accounts.holds.full(attempt.node) - attempt.full) > age;
+        // Without a leader, the request may have been passed on to any node.
+        boolean anywhere =
+                !causes.condition().hasLeaders() && age > ROUND_TRIPS * network.longestRoundTrip(attempt.node);
+        Meter saturated = null;
+        accounts.sample(age);
+        for (int other = 0; (full || anywhere) && other < nodes.size(); other++) {
+            saturated = busiest(saturated, other, attempt.node);
+            saturated = busiest(saturated, attempt.node, other);
+        }
+        if (saturated != null) {
+            return switch (saturated.resource) {
+                case CPU -> OperationCause.PROCESSOR;
+                case DISK_CAPACITY -> OperationCause.DISK;
+                default -> OperationCause.BANDWIDTH;
+            };
+        } else if (full) {
+            return OperationCause.WINDOW;
         } else if (now - attempt.handled
                 <= STALLED_AFTER * (network.longestRoundTrip(attempt.node) + node.meanWrite())) {
             return OperationCause.SHORT_TIMEOUT;
         }
         return stalled(attempt);
+    }
+
+    /** Returns the busiest of a meter, those of a node, and that of its link to another; null unless one has just been saturated. */
+    Meter busiest(Meter soFar, int node, int to) {
+        Meter most = busier(soFar, accounts.of(NodeResource.CPU, node));
+        most = busier(most, accounts.of(NodeResource.CARD, node));
+        most = busier(most, accounts.of(NodeResource.DISK_CAPACITY, node));
+        return busier(most, accounts.ofLink(node, to));
+    }
+
+    private Meter busier(Meter soFar, Meter other) {
+        return other != null && load(other) > (soFar == null ? NO_ROOM : load(soFar)) ? other : soFar;
+    }
+
+    private double load(Meter meter) {
+        return accounts.recent(meter)
+                + (meter.resource == NodeResource.CPU
+                        ? accounts.recent(accounts.of(NodeResource.CPU_WAIT, meter.node))
+                        : 0);
     }
 
     /** Returns the cause of a wait that nothing outside the protocol explains. */
@@ -308,7 +378,7 @@ public final class Diagnosis {
     /** Returns true if a first attempt can only have waited for processors, disks and the latency of the network. */
     boolean isOrdinary(AttemptTrace attempt, long now) {
         return !inContainers
-                && attempt.ahead + attempt.unsent == 0
+                && attempt.ahead + attempt.unsent + attempt.detour + attempt.requestResent + attempt.replyResent == 0
                 && slow.isCalmSince(attempt.sent)
                 && !network.hasLostMessage(attempt.node, 2 * attempt.sent - now)
                 && causes.condition().isCalmSince(attempt.sent, now);

@@ -14,6 +14,7 @@ import dev.drydock.sim.node.NodeWaits;
 final class OperationTrace {
     private final Diagnosis diagnosis;
     private final GroupCondition condition;
+    private final int site;
     private AttemptTrace current = new AttemptTrace();
 
     /** The first attempt that has timed out and may still be answered, and why it is late; null if there is none. */
@@ -38,7 +39,8 @@ final class OperationTrace {
     /** The node whose answer ended the operation; -1 if there is none, or if its time has been accounted for. */
     private int answerer;
 
-    OperationTrace(Diagnosis diagnosis) {
+    OperationTrace(Diagnosis diagnosis, int site) {
+        this.site = site;
         this.diagnosis = diagnosis;
         this.condition = diagnosis.causes.condition();
     }
@@ -55,27 +57,50 @@ final class OperationTrace {
             setbacks.retry(now);
         }
         current.send(node, now);
+        current.site = site;
+        current.writes = writes;
         diagnosis.sent(current);
         lost = null;
         refusal = OperationCause.REDIRECT;
         trouble = null;
     }
 
+    /** Notes the node that the current attempt would have gone to if clients avoided none. */
+    void prefers(int nearest, long now) {
+        if (nearest != current.node && condition.silence(nearest, now - 1, now) == null) {
+            current.detour = Math.max(
+                    0, diagnosis.network.roundTrip(site, current.node) - diagnosis.network.roundTrip(site, nearest));
+        }
+    }
+
+    /** Notes that a request or an answer arrives after all, this much later. */
+    void resent(boolean answer, long nanos) {
+        if (answer) {
+            current.replyResent = nanos;
+        } else {
+            current.requestResent = nanos;
+        }
+    }
+
     void handled(NodeWaits at, long now) {
         AttemptTrace attempt = earlier != null && earlier.node == at.node() && earlier.handled < 0 ? earlier : current;
         if (attempt.node == at.node() && attempt.handled < 0) {
-            attempt.handle(at, diagnosis.unsent(at.node()), now);
+            attempt.handle(at, diagnosis, now);
         }
     }
 
     void replied(Reply reply, NodeWaits at, long now) {
-        AttemptTrace attempt = earlier != null && earlier.waitsAt(at.node()) ? earlier : current;
+        // A node that no open attempt went to answers the oldest, which was passed on to it. Under a leader, it may be
+        // a forgotten one.
+        boolean passedOn = !current.waitsAt(at.node()) && (setbacks == null || !condition.hasLeaders());
+        AttemptTrace attempt =
+                earlier != null && earlier.waitsAt(passedOn ? earlier.node : at.node()) ? earlier : current;
         if (!(reply instanceof Reply.Answered answered)) {
             turnedAway(reply, at.node(), now);
         } else if (answered.result() instanceof UnknownOutcome) {
             trouble = condition.trouble(now);
-        } else if (attempt.waitsAt(at.node())) {
-            attempt.answer(at, diagnosis.unsent(at.node()), now);
+        } else if (attempt.waitsAt(passedOn ? attempt.node : at.node())) {
+            attempt.answer(at, diagnosis, now);
             if (writes && setbacks == null) {
                 condition.served(attempt.handled, now);
             }
@@ -84,8 +109,8 @@ final class OperationTrace {
 
     /** Notes that a lack of processor time has delayed a node's answer by this much. */
     void heldBack(int node, long nanos) {
-        AttemptTrace attempt = earlier != null && earlier.node == node && earlier.answered >= 0 ? earlier : current;
-        if (attempt.node == node && attempt.answered >= 0 && attempt.blockedLost == 0) {
+        AttemptTrace attempt = earlier != null && earlier.answerer == node && earlier.answered >= 0 ? earlier : current;
+        if (attempt.answerer == node && attempt.answered >= 0 && attempt.blockedLost == 0) {
             attempt.blockedLost = nanos;
         }
     }
@@ -97,14 +122,14 @@ final class OperationTrace {
         if (current.waitsAt(node)) {
             current.turnedAway = true;
             current.withheld = now - current.handled;
-            current.unsent = diagnosis.unsent(node);
+            current.unsent = diagnosis.unsent(node, site);
         }
         trouble = condition.trouble(now);
         if (reply instanceof Reply.Refused(String reason)) {
             refusal = OperationCause.REFUSED;
             condition.rules().quote(refusal, reason);
         } else if (condition.handsOver(node)) {
-            refusal = OperationCause.HANDOVER;
+            refusal = condition.ofHandover();
         }
     }
 
@@ -132,6 +157,7 @@ final class OperationTrace {
     }
 
     void setBack(Setback setback, long now) {
+        diagnosis.hadSilence |= setback == Setback.TIMED_OUT || setback == Setback.CLOSED;
         if (setback != Setback.TIMED_OUT) {
             OperationCause slow = diagnosis.ofRefusal(current, now);
             setbacks().turnedAway(slow == null ? refusal : slow, trouble, now);
@@ -206,10 +232,10 @@ final class OperationTrace {
     /** Accounts for the time of the attempt that was answered, unless that has been done. */
     private Setbacks account(long now) {
         Setbacks all = setbacks();
-        if (answerer >= 0 && earlier != null && earlier.node == answerer && earlier.answered >= 0) {
+        if (answerer >= 0 && earlier != null && earlier.answerer == answerer && earlier.answered >= 0) {
             all.rewind();
             diagnosis.times.split(earlier, all, now);
-        } else if (answerer >= 0 && current.node == answerer && current.answered >= 0) {
+        } else if (answerer >= 0 && current.answerer == answerer && current.answered >= 0) {
             diagnosis.times.split(current, all, now);
         } else if (answerer >= 0) {
             // The answer fits no open attempt, as when a node that thaws both turns a request away and answers it.

@@ -142,7 +142,7 @@ public enum GroupKind implements CauseKind {
             ""),
     BANDWIDTH(
             "bandwidth",
-            "operations behind a full link|full link",
+            "operations behind a full link|cards and links",
             "the nodes had more to send than their links carry|waiting for full links",
             ""),
     THROTTLED(
@@ -241,7 +241,7 @@ public enum GroupKind implements CauseKind {
 
     FULL_CARD(
             "bandwidth",
-            "operations behind a full link|full link",
+            "operations behind a full link|cards and links",
             "a node had more to send than its network card carries|waiting for the network cards of the nodes",
             ""),
 

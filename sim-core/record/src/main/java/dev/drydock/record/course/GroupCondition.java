@@ -8,6 +8,7 @@ import dev.drydock.record.cause.GroupKind;
 import dev.drydock.record.cause.Term;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 
 /**
@@ -103,6 +104,7 @@ public final class GroupCondition implements Connectivity {
     private long changedAt;
     private boolean needsMajority = true;
     private boolean operated;
+    private BooleanSupplier targetLags = () -> false;
 
     /** The leader that reaches a majority; -1 if there is none. */
     private int leader = -1;
@@ -223,6 +225,16 @@ public final class GroupCondition implements Connectivity {
     /** Returns true if a node belongs to the group without a vote, so that no majority waits for it. */
     public boolean isLearner(int node) {
         return layout.isLearner(node);
+    }
+
+    /** Sets what finds out whether the operator's transfer waits for its target to catch up. */
+    public void targetLagsIf(BooleanSupplier test) {
+        targetLags = test;
+    }
+
+    /** Returns the cause for a client that a node sends on because it {@link #handsOver}. */
+    public OperationCause ofHandover() {
+        return operated && targetLags.getAsBoolean() ? OperationCause.LAGGING_TARGET : OperationCause.HANDOVER;
     }
 
     /** Returns why a node has not answered a request that was sent at this time; null if it has been working. */

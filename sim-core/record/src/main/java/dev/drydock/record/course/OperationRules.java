@@ -124,7 +124,7 @@ public final class OperationRules {
             case REFUSED -> plain.with(detail).keyed(tuning.limit());
             case THROTTLED, CORES_SHARED ->
                 plain.with(elects[cause.number()] ? GroupKind.WITH_ELECTIONS.of() : Term.NOTHING)
-                        .with(CommonKind.COLON.of(detail));
+                        .with(detail.equals(Term.NOTHING.keyed(detail.key())) ? detail : CommonKind.COLON.of(detail));
             case REPLICATION -> needsMajority ? plain.with(conflicts).with(detail) : plain;
             case STALLED -> plain.with(lacksDetail(cause) ? conflicts : detail);
             default -> plain.with(detail);

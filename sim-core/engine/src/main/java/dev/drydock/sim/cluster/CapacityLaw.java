@@ -1,0 +1,106 @@
+package dev.drydock.sim.cluster;
+
+import dev.drydock.protocol.text.TimeText;
+import dev.drydock.record.Checks;
+import dev.drydock.record.Evidence;
+import dev.drydock.record.Verdict;
+import dev.drydock.sim.disk.Disk;
+import dev.drydock.sim.network.Network;
+import dev.drydock.sim.node.LeastTime;
+import dev.drydock.sim.node.SimNode;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The law that no processor, card, link or disk does more than it can. The work that each has finished is priced by the scenario,
+ * and must fit into the time that it counts as busy; that must fit into the time that has passed.
+ */
+final class CapacityLaw {
+    /** Errors of rounding that are allowed: as a share, and in nanoseconds. */
+    private static final double TOLERANCE = 1e-4;
+
+    private static final double SLACK = 1_000;
+
+    private int checked;
+
+    /** How it was first broken; null while it holds. */
+    private String broken;
+
+    private CapacityLaw() {}
+
+    /** Judges nodes that started this long ago; empty if all of their resources are free. */
+    static Optional<Verdict> verdict(
+            ClusterSpec spec, List<? extends SimNode<?, ?>> nodes, Network network, long nanos) {
+        CapacityLaw law = new CapacityLaw();
+        double computed = 0;
+        for (SimNode<?, ?> node : nodes) {
+            law.checkNode(spec, node, network, (double) nanos);
+            computed += (double) node.work().busyNanos();
+        }
+        if (spec.cpu().sharedMillicores().isPresent()
+                && spec.group().containers().isEmpty()) {
+            law.check(
+                    "the shared cores", computed, spec.cpu().sharedMillicores().getAsLong() / 1e3 * nanos);
+        }
+        int endpoints = network.isLimited() ? nodes.size() + network.sites() : 0;
+        for (int from = 0; from < endpoints; from++) {
+            for (int to = 0; to < endpoints; to++) {
+                if (network.isLimited(from, to)) {
+                    law.check("a link of n" + (Math.min(from, to) + 1), network.linkNeededNanos(from, to), (double)
+                            network.linkDoneAt(from, to));
+                }
+            }
+        }
+        return law.checked == 0
+                ? Optional.empty()
+                : Optional.of(
+                        law.broken != null
+                                ? Verdict.broken(Checks.CAPACITY, law.broken)
+                                : Verdict.held(
+                                        Checks.CAPACITY,
+                                        new Evidence(law.checked, "resource"),
+                                        "no processor, card, link or disk did more than it can (%s)"));
+    }
+
+    private void checkNode(ClusterSpec spec, SimNode<?, ?> node, Network network, double nanos) {
+        Disk disk = node.disk();
+        if (spec.cpu().takesTime()) {
+            check(
+                    "the processor of " + node.name(),
+                    node.work().neededNanos(spec.cpu(), disk.syncs()),
+                    node.work().busyNanos(),
+                    nanos);
+        }
+        spec.network()
+                .bitsPerSecond()
+                .ifPresent(bits -> check(
+                        "the card of " + node.name(),
+                        network.sentBytes(node.index()) * 8e9 / bits,
+                        network.cardBusyNanos(node.index()),
+                        nanos));
+        if (!spec.disk().instant()) {
+            double syncs = (double) disk.syncs();
+            double needed = LeastTime.of(spec.disk().write(), syncs, syncs)
+                    + LeastTime.of(spec.disk().sync(), syncs, syncs)
+                    + disk.writtenBytes() * 1e9 / spec.disk().bytesPerSecond().orElse(Long.MAX_VALUE);
+            // Each of the three times of a write is rounded down.
+            check("the disk of " + node.name(), needed * disk.leastFactor() - 3 * syncs, disk.busyNanos(), nanos);
+        }
+    }
+
+    private void check(String what, double needed, long busy, double passed) {
+        compare(what, needed, (double) busy);
+        check(what, (double) busy, passed);
+    }
+
+    private void check(String what, double needed, double had) {
+        checked++;
+        compare(what, needed, had);
+    }
+
+    private void compare(String what, double needed, double had) {
+        if (broken == null && needed > had * (1 + TOLERANCE) + SLACK) {
+            broken = what + " did work that needs " + TimeText.rounded(needed) + " in " + TimeText.rounded(had);
+        }
+    }
+}
