@@ -47,7 +47,7 @@ final class BottleneckAnswer {
                 && all.get(1).limit.isSaturated()
                 && VariantNames.keys(run).size() == 1;
         List<String> clauses = new ArrayList<>();
-        all.forEach(each -> clauses.add(words.with(each.variants) + each.clause(!two)));
+        all.forEach(each -> clauses.add(words.with(each.variants) + each.clause(!two || !clauses.isEmpty())));
         if (two) {
             clauses.remove(1);
             clauses.set(
@@ -63,7 +63,7 @@ final class BottleneckAnswer {
         String time = limit.waitedFor().map(Cause::reason).orElse("");
         return switch (limit.kind()) {
             case CLIENTS ->
-                "the clients were too few to saturate the group"
+                "no node was saturated with this many clients"
                         + (time.isEmpty() ? "" : "; they spent the most time " + time);
             case LOAD ->
                 "the group kept up with the load"

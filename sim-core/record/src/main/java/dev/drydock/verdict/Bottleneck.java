@@ -137,11 +137,17 @@ public record Bottleneck(Kind kind, String who, double utilisation, Optional<Cau
 
     /** Returns true if a variant is offered more than a saturated resource or window lets it do. */
     static boolean overloads(VariantRecord variant) {
-        boolean sheds = mean(variant, Measures.LOST_OPERATIONS) > LeftOut.MANY
-                && Variants.faults(variant).isEmpty()
-                && Variants.summary(variant, overloaded(variant)).isPresent();
-        return (sheds || Overload.isMost(variant, overloaded(variant)))
-                && of(variant).filter(Bottleneck::isSaturated).isPresent();
+        // Under faults, losses and long waits may have other causes.
+        return Variants.summary(variant, overloaded(variant))
+                        .filter(share -> Overload.isMost(share)
+                                || Variants.faults(variant).isEmpty())
+                        .isPresent()
+                && isReached(variant);
+    }
+
+    /** Returns true if a resource or a window of a variant is saturated. */
+    static boolean isReached(VariantRecord variant) {
+        return of(variant).filter(Bottleneck::isSaturated).isPresent();
     }
 
     /** Returns the name of a measure that only open loops have. */
@@ -164,12 +170,12 @@ public record Bottleneck(Kind kind, String who, double utilisation, Optional<Cau
         double most = Math.max(
                 busy(variant, resource, NodeResource.CRITICAL),
                 kind == Kind.PROCESSOR || kind == Kind.CARD ? leader : 0);
+        boolean led =
+                Variants.summary(variant, resource.measure(NodeResource.LEADER)).isPresent();
         List<String> candidates =
-                new ArrayList<>(leader > 0 ? List.of(NodeResource.LEADER, NodeResource.FOLLOWER) : List.of());
+                new ArrayList<>(led ? List.of(NodeResource.LEADER, NodeResource.FOLLOWER) : List.of());
         for (int node = 1;
-                leader == 0
-                        && Variants.summary(variant, resource.measure("n" + node))
-                                .isPresent();
+                !led && Variants.summary(variant, resource.measure("n" + node)).isPresent();
                 node++) {
             candidates.add("n" + node);
         }

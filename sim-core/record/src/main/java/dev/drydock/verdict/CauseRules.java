@@ -50,7 +50,10 @@ record CauseRules(Question question) {
                         delay.map(this::finding).stream(),
                         limits(variant -> isThroughput(measure)
                                 && !isLosing(variant)
-                                && Bottleneck.of(variant).isPresent()))
+                                && Bottleneck.of(variant).isPresent()),
+                        limits(variant -> measure.is(Traits.Kind.LATENCY)
+                                && !measure.traits().ownable()
+                                && Bottleneck.isReached(variant)))
                 .flatMap(each -> each);
     }
 
@@ -58,10 +61,7 @@ record CauseRules(Question question) {
     private Stream<Finding> limits(Measure measure, Optional<Delay> delay) {
         if (isThroughput(measure)) {
             // Where nothing is saturated, the cause of many losses says more.
-            return question.explained().stream()
-                            .anyMatch(variant -> Bottleneck.of(variant)
-                                    .filter(Bottleneck::isSaturated)
-                                    .isPresent())
+            return question.explained().stream().anyMatch(Bottleneck::isReached)
                     ? limits(variant -> Bottleneck.of(variant).isPresent())
                     : Stream.empty();
         }

@@ -189,8 +189,9 @@ public record Delay(
         return time.parts().stream()
                 .map(part -> new Delay(measure, variant, time, part, Optional.empty()))
                 .filter(delay -> delay.nanos() > 0 && isSplit(time, variant))
-                .max(Comparator.comparing(
-                                (Delay delay) -> !delay.part.cause().is(CauseTrait.WORK) && delay.share() >= LONG_WAIT)
+                .max(Comparator.comparing((Delay delay) ->
+                                delay.part.cause().is(CauseTrait.AFTERMATH) && delay.share() >= LONG_WAIT / 2)
+                        .thenComparing(delay -> !delay.part.cause().is(CauseTrait.WORK) && delay.share() >= LONG_WAIT)
                         .thenComparingDouble(Delay::nanos));
     }
 

@@ -32,6 +32,7 @@ import dev.drydock.sim.trace.Tracing;
 import dev.drydock.sim.workload.Clients;
 import dev.drydock.sim.workload.ConnectionResets;
 import dev.drydock.sim.workload.Diagnosis;
+import dev.drydock.sim.workload.KeySpec;
 import dev.drydock.sim.workload.NodeSessions;
 import dev.drydock.sim.workload.SlowFaults;
 import dev.drydock.sim.workload.WorkloadSpec;
@@ -296,6 +297,9 @@ final class Cluster<S, M extends Message> {
             diagnosis.lacksControl();
         }
         Clients all = new Clients(around, resolved, spec.measure().window(), recorder, diagnosis);
+        if (workload.keys() instanceof KeySpec.Conflicts conflicts && conflicts.share() == 0) {
+            condition.rules().sharesNoKeys();
+        }
         if (workload.isKeyless()) {
             condition.needsNoMajority();
         }

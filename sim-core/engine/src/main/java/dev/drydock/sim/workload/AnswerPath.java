@@ -4,6 +4,7 @@ import dev.drydock.sim.network.Network;
 import dev.drydock.sim.node.NodeWaits;
 import dev.drydock.sim.node.Wait;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -27,6 +28,7 @@ final class AnswerPath {
     private final Network network;
     private final List<NodeWaits> nodes;
     private final List<Hop> hops = new ArrayList<>();
+    private long[] trips = {};
     int length;
 
     /** The time between the handling of the request and the start of the path. */
@@ -65,6 +67,8 @@ final class AnswerPath {
                     || from == at
                     || length == nodes.size() + MORE_HOPS
                     || (lastRound && length > 1 && at == attempt.node)) {
+                // The answer left with a later write of the node, but a round among the nodes came before that.
+                before = length == 1 && before > 0 ? Math.max(0, before - quorumTrip(at)) : before;
                 return;
             }
             hop = add(nodes.get(from), at);
@@ -81,6 +85,15 @@ final class AnswerPath {
                     Math.min(before, most), Math.max(step.unsent(), arrived - step.sent() - network.oneWay(from, at)));
             before = Math.max(0, Math.min(before, step.sent() - handled));
         }
+    }
+
+    private long quorumTrip(int node) {
+        trips = trips.length == nodes.size() ? trips : new long[nodes.size()];
+        for (int other = 0; other < trips.length; other++) {
+            trips[other] = network.roundTrip(node, other);
+        }
+        Arrays.sort(trips);
+        return trips[trips.length / 2];
     }
 
     /** Takes as much of a step's waits as fits into this time at its end. */

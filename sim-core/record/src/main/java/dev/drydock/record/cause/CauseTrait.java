@@ -17,5 +17,7 @@ public enum CauseTrait {
     /** An autoscaler could relieve it by adding replicas. */
     NEEDS_REPLICAS,
     /** Keeps an autoscaler from adding replicas that are needed. */
-    SHORTAGE
+    SHORTAGE,
+    /** Outlasts the trouble that began it, so that even a small share of the time is a surprise. */
+    AFTERMATH
 }

@@ -64,7 +64,8 @@ public enum GroupKind implements CauseKind {
             "node-avoided",
             "operations that avoided the nearest node|avoiding the nearest node",
             "clients still avoided their nearest node after a timeout|reaching a farther node, since clients still avoided the nearest after a timeout",
-            ""),
+            "",
+            CauseTrait.AFTERMATH),
     NODE_DOWN(
             "node-down",
             "operations at nodes that were down|timeout at a node that was down",

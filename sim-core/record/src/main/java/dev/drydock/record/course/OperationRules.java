@@ -21,6 +21,7 @@ public final class OperationRules {
     private GroupKind leaderLoss;
 
     private boolean onlyCardsAreLimited;
+    private boolean sharesKeys = true;
     private boolean lostSilently;
     private boolean needsMajority = true;
 
@@ -60,6 +61,11 @@ public final class OperationRules {
     /** Notes that links have no limit of their own, so that a wait for bandwidth is one for a network card. */
     public void onlyCardsAreLimited() {
         onlyCardsAreLimited = true;
+    }
+
+    /** Notes that no two clients use the same key, so that no commands conflict. */
+    public void sharesNoKeys() {
+        sharesKeys = false;
     }
 
     /** Leaves out majorities and replication, for nodes that can answer alone. */
@@ -111,7 +117,7 @@ public final class OperationRules {
         }
         Term plain = plain(cause, timeoutNanos);
         Term detail = lacksDetail(cause) ? Term.NOTHING : details[cause.number()];
-        Term conflicts = tuning.conflicts() ? GroupKind.CONFLICTS.of() : Term.NOTHING;
+        Term conflicts = tuning.conflicts() && sharesKeys ? GroupKind.CONFLICTS.of() : Term.NOTHING;
         return switch (cause) {
             case FIRST_ELECTION, RECOVERY -> byTimeout(plain, tuning);
             case ELECTION ->
