@@ -39,18 +39,24 @@ public final class Calibration {
      *
      * @param path such as {@code nodes.disk.sync}
      * @param about what was measured, a sentence without its end
+     * @param value as written in a scenario
+     * @param fitted the distributions that were tried, if single durations were measured
      */
-    public record Entry(String path, String about, Fitted fitted) {}
+    public record Entry(String path, String about, Object value, Optional<Fitted> fitted) {}
+
+    /** A load to which costs were fitted, as it was measured and as it is simulated with them. */
+    public record Check(String label, Performance measured, Performance simulated) {}
 
     /**
      * The fitted keys.
      *
      * @param missing which keys could not be fitted and why; whole sentences
      */
-    public record Result(List<Entry> entries, List<String> missing) {
+    public record Result(List<Entry> entries, List<String> missing, List<Check> checks) {
         public Result {
             entries = List.copyOf(entries);
             missing = List.copyOf(missing);
+            checks = List.copyOf(checks);
         }
     }
 
@@ -59,19 +65,31 @@ public final class Calibration {
         this.given = given;
     }
 
-    /** Fits all keys for which the record has measurements. */
+    /** Fits all keys for which the record has durations. */
     public static Result of(LiveRecord live, Given given) {
-        return new Calibration(live, given).result();
+        return new Calibration(live, given).result(new Result(List.of(), List.of(), List.of()));
     }
 
-    private Result result() {
-        jitter();
-        plain("nodes.disk.sync", Kind.DISK_SYNC, "journal syncs", FEWEST);
-        plain("nodes.cpu.perMessage", Kind.STEP_MESSAGE, "protocol steps for messages", FEWEST);
-        plain("nodes.cpu.perRequest", Kind.STEP_REQUEST, "protocol steps for requests", FEWEST);
+    /** Fits the costs of a group too. With a single load, the times that Drydock's own nodes take of their steps are used instead. */
+    public static Result of(LiveRecord live, Given given, GroupCalibration group) {
+        boolean timedSteps =
+                PooledDurations.of(live.sampled(), Kind.STEP_REQUEST).isPresent();
+        return new Calibration(live, given)
+                .result(timedSteps && !group.hasSeveralLoads() ? group.unfitted() : group.fit(given.jitter()));
+    }
+
+    private Result result(Result costs) {
+        entries.addAll(costs.entries());
+        missing.addAll(costs.missing());
+        if (entries.isEmpty()) {
+            jitter();
+            plain("nodes.disk.sync", Kind.DISK_SYNC, "journal syncs", FEWEST);
+            plain("nodes.cpu.perMessage", Kind.STEP_MESSAGE, "protocol steps for messages", FEWEST);
+            plain("nodes.cpu.perRequest", Kind.STEP_REQUEST, "protocol steps for requests", FEWEST);
+        }
         starts();
         given.services().forEach(this::service);
-        return new Result(entries, missing);
+        return new Result(entries, missing, costs.checks());
     }
 
     private void plain(String path, Kind kind, String about, int fewest) {
@@ -109,7 +127,8 @@ public final class Calibration {
             missing.add(path + " is not in the model: fitting it needs at least " + fewest + " " + about
                     + ", but the run has " + (count == 0 ? "none" : count) + ".");
         } else {
-            entries.add(new Entry(path, about, Fit.of(times.orElseThrow())));
+            Fitted fitted = Fit.of(times.orElseThrow());
+            entries.add(new Entry(path, about, fitted.chosen().value(), Optional.of(fitted)));
         }
     }
 

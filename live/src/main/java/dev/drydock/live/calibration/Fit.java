@@ -35,7 +35,7 @@ public final class Fit {
 
     private static final int QUANTILES = 200;
     private static final int LARGEST_ERLANG = 200;
-    private static final double Z99 = 2.3263478740408408;
+    static final double Z99 = 2.3263478740408408;
 
     private final double[] values;
     private final long count;
@@ -184,7 +184,7 @@ public final class Fit {
         return sum / values.length;
     }
 
-    private static Map<String, Object> ordered(String one, Object first, String other, Object second) {
+    static Map<String, Object> ordered(String one, Object first, String other, Object second) {
         Map<String, Object> map = new java.util.LinkedHashMap<>();
         map.put(one, first);
         map.put(other, second);

@@ -2,10 +2,12 @@ package dev.drydock.live.calibration;
 
 import dev.drydock.live.calibration.Calibration.Entry;
 import dev.drydock.live.calibration.Calibration.Result;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /** Writes a model file: keys of a scenario in YAML, with comments on the quality of each fit. */
@@ -24,11 +26,46 @@ public final class ModelText {
                 + " replace those of\n");
         text.append("# the scenario. Distance (Kolmogorov-Smirnov): 0 is a perfect fit; AIC: the lower the better.\n");
         result.missing().forEach(each -> text.append("# ").append(oneLine(each)).append('\n'));
+        quality(result).forEach(line -> text.append("# ").append(line).append('\n'));
         Map<String, Object> tree = new LinkedHashMap<>();
         result.entries().forEach(entry -> put(tree, entry.path().split("\\."), 0, entry));
         text.append('\n');
         print(tree, "", text);
         return text.toString();
+    }
+
+    /** Returns the lines of a table that compares the fitted costs with each load; none if no costs were fitted. */
+    public static List<String> quality(Result result) {
+        List<String> lines = new ArrayList<>();
+        for (Calibration.Check check : result.checks()) {
+            lines.add(String.format(
+                    Locale.ROOT, "%-44s %9s %9s", "Fit to " + oneLine(check.label()), "measured", "model"));
+            row(lines, check, "operations a second", "%,9.0f", Performance::throughput);
+            row(lines, check, "median latency, ms", "%,9.2f", each -> each.medianNanos() / 1e6);
+            row(lines, check, "leader's processor per operation, ms", "%9.3f", each -> each.leaderNanos() / 1e6);
+            row(lines, check, "a follower's, ms", "%9.3f", each -> each.followerNanos() / 1e6);
+            row(lines, check, "a node's syncs per operation", "%9.2f", Performance::syncs);
+        }
+        return lines;
+    }
+
+    private static void row(
+            List<String> lines,
+            Calibration.Check check,
+            String title,
+            String format,
+            ToDoubleFunction<Performance> figure) {
+        double measured = figure.applyAsDouble(check.measured());
+        double simulated = figure.applyAsDouble(check.simulated());
+        if (measured > 0) {
+            lines.add(String.format(
+                    Locale.ROOT,
+                    "  %-42s " + format + " " + format + " %+5d %%",
+                    title,
+                    measured,
+                    simulated,
+                    Math.round(100 * (simulated / measured - 1))));
+        }
     }
 
     @SuppressWarnings("unchecked") // The tree is made here.
@@ -49,7 +86,7 @@ public final class ModelText {
             if (value instanceof Entry entry) {
                 comments(entry, indent, text);
                 text.append(indent).append(key).append(": ");
-                text.append(flow(entry.fitted().chosen().value())).append('\n');
+                text.append(flow(entry.value())).append('\n');
             } else {
                 text.append(indent).append(key).append(":\n");
                 print((Map<?, ?>) value, indent + "  ", text);
@@ -58,7 +95,11 @@ public final class ModelText {
     }
 
     private static void comments(Entry entry, String indent, StringBuilder text) {
-        Fitted fitted = entry.fitted();
+        if (entry.fitted().isEmpty()) {
+            text.append(indent).append("# ").append(entry.about()).append(".\n");
+            return;
+        }
+        Fitted fitted = entry.fitted().get();
         text.append(indent).append(String.format(Locale.ROOT, "# %,d %s: ", fitted.count(), entry.about()));
         text.append(fitted.chosen().family()).append(".\n");
         List<CandidateFit> tried = fitted.candidates();

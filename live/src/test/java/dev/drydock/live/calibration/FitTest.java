@@ -106,11 +106,11 @@ class FitTest {
             starts.add(new Sampled(Kind.START_TOGETHER, process, 1, List.of(2_000 * (long) MS)));
         }
         assertThat(start(starts).about()).endsWith("(4 of them started at the same time)");
-        assertThat(start(starts).fitted().count()).isEqualTo(5);
+        assertThat(start(starts).fitted().orElseThrow().count()).isEqualTo(5);
 
         starts.add(new Sampled(Kind.START, "n2", 2, List.of(900 * (long) MS)));
         assertThat(start(starts).about()).doesNotContain("same time");
-        assertThat(start(starts).fitted().chosen().value()).isEqualTo("900ms");
+        assertThat(start(starts).value()).isEqualTo("900ms");
     }
 
     private static Calibration.Entry start(List<Sampled> starts) {

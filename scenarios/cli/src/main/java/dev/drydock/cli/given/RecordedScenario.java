@@ -17,10 +17,14 @@ public final class RecordedScenario {
 
     /** Returns the resolved scenario of a run. */
     public static Scenario of(RunRecord run, RunFolder folder, Protocols protocols) {
+        return loaded(run, folder, protocols).scenario();
+    }
+
+    /** Returns the resolved scenario of a run with its variants. */
+    public static ScenarioLoader.Loaded loaded(RunRecord run, RunFolder folder, Protocols protocols) {
         try {
             return new ScenarioLoader(protocols)
-                    .load(new ScenarioText(folder.file(RunFolder.RUN).toString(), run.scenario()), List.of())
-                    .scenario();
+                    .load(new ScenarioText(folder.file(RunFolder.RUN).toString(), run.scenario()), List.of());
         } catch (Mistakes e) {
             throw new InputException("the scenario in " + folder.file(RunFolder.RUN)
                     + " is not supported by this version of Drydock: "

@@ -8,13 +8,16 @@ import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.cli.terminal.StopsImmediately;
 import dev.drydock.live.calibration.Calibration;
+import dev.drydock.live.calibration.GroupCalibration;
 import dev.drydock.live.calibration.ModelText;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.scenario.Protocols;
-import dev.drydock.scenario.Scenario;
+import dev.drydock.scenario.load.ScenarioLoader.Loaded;
+import dev.drydock.scenario.model.GroupLoads;
 import dev.drydock.scenario.model.WorldModel;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -34,7 +37,9 @@ import picocli.CommandLine.Spec;
             "",
             "Fits distributions to the measured times of disk syncs, node steps, container starts, network"
                     + " messages and requests, and writes a model file. Scenarios use it through the key model, or through"
-                    + " the option --model."
+                    + " the option --model.",
+            "",
+            "From a sweep over two or more loads, it fits what a group's work costs, also for a real etcd or ZooKeeper."
         },
         exitCodeList = {Exit.SUCCESS},
         footer = {
@@ -63,8 +68,13 @@ public final class CalibrateCommand implements Callable<Integer>, StopsImmediate
         RunFolder folder = GivenRun.folder(record);
         RunRecord run = folder.read();
         LiveRecord live = RecordedScenario.live(folder);
-        Scenario scenario = RecordedScenario.of(run, folder, Protocols.builtIn());
-        Calibration.Result result = Calibration.of(live, WorldModel.given(scenario));
+        Protocols protocols = Protocols.builtIn();
+        Loaded loaded = RecordedScenario.loaded(run, folder, protocols);
+        GroupCalibration group = new GroupCalibration(
+                new LiveFiles(folder).counters(),
+                GroupLoads.of(loaded.variants(), protocols, each -> Console.warn(spec.commandLine(), each)),
+                run.command());
+        Calibration.Result result = Calibration.of(live, WorldModel.given(loaded.scenario()), group);
         result.missing().forEach(each -> Console.warn(spec.commandLine(), each));
         if (result.entries().isEmpty()) {
             throw new InputException(folder.path() + " contains too few measurements to fit a model");
@@ -77,6 +87,7 @@ public final class CalibrateCommand implements Callable<Integer>, StopsImmediate
             console.print(text);
         } else {
             model.get().write(text);
+            ModelText.quality(result).forEach(console::println);
             console.println("Model: " + out);
         }
         console.flush();

@@ -5,6 +5,7 @@ import dev.drydock.live.comparison.ModelAssumptions;
 import dev.drydock.live.plan.Delays;
 import dev.drydock.record.LiveRecord.Kind;
 import dev.drydock.scenario.Nodes;
+import dev.drydock.scenario.PresetCosts;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
@@ -32,7 +33,9 @@ public final class WorldModel {
     /** The times that the scenario assumes and a live run measures. */
     public static ModelAssumptions assumed(Scenario scenario) {
         Map<Kind, Delays> times = new EnumMap<>(Kind.class);
-        scenario.nodes().filter(nodes -> nodes.group().isPresent()).ifPresent(nodes -> ofNodes(nodes, times));
+        PresetCosts.nodesOf(scenario)
+                .filter(nodes -> nodes.group().isPresent())
+                .ifPresent(nodes -> ofNodes(nodes, times));
         List<ServiceSpec> services = scenario.services();
         if (services.size() == 1) {
             times.put(Kind.WORK, delays(services.getFirst().work()));
