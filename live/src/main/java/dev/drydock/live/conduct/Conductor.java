@@ -331,6 +331,7 @@ public final class Conductor {
             progress.accept("waiting until " + store.name() + " has a leader");
             new Settling(processes, nodes, store.name(), System.nanoTime() + READY_PATIENCE + 4 * store.timeoutNanos())
                     .awaitLeader();
+            generators.warmUp();
         }
 
         private String whyNotReady(String name) {

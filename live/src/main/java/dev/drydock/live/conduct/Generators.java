@@ -82,6 +82,19 @@ final class Generators {
         return last;
     }
 
+    /** Waits until the clients of a real store have connected and compiled their code. */
+    void warmUp() {
+        for (Member member : members) {
+            if (member.part() instanceof StoreLoadPart) {
+                try {
+                    read(member.name(), "/control/warm-up", true).close();
+                } catch (IOException | Control.ControlException e) {
+                    throw new FleetException(member.name() + " did not warm up: " + e.getMessage(), e);
+                }
+            }
+        }
+    }
+
     /** Makes the generators read every key that was ever written. */
     void readEverything() {
         for (Member member : members) {

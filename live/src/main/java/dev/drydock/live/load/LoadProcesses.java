@@ -23,6 +23,7 @@ import tools.jackson.databind.JsonNode;
  *     they are complete; {@code /control/members {"members":[1,2,3],"changing":false}} when a change of members begins or ends; {@code
  *     /control/cut {"to":[2,3]}} and {@code /control/impair {"loss","slower"}} for the network between clients and
  *     nodes
+ *   <li>for clients of a real store also {@code POST /control/warm-up}, before the run begins
  * </ul>
  */
 public final class LoadProcesses {
@@ -35,6 +36,10 @@ public final class LoadProcesses {
         StoreLoad load = new StoreLoad(part);
         ControlPort control = context.control();
         registerCommon(context, load);
+        control.register("/control/warm-up", body -> {
+            load.warmUp();
+            return null;
+        });
         control.register("/control/final-reads", body -> load.finalReads());
         control.register("/control/members", body -> {
             load.members(numbers(body, "members"), body.path("changing").asBoolean(false));

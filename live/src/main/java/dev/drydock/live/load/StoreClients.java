@@ -59,12 +59,17 @@ final class StoreClients {
                         part.nodes().forEach((number, node) -> system.put(number, SystemCalls.to(plan, node, loop))));
     }
 
-    /** Opens connections before the run starts. */
+    /** Runs {@link SystemWarmup}. */
     void warmUp() {
+        SystemWarmup.run(loop, system.values());
+    }
+
+    /** Contacts the nodes just before the run starts. */
+    void start() {
         if (system.isEmpty()) {
             part.nodes().values().forEach(new ConnectionWarmup(loop)::with);
         } else {
-            system.values().forEach(SystemCalls::warmUp);
+            system.values().forEach(SystemCalls::askRole);
         }
     }
 

@@ -49,12 +49,17 @@ public final class StoreLoad extends Generator {
 
     @Override
     void start() {
-        clients.warmUp();
+        clients.start();
         if (script.isClosed()) {
             for (int client = 0; client < positions.length; client++) {
                 think(newProcess(client), 0);
             }
         }
+    }
+
+    /** Prepares the clients of a real system that has a leader; returns when they are ready. */
+    void warmUp() {
+        clients.warmUp();
     }
 
     /** Limits the clients to these nodes from now on. */

@@ -77,10 +77,8 @@ final class SystemCalls {
                 loop::now);
     }
 
-    /** Opens the connection and loads the client's code, with a read that is not counted. */
-    void warmUp() {
-        askRole();
-        when(client.read("warmup"), found -> {}, failure -> {});
+    AsyncClient client() {
+        return client;
     }
 
     /** Sends an attempt. If it fails in another way than by a refusal or a closed connection, it times out. */
@@ -100,7 +98,8 @@ final class SystemCalls {
         startWaiting();
     }
 
-    private void askRole() {
+    /** Asks the node whether it leads, unless that question is under way. */
+    void askRole() {
         if (!asking) {
             asking = true;
             when(leads.get(), this::learnRole, failure -> {

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
-/** etcd, whose clients use its JSON gateway. */
+/** etcd, which is asked for its status through its JSON gateway. */
 record EtcdSystem(EtcdPlan plan) implements RealSystem {
     private static final long PATIENCE_NANOS = 2_000_000_000L;
 
