@@ -10,7 +10,7 @@ faults=$library/compare/random-faults-all-protocols.yaml
 # Tables that other work does not spoil, because they have only memory.
 of_memory=(long-trials many-trials)
 # Tables whose containers or browsers would count as other work, which is therefore measured just after them.
-judged_afterwards=(live page release-tools)
+judged_afterwards=(live generator page release-tools)
 
 table_whole_runs() {
   process_heading command
@@ -342,6 +342,49 @@ table_live() {
 
 table_etcd() {
   printed program live.EtcdRace folder=target clients=1,16,128 bytes=100 ways=DRYDOCK,ETCD_LEAN
+}
+
+# etcd_status ENDPOINTS FILTER: applies a filter of jq to the status of each node.
+etcd_status() {
+  etcdctl --endpoints "$1" endpoint status -w json | jq -er ".[] | $2"
+}
+
+# etcd_rate drydock|etcdctl: the writes a second that this client gets from the fresh cluster of a live run, by etcd's revisions.
+etcd_rate() {
+  local idle=() run leader first last
+  [ "$1" = drydock ] || idle=(--set 'workload.arrivals={poisson: 1/s}')
+  : >"$work/output"
+  "$build/drydock" live benchmarks/src/figures/generator.yaml --system etcd --no-compare --no-proof --no-report "${idle[@]}" \
+    --out "$work/$1" >>"$work/output" 2>&1 &
+  run=$!
+  until grep -q '^running for' "$work/output"; do
+    kill -0 $run 2>/dev/null || { tail "$work/output" >&2; return 1; }
+    sleep 0.2
+  done
+  leader=$(grep '^requests go to' "$work/output" | grep -oE '[0-9.]+:[0-9]+' | paste -sd,)
+  leader=$(etcd_status "$leader" 'select(.Status.leader == .Status.header.member_id).Endpoint')
+  if [ "$1" = etcdctl ]; then
+    timeout 13 etcdctl --endpoints "$leader" check perf --load l >/dev/null 2>&1 &
+  fi
+  sleep 4
+  first=$(etcd_status "$leader" '[now, .Status.header.revision]')
+  sleep 7
+  last=$(etcd_status "$leader" '[now, .Status.header.revision]')
+  wait $run
+  wait
+  jq -s '(.[1][1] - .[0][1]) / (.[1][0] - .[0][0])' <<<"$first $last"
+}
+
+table_generator() {
+  local turn
+  for turn in 1 2; do
+    etcd_rate etcdctl >>"$work/etcdctl.rates"
+    etcd_rate drydock >>"$work/drydock.rates"
+  done
+  heading 'writes a second' 'first turn' 'second turn'
+  for turn in 'etcdctl check perf --load l' 'drydock live --system etcd'; do
+    jq -sr --arg title "\`$turn\`" "$formats"' [$title, (.[] | figure)] | row' "$work/${turn%% *}.rates"
+  done
 }
 
 table_histories() {
