@@ -6,6 +6,7 @@ import dev.drydock.live.fleet.ProcessAddress;
 import dev.drydock.live.load.LoadResults;
 import dev.drydock.live.outcome.TrialData.Attempted;
 import dev.drydock.live.plan.Address;
+import dev.drydock.live.plan.Delays;
 import dev.drydock.live.plan.LoadBounds;
 import dev.drydock.live.plan.Longs;
 import dev.drydock.live.plan.StoreLoadPart;
@@ -105,6 +106,10 @@ final class StoreLoadPlan {
         List<Place> nodes = spec.group().places();
         List<Place> places = clients.places().isEmpty() ? nodes : clients.places();
         Endpoints endpoints = new Endpoints(nodes, places, clients.oneWay());
+        // Where the real network stands in for the scenario's, it does so for clients too. Short delays are busy waits.
+        boolean direct = store.isPresent()
+                && !RealNodes.needsProxies(spec)
+                && clients.oneWay().isEmpty();
         List<StoreLoadPart.Site> sites = new ArrayList<>();
         for (int site = 0; site < places.size(); site++) {
             SortedMap<Integer, ClientLink> links = new TreeMap<>();
@@ -114,8 +119,8 @@ final class StoreLoadPlan {
                 links.put(
                         node + 1,
                         new ClientLink(
-                                quantiles.ofWay(there),
-                                quantiles.ofWay(back),
+                                direct ? Delays.NONE : quantiles.ofWay(there),
+                                direct ? Delays.NONE : quantiles.ofWay(back),
                                 there.loss(),
                                 spec.network().connections()));
             }

@@ -100,8 +100,10 @@ class StoreMembersTest {
         true  | faults: [ { random: [crash, partition], every: 1s, until: 5s } ]
         """)
     void proxiesRunOnlyIfTheyHaveSomethingToDo(boolean proxied, String line) throws IOException {
-        RunPlan plan = planned("etcd", Map.of(), true, NODES, line);
+        RunPlan plan = planned("etcd", Map.of(), true, NODES, WORKLOAD, line);
+        StoreLoadPart load = (StoreLoadPart) plan.members().getLast().part();
 
+        assertThat(load.sites().getFirst().links().get(2).there().isNone()).isEqualTo(!proxied);
         assertThat(((SystemPart) plan.members().get(1).part()).links().isPresent())
                 .isEqualTo(proxied);
         assertThat(command(plan)).contains("--listen-peer-urls=http://" + (proxied ? "127.0.1.2:2" : "198.18.7.2:2"));
