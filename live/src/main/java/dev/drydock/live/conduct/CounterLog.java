@@ -49,7 +49,7 @@ final class CounterLog {
     /** Reads the counters of all running processes in parallel. Does not wait for slow ones. */
     void read() {
         List<Thread> threads = processes.names().stream()
-                .map(name -> processes.beside(() -> read(name)))
+                .map(name -> processes.beside(() -> read(name, true)))
                 .toList();
         try {
             for (Thread thread : threads) {
@@ -64,9 +64,10 @@ final class CounterLog {
      * Reads the counters of a process if it is running. Every request on the control port also resets the process's
      * watchdog.
      *
+     * @param timings false if it may leave out its timings
      * @return true if the process answered
      */
-    boolean read(String name) {
+    boolean read(String name, boolean timings) {
         if (!processes.isRunning(name)) {
             return false;
         }
@@ -75,7 +76,7 @@ final class CounterLog {
             if (loads.contains(name)) {
                 processes.commands().call(name, "/control/progress", null);
             } else {
-                take(life, processes.commands().call(name, "/control/measured", null));
+                take(life, processes.commands().call(name, "/control/measured", Map.of("timings", timings)));
             }
             return true;
         } catch (ControlException | JacksonException e) {
@@ -97,7 +98,9 @@ final class CounterLog {
         for (JsonNode each : answer.path("sampled")) {
             samples.add(Plans.json().treeToValue(each, LiveRecord.Sampled.class));
         }
-        sampled.put(life, samples);
+        if (answer.has("sampled")) {
+            sampled.put(life, samples);
+        }
     }
 
     /** Ignores all later readings. */

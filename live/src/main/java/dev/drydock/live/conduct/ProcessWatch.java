@@ -21,6 +21,12 @@ final class ProcessWatch implements AutoCloseable {
     private static final long BEAT_MILLIS = 2_000;
     private static final long SAMPLE_MILLIS = 1_000;
 
+    /**
+     * Timings cost a node milliseconds each. They are read before every kill and at the end, so these readings only stand
+     * in for one that fails.
+     */
+    private static final int BEATS_PER_TIMINGS = 5;
+
     private final Processes processes;
     private final CounterLog counting;
     private final Consumer<Sample> listener;
@@ -30,6 +36,7 @@ final class ProcessWatch implements AutoCloseable {
     private final Set<String> sampled = ConcurrentHashMap.newKeySet();
     private final Set<String> asked = ConcurrentHashMap.newKeySet();
     private final List<Sample> samples = new ArrayList<>();
+    private int beats;
 
     /** Resources that one process had used. */
     record Sample(String process, ResourceSample used) {}
@@ -53,10 +60,11 @@ final class ProcessWatch implements AutoCloseable {
      * other.
      */
     private void beat() {
+        boolean timings = beats++ % BEATS_PER_TIMINGS == 0;
         for (String name : processes.names()) {
             if (asked.add(name)) {
                 processes.beside(() -> {
-                    if (!counting.read(name)) {
+                    if (!counting.read(name, timings)) {
                         checkAlive(name);
                         processes.programs().keepAlive(name);
                     }

@@ -62,7 +62,9 @@ final class NodeControl<M> {
             });
         }
         control.register(ControlPort.ALIVE, body -> node.loop().call(() -> true));
-        control.register("/control/measured", body -> measured());
+        control.register(
+                "/control/measured",
+                body -> measured(body == null || body.path("timings").asBoolean(true)));
         control.register("/control/forget", body -> {
             node.times().forget();
             environment.forget();
@@ -116,9 +118,7 @@ final class NodeControl<M> {
         });
     }
 
-    private Object measured() {
-        List<Sampled> sampled = new ArrayList<>(node.times().sampled());
-        sampled.addAll(environment.sampled());
+    private Object measured(boolean timings) {
         SortedMap<String, Long> counters = node.counters().all();
         counters.putAll(environment.counters());
         ProcessorTime.of(ProcessHandle.current()).ifPresent(nanos -> counters.put(LiveCounters.PROCESSOR, nanos));
@@ -128,6 +128,11 @@ final class NodeControl<M> {
         for (long nanos = SHORTEST_BUCKET_NANOS; nanos <= LONGEST_BUCKET_NANOS; nanos *= 2) {
             counters.put(LiveCounters.SYNCS_WITHIN + nanos, syncs.getCountBetweenValues(0, nanos));
         }
+        if (!timings) {
+            return Map.of("counters", counters);
+        }
+        List<Sampled> sampled = new ArrayList<>(node.times().sampled());
+        sampled.addAll(environment.sampled());
         return Map.of("sampled", sampled, "counters", counters);
     }
 

@@ -77,6 +77,10 @@ class LiveEnvironmentTest {
             }
             int leader = group.lastAnswered();
             JsonNode measured = group.control(leader, "/control/measured", "").json();
+            assertThat(group.control(leader, "/control/measured", "{\"timings\":false}")
+                            .json()
+                            .propertyNames())
+                    .containsExactly("counters");
             List<String> kinds = new ArrayList<>();
             measured.path("sampled")
                     .forEach(sampled -> kinds.add(sampled.path("kind").asString()));
