@@ -39,7 +39,8 @@ record SelectedProtocol<S, M extends Message>(
     private static <S, M extends Message, O extends Record> SelectedProtocol<S, M> configured(
             ProtocolProvider<S, M, O> provider, NodePart part) {
         O options = options(provider, part.options());
-        provider.check(options, part.members().size());
+        // The members are only those that vote.
+        provider.check(provider.withLearners(options, List.of()), part.members().size());
         return new SelectedProtocol<>(provider, provider.create(options), provider.journalHolding(part.initialLog()));
     }
 
