@@ -6,7 +6,7 @@ about: >
   spends 250 µs on the client and 125 µs on each follower, so Raft and Multi-Paxos both stop near 2,000, 1,333 and 800
   writes a second. EPaxos sends more messages, and is slower for a single client. But all its nodes share the work, so it
   carries more, and loses little as the group grows. The costs are examples, and 2 % of the writes conflict.
-duration: 320ms
+duration: 220ms
 network: { latency: 100us, jitter: { exponential: 20us }, connections: true }
 nodes:
   group: { protocol: [raft, multi-paxos, epaxos] }
@@ -14,7 +14,7 @@ nodes:
 workload:
   operations: { write: 100% }
   keys: { conflicts: 2% }
-measure: { warmup: 50ms, trials: 3 }
+measure: { warmup: 40ms, trials: 3 }
 answer: [throughput, write.mean]
 expect:
   - linearizable

@@ -13,9 +13,11 @@ import dev.drydock.report.servers.MachinesSection;
 import dev.drydock.report.servers.ServicesSection;
 import dev.drydock.report.servers.UtilisationSection;
 import dev.drydock.report.servers.WorkloadsSection;
+import dev.drydock.report.sweep.LoadCurves;
 import dev.drydock.report.sweep.PeakSection;
 import dev.drydock.report.theory.TheorySection;
 import dev.drydock.report.why.WhySection;
+import dev.drydock.verdict.Harmless;
 import j2html.tags.DomContent;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,6 +42,8 @@ final class Sections {
 
     /** Names of the sections that few people read. */
     private static final List<String> FOLDED = List.of("theory", "machines", "search-points");
+
+    private static final int BEFORE_TABLES = 140;
 
     /** A section of a page, and its place among the others. */
     record Ranked(int rank, DomContent content) {}
@@ -67,9 +71,19 @@ final class Sections {
             DomContent content = section.name().equals(ClientPlacesSection.NAME)
                     ? ClientPlacesSection.html(run, section, html)
                     : html.of(section);
-            all.add(new Ranked(section.rank(), FOLDED.contains(section.name()) ? PageFrame.folded(content) : content));
+            all.add(new Ranked(
+                    rankOnPage(section, run), FOLDED.contains(section.name()) ? PageFrame.folded(content) : content));
         }
         return all;
+    }
+
+    /** Sections that show the answer move up: places if the group had no outage, and busy nodes beside the peaks. */
+    private static int rankOnPage(Section section, RunRecord run) {
+        return switch (section.name()) {
+            case ClientPlacesSection.NAME -> Harmless.isCalm(run) ? BEFORE_TABLES : section.rank();
+            case UtilisationSection.NAME -> LoadCurves.of(run).isPresent() ? PeakSection.RANK : section.rank();
+            default -> section.rank();
+        };
     }
 
     /** Returns those of JSON. */

@@ -120,14 +120,12 @@ public final class TextReport {
                         section -> peaks && section.name().equals(PeakSection.NAME)));
         leading.get(true).forEach(section -> screen.add(Need.MAIN, BlockText.titled(section)));
         if (run.search() == null && !Variants.measures(run).isEmpty()) {
-            Need need = live.isPresent()
+            Need need = live.isPresent() || peaks
                     ? Need.NEVER
-                    : chain || peaks
-                            ? Need.EXTRA
-                            : failure.isPresent() && run.comparing() == null ? Need.USEFUL : Need.MAIN;
+                    : chain ? Need.EXTRA : failure.isPresent() && run.comparing() == null ? Need.USEFUL : Need.MAIN;
             MeasureText.add(run, screen, need, live.map(LiveText::hasIntervals).orElse(true));
         }
-        leading.get(false).forEach(section -> section(section, peaks ? Need.EXTRA : chain ? Need.USEFUL : Need.MAIN));
+        leading.get(false).forEach(section -> section(section, peaks ? Need.NEVER : chain ? Need.USEFUL : Need.MAIN));
         new CheckText(run, failure, style).addTo(screen);
         String gaps = Interrupted.gaps(whole).stream()
                 .map(gap -> TextStyle.wrap(style.shown(gap), style.width() - 2, "  ") + "\n")

@@ -53,7 +53,7 @@ class LoadCurvesTest {
 
         assertThat(answer())
                 .isEqualTo(
-                        "The group carried most with count = 3: 3,000/s, limited by the leader's processor, 98 % busy (nodes.cpu).");
+                        "The group carried most with count = 3: 3,000/s. The bottleneck under high load was the leader's processor, 98 % busy (nodes.cpu).");
         assertThat(text())
                 .contains(
                         "\n3 3,000/s 1.33 ms 4 the leader's processor, 98 %\n5 2,000/s 2.00 ms 4 ", "\n3 98 % (20 %)");
@@ -65,7 +65,7 @@ class LoadCurvesTest {
 
         assertThat(answer())
                 .contains("reached 3,000/s", "had not levelled off at clients = 4")
-                .doesNotContain("carry", "limited");
+                .doesNotContain("carry", "bottleneck");
         assertThat(text()).contains("≥ 3,000/s");
     }
 
@@ -82,6 +82,14 @@ class LoadCurvesTest {
         curve(3, 10_000, 900, 1_800, 300);
 
         assertThat(answer()).contains("reached 1,800/s", "fell to 300/s at clients = 4");
+    }
+
+    @Test
+    void theCapacityMayLieBetweenASteadyLoadAndAnOverload() {
+        curve(3, 1_000, 400, 800, 790);
+        sweep.overloaded();
+
+        assertThat(answer()).contains("reached 800/s", "may reach more");
     }
 
     @Test

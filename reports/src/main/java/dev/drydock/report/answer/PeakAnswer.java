@@ -4,51 +4,45 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.sweep.LoadCurves;
-import dev.drydock.report.wording.BottleneckWords;
 import dev.drydock.report.wording.SettingWords;
 import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.Bottleneck;
 import dev.drydock.verdict.Finding;
-import dev.drydock.verdict.Margin;
 import dev.drydock.verdict.Peak;
 import dev.drydock.verdict.Variants;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Says which variant of a group carries most, and what limits it. Only a curve that has levelled off has a capacity. */
 record PeakAnswer(RunRecord run, LoadCurves curves) {
     String of(Finding finding) {
         List<Peak> best = finding.variants().stream().map(curves::peak).toList();
         Peak first = best.getFirst();
-        String rate = MeasureWords.value(first.throughput());
-        boolean level = first.shape() == Peak.Shape.LEVEL;
-        boolean alike = best.size() > 1
-                && curves.peaks().stream()
-                        .noneMatch(peak -> Margin.isNoticeable(peak.throughput(), first.throughput()));
-        String result = alike
+        boolean alike = curves.peaks().stream().allMatch(first::isNear);
+        List<VariantRecord> stated = alike ? run.variants() : first.curve();
+        List<String> sentences = new ArrayList<>(List.of(Words.sentence(result(first, alike))));
+        // That the load was the limit only repeats that the curve has not levelled off.
+        if (stated.stream().allMatch(variant -> Bottleneck.of(variant).isPresent())
+                && (first.shape() != Peak.Shape.OPEN
+                        || Bottleneck.of(first.limited()).orElseThrow().isSaturated())) {
+            sentences.add(BottleneckAnswer.of(run.withVariants(stated), stated).getFirst());
+        }
+        tie(best).filter(any -> !alike).map(Words::sentence).ifPresent(sentences::add);
+        doubt(first).map(Words::sentence).ifPresent(sentences::add);
+        return String.join(" ", sentences);
+    }
+
+    private String result(Peak best, boolean alike) {
+        String rate = MeasureWords.value(best.throughput());
+        boolean level = best.shape() == Peak.Shape.LEVEL;
+        if (curves.peaks().size() == 1) {
+            return (level ? "the group can carry " : "the throughput reached ") + rate;
+        }
+        return alike
                 ? "the throughput reached " + rate + " on every curve"
-                : curves.peaks().size() == 1
-                        ? (level ? "the group can carry " : "the throughput reached ") + rate
-                        : (level ? "the group carried most with " : "the throughput was highest with ") + name(first)
-                                + ": " + rate;
-        String limit = Bottleneck.of(first.limited())
-                .filter(Bottleneck::isSaturated)
-                .filter(found -> !alike
-                        || best.stream()
-                                .allMatch(peak -> Bottleneck.of(peak.limited())
-                                        .filter(other -> other.kind() == found.kind()
-                                                && other.who().equals(found.who()))
-                                        .isPresent()))
-                .map(found -> ", limited by " + BottleneckWords.label(found)
-                        + (found.kind() == Bottleneck.Kind.WINDOW ? " full" : " busy")
-                        + (found.key().isEmpty() ? "" : " (" + found.key() + ")"))
-                .orElse("");
-        return Stream.of(Optional.of(result + limit), doubt(first), tie(best).filter(any -> !alike))
-                .flatMap(Optional::stream)
-                .map(Words::sentence)
-                .collect(Collectors.joining(" "));
+                : (level ? "the group carried most with " : "the throughput was highest with ") + name(best) + ": "
+                        + rate;
     }
 
     /** Says why the best curve, or another one, may carry more than it showed. */
@@ -59,11 +53,12 @@ record PeakAnswer(RunRecord run, LoadCurves curves) {
                 .filter(peak -> peak.shape() == Peak.Shape.OPEN)
                 .toList();
         return switch (first.shape()) {
-            case OPEN -> Optional.of("it had not levelled off" + end + ", so try a higher load");
+            case OPEN -> Optional.of("the throughput had not levelled off" + end + ", so try a higher load");
             case FELL ->
-                Optional.of("it fell to "
+                Optional.of("the throughput fell to "
                         + MeasureWords.value(
                                 Variants.summary(last, Measures.THROUGHPUT).orElseThrow()) + end);
+            case OVERLOADED -> Optional.of("a closed loop may reach more");
             case LEVEL -> open.isEmpty() ? Optional.empty() : Optional.of(others(open) + " had not levelled off");
         };
     }

@@ -143,7 +143,10 @@ public record LineChart(Scale x, List<Plot> plots, List<Estimate> spans) impleme
                     * Math.min(MOST_ROWS, plot.y.rows().size() + 0.2);
         }
         double whole = Math.clamp(0.55 * picture.width(), 160, 320);
-        return Math.rint(plots.size() == 1 ? whole : Math.max(120, 0.55 * whole));
+        // A plot among others is lower, unless its title would then take three lines.
+        double low = Math.max(120, 0.55 * whole);
+        boolean cramped = Axes.titleWidth(plot.y.title(), low) > 3 * Lettering.LINE;
+        return Math.rint(plots.size() == 1 ? whole : cramped ? Math.max(150, low) : low);
     }
 
     /** Names that begin alike, such as {@code Cores: 1} and {@code Cores: 2}, get that beginning as a heading. */

@@ -50,11 +50,6 @@ public final class ClientPlacesSection implements SectionProvider {
     }
 
     @Override
-    public int rank() {
-        return 260;
-    }
-
-    @Override
     public List<Block> blocks(RunRecord run) {
         List<String> places = places(run);
         if (places.isEmpty()) {

@@ -41,7 +41,7 @@ public final class UtilisationSection implements SectionProvider {
 
     @Override
     public int rank() {
-        return 250;
+        return 500;
     }
 
     @Override

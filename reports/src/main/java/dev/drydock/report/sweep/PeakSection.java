@@ -10,6 +10,7 @@ import dev.drydock.record.SectionProvider;
 import dev.drydock.report.block.Cells;
 import dev.drydock.report.block.Tables;
 import dev.drydock.report.wording.Means;
+import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.verdict.Peak;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -48,8 +49,8 @@ public final class PeakSection implements SectionProvider {
         List<Column> columns = List.of(
                 Column.text(axis.lineHeading(run)),
                 Column.number("throughput"),
-                Column.number(latency.phrase()),
-                Column.numberOf("at " + axis.name()).ifItFits(),
+                Column.number("latency"),
+                Column.number("at " + axis.name()).ifItFits(),
                 Column.text("bottleneck"));
         List<List<Cell>> rows = curves.peaks().stream()
                 .sorted(Comparator.comparingDouble(
@@ -62,11 +63,11 @@ public final class PeakSection implements SectionProvider {
                         Cell.of(LoadCurves.bottleneck(peak).orElse("–"))))
                 .toList();
         List<Block> blocks = new ArrayList<>(List.of(Tables.withoutEmptyColumns(columns, rows)));
-        blocks.add(new Block.Note(
-                "Each row is the lightest load that came within 1 % of the curve's highest throughput."
-                        + (curves.peaks().stream().allMatch(peak -> peak.shape() == Peak.Shape.LEVEL)
-                                ? ""
-                                : " ≥: the curve did not level off, so the group may carry more.")));
+        blocks.add(new Block.Note(RunOutcome.capital(latency.phrase()) + ", at the lightest load within "
+                + Math.round(100 * Peak.NEAR) + " % of the peak."
+                + (curves.peaks().stream().allMatch(peak -> peak.shape() == Peak.Shape.LEVEL)
+                        ? ""
+                        : " ≥: the curve did not level off, so the group may carry more.")));
         blocks.addAll(Cells.notes(Means.notesOfAll(
                 run.withVariants(curves.peaks().stream().map(Peak::variant).toList()), List.of(latency))));
         return blocks;

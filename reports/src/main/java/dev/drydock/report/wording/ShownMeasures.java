@@ -24,6 +24,7 @@ public final class ShownMeasures {
 
     private static final String TAIL = Measures.SOJOURN + ".p99";
 
+    private static final List<String> OF_ELECTIONS = List.of(Measures.FIRST_LEADER, Measures.ELECTIONS, Measures.SPLIT);
     private static final List<String> OF_QUEUES = List.of(
             TAIL,
             QueueMeasures.LENGTH_MAX,
@@ -208,8 +209,14 @@ public final class ShownMeasures {
                 .filter(measure -> run.comparing() != null
                         && measure.name().equals(run.comparing().measure()));
         List<Measure> expected = expected(run);
+        // An election before time 0 is no part of what the variants are compared by.
+        boolean running = !lostALeader(run)
+                && run.variants().stream()
+                        .flatMap(variant -> variant.trials().stream())
+                        .allMatch(trial -> trial.beginning() != null
+                                && trial.beginning().notAtWork().isEmpty());
         Stream<Measure> answers = answers(run).stream()
-                .filter(measure -> everPositive(run, measure)
+                .filter(measure -> (everPositive(run, measure) && !(running && OF_ELECTIONS.contains(measure.name())))
                         || expected.contains(measure)
                         || run.answer().contains(measure.name()));
         return withLeftOut(

@@ -11,9 +11,12 @@ import java.util.function.ToDoubleFunction;
  * The highest throughput of a group along a rising load, and whether more load would raise it.
  *
  * @param curve the variants, by rising load
- * @param variant that with the lightest load whose throughput is not noticeably below the highest
+ * @param variant that with the lightest load whose throughput is {@link #NEAR} the highest
  */
 public record Peak(List<VariantRecord> curve, VariantRecord variant, Shape shape) {
+    /** On a plateau, chance decides which point is highest, and more load only adds latency. So this share less counts too. */
+    public static final double NEAR = 0.02;
+
     /** Loads that differ by a smaller factor do not show whether the throughput follows them. */
     private static final double CLEAR_STEP = 1.2;
 
@@ -23,6 +26,8 @@ public record Peak(List<VariantRecord> curve, VariantRecord variant, Shape shape
         LEVEL,
         /** It was clearly lower after the peak. The capacity may lie between two loads. */
         FELL,
+        /** An open loop was overloaded, where retries can waste a part of the capacity. */
+        OVERLOADED,
         /** It has not been shown to level off. */
         OPEN
     }
@@ -34,7 +39,7 @@ public record Peak(List<VariantRecord> curve, VariantRecord variant, Shape shape
                 .max(Comparator.comparingDouble(each -> each.mean().value()))
                 .orElseThrow();
         VariantRecord peak = curve.stream()
-                .filter(each -> !Margin.isNoticeable(throughput(each), highest))
+                .filter(each -> rate(each) >= (1 - NEAR) * highest.mean().value())
                 .findFirst()
                 .orElseThrow();
         VariantRecord last = curve.getLast();
@@ -45,8 +50,9 @@ public record Peak(List<VariantRecord> curve, VariantRecord variant, Shape shape
         boolean level = curve.reversed().stream()
                 .filter(each -> CLEAR_STEP * load.applyAsDouble(each) <= load.applyAsDouble(last))
                 .limit(1)
+                .filter(before -> Overload.of(before) == Overload.of(last))
                 .anyMatch(before -> isLevel(before, last, load.applyAsDouble(last) / load.applyAsDouble(before)));
-        return new Peak(curve, peak, level || Overload.of(last) ? Shape.LEVEL : Shape.OPEN);
+        return new Peak(curve, peak, level ? Shape.LEVEL : Overload.of(last) ? Shape.OVERLOADED : Shape.OPEN);
     }
 
     /** The means must be within the margin, and no two trials may show even half of the growth of the load. */
@@ -66,10 +72,15 @@ public record Peak(List<VariantRecord> curve, VariantRecord variant, Shape shape
                 .toList();
     }
 
+    /** Returns true if a lower peak differs by no more than the choice of its point can explain. */
+    public boolean isNear(Peak lower) {
+        return rate(lower.variant) >= (1 - NEAR) * rate(variant);
+    }
+
     private boolean differs(Peak other, int tests) {
         boolean testable = throughput().samples().size() > 1
                 && other.throughput().samples().size() > 1;
-        return Margin.isNoticeable(throughput(), other.throughput())
+        return !isNear(other)
                 && (!testable || new Contrast(throughput().measure(), variant, other.variant).differs(tests));
     }
 
