@@ -307,13 +307,16 @@ public final class SampleRuns {
     static List<Measure> measuresOfGroups() {
         return Measures.all().stream()
                 .filter(measure -> !measure.traits().ownable() && !measure.is(Traits.Kind.LOSS))
-                .filter(measure -> !measure.traits().group().equals("Replication"))
+                .filter(measure -> !measure.traits().group().matches("Replication|Utilisation"))
+                .filter(measure -> !measure.name().startsWith("staleness."))
                 .filter(measure -> WorkloadMeasures.all().stream()
                         .noneMatch(own -> own.name().equals(measure.name())))
                 .filter(measure -> !List.of(
                                 Measures.OUTAGE,
                                 Measures.OPERATIONS_REFUSED,
                                 Measures.LEADER_ELSEWHERE,
+                                "staleReads",
+                                Measures.FAST_COMMITS,
                                 Measures.OVERLOADED_OPERATIONS)
                         .contains(measure.name()))
                 .toList();
