@@ -101,6 +101,8 @@ class BottlenecksTest {
                         MANY + LARGE,
                         NARROW),
                 arguments("too few clients", "batchDelay", RAFT + "raft: { batchDelay: 30ms }", MANY, ""),
+                arguments("too few clients", "nodes.cpu.perSync", RAFT + "cpu: { perSync: 20ms }", MANY, ""),
+                arguments("processor", "nodes.cpu.perApply", RAFT + "cpu: { perApply: 1ms }", MANY, ""),
                 arguments("the offered load", "", RAFT + CPU, "arrivals: { poisson: 100/s }", ""),
                 arguments("no node saturated", "maxPending", RAFT + "raft: { maxPending: 2 }", MANY, SLOW));
     }

@@ -12,6 +12,11 @@ public enum NodeResource {
             "Waiting for a core",
             "share of time without a core",
             "had work, but was throttled or lacked a core"),
+    CPU_SYNC(
+            "cpuSync",
+            "Processor for syncs",
+            "share of time computing for syncs",
+            "computed for nodes.cpu.perSync, which larger batches would save"),
     CARD("card", "Network card", "network card utilisation", "was sending through its network card"),
     LINK("link", "Fullest link", "link utilisation", "kept the fullest of its limited links busy"),
     DISK("disk", "Disk", "disk utilisation", "was writing to its disk"),

@@ -35,8 +35,11 @@ public record Bottleneck(Kind kind, String who, double utilisation, Optional<Cau
     /** An open loop without a growing backlog gets what it asks for, unless the trial is too short to show that growth. */
     private static final double EXHAUSTED = 0.99;
 
-    /** From this utilisation on, it is enough that operations pile up there: the load need not be even over time. */
-    private static final double OFTEN_BUSY = 0.5;
+    /** From this utilisation on, it is enough that operations pile up there: the load may be uneven, or nodes may take turns. */
+    private static final double OFTEN_BUSY = 0.45;
+
+    /** This many operations at a resource are a queue. */
+    private static final int QUEUE = 8;
 
     /** Operations hardly wait for what takes less than this share of their time. */
     private static final double NOTICEABLE = 0.05;
@@ -82,7 +85,10 @@ public record Bottleneck(Kind kind, String who, double utilisation, Optional<Cau
                         .filter(any -> window.utilisation >= limit
                                 || (closed && window.utilisation >= OFTEN_BUSY && window.waitedFor.equals(longest))))
                 .or(() -> Stream.concat(resources.stream(), Stream.of(window))
-                        .filter(each -> behind && each.utilisation >= OFTEN_BUSY && each.share(variant) >= SATURATED)
+                        .filter(each -> each.utilisation >= OFTEN_BUSY
+                                && (behind
+                                        ? each.share(variant) > OFTEN_BUSY
+                                        : closed && each.holdsTheClients(variant)))
                         .max(Comparator.comparingDouble(Bottleneck::utilisation)))
                 .or(() -> Optional.of(
                         new Bottleneck(troubled ? Kind.OTHER : closed ? Kind.CLIENTS : Kind.LOAD, "", 0, obstacle)));
@@ -187,12 +193,15 @@ public record Bottleneck(Kind kind, String who, double utilisation, Optional<Cau
                 most);
     }
 
-    /** A node that is throttled or lacks a core can take no more work in that time. */
+    /** A node without a core can take no more work, but one that mostly pays for syncs can: its batches grow. */
     private static double busy(VariantRecord variant, NodeResource resource, String who) {
-        return Math.min(
-                1,
-                mean(variant, resource.measure(who))
-                        + (resource == NodeResource.CPU ? mean(variant, NodeResource.CPU_WAIT.measure(who)) : 0));
+        double busy = mean(variant, resource.measure(who));
+        if (resource != NodeResource.CPU) {
+            return busy;
+        }
+        double syncs = mean(variant, NodeResource.CPU_SYNC.measure(who));
+        busy = Math.min(1, busy + mean(variant, NodeResource.CPU_WAIT.measure(who)));
+        return syncs > OFTEN_BUSY ? Math.max(0, busy - syncs) : busy;
     }
 
     private static Bottleneck at(VariantRecord variant, Kind kind, String who, double utilisation) {
@@ -223,6 +232,13 @@ public record Bottleneck(Kind kind, String who, double utilisation, Optional<Cau
 
     private static boolean isAny(Cause cause, OperationCause... some) {
         return Stream.of(some).anyMatch(each -> each.id().equals(cause.name()));
+    }
+
+    /** Returns true for a processor that takes nearly all of the latency, and by Little's law has a queue. */
+    private boolean holdsTheClients(VariantRecord variant) {
+        return kind == Kind.PROCESSOR
+                && share(variant) >= SATURATED
+                && mean(variant, Measures.THROUGHPUT) * nanos(variant, any -> true) / 1e9 >= QUEUE;
     }
 
     private double share(VariantRecord variant) {

@@ -51,6 +51,9 @@ public final class NodeAccounts {
         holds = new Holds(simulation, nodes);
         sharedCores = inContainers ? 0 : around.cpu().sharedMillicores().orElse(0) / 1e3;
         boolean computes = around.cpu().takesTime();
+        double perSync = around.disk().groupCommit()
+                ? around.cpu().perSync().map(time -> time.mean()).orElse(0.0)
+                : 0;
         boolean writes = !around.disk().instant();
         boolean canFill = writes
                 && (!around.disk().groupCommit()
@@ -59,6 +62,8 @@ public final class NodeAccounts {
             int index = node.index();
             addIf(computes, NodeResource.CPU, index, node.work()::busyNanos);
             addIf(computes && (inContainers || sharedCores > 0), NodeResource.CPU_WAIT, index, node.work()::lostNanos);
+            addIf(perSync > 0, NodeResource.CPU_SYNC, index, () ->
+                    (long) (perSync * node.disk().syncs()));
             addIf(limitedCards, NodeResource.CARD, index, () -> network.cardBusyNanos(index));
             addIf(writes, NodeResource.DISK, index, node.disk()::busyNanos);
             addIf(canFill, NodeResource.DISK_CAPACITY, index, node.disk()::usedNanos);

@@ -15,6 +15,9 @@ final class AttemptSplit {
     /** An answer may have waited for this many rounds before the last, such as a read for the round under way. */
     private static final int EARLIER_ROUNDS = 2;
 
+    private static final NodeResource[] PROCESSOR = {NodeResource.CPU, NodeResource.CPU_WAIT, NodeResource.CPU_SYNC};
+    private static final NodeResource[] DISK = {NodeResource.DISK, NodeResource.DISK_CAPACITY};
+
     private final Diagnosis diagnosis;
     private final Network network;
     private final List<NodeWaits> nodes;
@@ -162,10 +165,9 @@ final class AttemptSplit {
         return taken;
     }
 
-    private void note(NodeResource one, NodeResource other, NodeWaits node, long nanos) {
-        if (nanos > 0) {
-            note(accounts.of(one, node.node()), nanos);
-            note(accounts.of(other, node.node()), nanos);
+    private void note(NodeResource[] resources, NodeWaits node, long nanos) {
+        for (int i = 0; nanos > 0 && i < resources.length; i++) {
+            note(accounts.of(resources[i], node.node()), nanos);
         }
     }
 
@@ -214,7 +216,7 @@ final class AttemptSplit {
 
     private long takeProcessor(Setbacks setbacks, AttemptTrace attempt, NodeWaits node, long nanos, long left) {
         long taken = Math.min(nanos, left);
-        note(NodeResource.CPU, NodeResource.CPU_WAIT, node, taken);
+        note(PROCESSOR, node, taken);
         long slowed = slow.processors.blameQueue(node, taken, attempt.arrived, attempt.answered);
         setbacks.add(OperationCause.SLOW_PROCESSOR, slowed);
         setbacks.add(OperationCause.PROCESSOR, taken - slowed);
@@ -223,7 +225,7 @@ final class AttemptSplit {
 
     private long takeDisk(Setbacks setbacks, AttemptTrace attempt, NodeWaits node, long nanos, long left) {
         long taken = Math.min(nanos, left);
-        note(NodeResource.DISK, NodeResource.DISK_CAPACITY, node, taken);
+        note(DISK, node, taken);
         long slowed = slow.disks.blame(node.node(), taken, attempt.arrived, attempt.answered);
         setbacks.add(OperationCause.SLOW_DISK, slowed);
         setbacks.add(OperationCause.DISK, taken - slowed);
@@ -241,7 +243,7 @@ final class AttemptSplit {
     private long takeLost(Setbacks setbacks, NodeWaits node, long nanos, long left) {
         long taken = Math.min(nanos, left);
         if (taken > 0) {
-            note(NodeResource.CPU, NodeResource.CPU_WAIT, node, taken);
+            note(PROCESSOR, node, taken);
             long throttled = (long) (taken * node.throttledShare());
             setbacks.add(OperationCause.THROTTLED, throttled);
             setbacks.add(OperationCause.CORES_SHARED, taken - throttled);
