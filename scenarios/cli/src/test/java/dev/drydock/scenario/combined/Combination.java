@@ -144,6 +144,7 @@ record Combination(String template) {
     /** No protocol is safe with disks that forget, but every request must still be accounted for. */
     private boolean mayBreak(String check) {
         boolean forgets = text().contains("wipe") || text().contains("lyingDisk");
-        return MAY_BREAK.contains(check) || (forgets && !check.equals(Checks.ACCOUNTED));
+        return MAY_BREAK.contains(check)
+                || (forgets && !check.equals(Checks.ACCOUNTED) && !check.equals(Checks.CAPACITY));
     }
 }
