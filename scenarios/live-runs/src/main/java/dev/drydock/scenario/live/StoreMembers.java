@@ -56,7 +56,10 @@ final class StoreMembers {
         real.refuseIf(
                 cluster.group().protocol().readsMayBeStale() && !system.readsLocally(plan),
                 "nodes.raft.reads: stale alone",
-                "add --system-option reads=" + system.options().get("reads").getLast() + ", or remove the key");
+                system.options().containsKey("reads")
+                        ? "add --system-option reads="
+                                + system.options().get("reads").getLast() + ", or remove the key"
+                        : "remove the key");
         real.refuseIf(options.trace(), "a trace of messages", "remove --trace");
     }
 

@@ -12,7 +12,10 @@ import dev.drydock.live.plan.ProcessPart;
 import dev.drydock.live.plan.Security;
 import dev.drydock.live.plan.ServerPart;
 import dev.drydock.live.plan.StoreLoadPart;
+import dev.drydock.live.plan.StorePlan;
 import dev.drydock.live.plan.SystemPart;
+import dev.drydock.live.system.RealSystem;
+import dev.drydock.live.system.StoreSystem;
 import dev.drydock.live.system.Systems;
 import dev.drydock.protocol.InputException;
 import dev.drydock.sim.random.RandomStream;
@@ -22,6 +25,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,19 +40,15 @@ class StoreMembersTest {
     @TempDir
     private Path folder;
 
-    private RunPlan planned(String system, Map<String, String> given, boolean docker, String... lines) {
+    private LiveTrials.LiveOptions options(String system, Map<String, String> given, boolean docker) {
         SystemChoice choice =
                 new SystemChoice(system, Optional.empty(), given, getClass().getClassLoader(), docker);
-        LiveTrialPlan plan = new LiveTrialPlan(
-                LiveTrialPlans.spec(lines),
-                1,
-                new LiveTrials.LiveOptions(
-                        Security.Mode.MAC,
-                        false,
-                        true,
-                        ServerPart.Manner.SLEEP,
-                        Member.Limits.NONE,
-                        Optional.of(choice)));
+        return new LiveTrials.LiveOptions(
+                Security.Mode.MAC, false, true, ServerPart.Manner.SLEEP, Member.Limits.NONE, Optional.of(choice));
+    }
+
+    private RunPlan planned(String system, Map<String, String> given, boolean docker, String... lines) {
+        LiveTrialPlan plan = new LiveTrialPlan(LiveTrialPlans.spec(lines), 1, options(system, given, docker));
         return plan.plan(IntStream.rangeClosed(1, plan.processes())
                 .mapToObj(this::addresses)
                 .toList());
@@ -194,5 +194,32 @@ class StoreMembersTest {
                 .hasMessage("etcd has no option 'read': its options are reads");
         assertThatThrownBy(() -> planned("etcd", Map.of("reads", "local"), true, NODES))
                 .hasMessage("the option reads of etcd must be linearizable or serializable, not 'local'");
+    }
+
+    @Test
+    void aStoreOfAPluginNeedsNoOptions() {
+        StoreSystem bare = new StoreSystem() {
+            @Override
+            public String id() {
+                return "bare";
+            }
+
+            @Override
+            public RealSystem nodes(StorePlan plan) {
+                return Systems.store("etcd").nodes(plan);
+            }
+
+            @Override
+            public Client client(StorePlan plan, Address node) {
+                throw new UnsupportedOperationException();
+            }
+        };
+        Function<String, StoreMembers> members = nodes -> new StoreMembers(
+                LiveTrialPlans.spec(nodes).cluster().orElseThrow(), bare, options("etcd", Map.of(), false));
+
+        assertThat(members.apply(NODES).plan().preVote()).isFalse();
+        assertThatThrownBy(() -> members.apply(NODES.replace("preVote: false", "reads: stale")))
+                .hasMessageContaining("remove the key")
+                .hasMessageNotContaining("--system-option");
     }
 }
