@@ -82,6 +82,14 @@ final class GroupNeeds implements RemarkRule {
                     "the entries in the messages of libraries and programs cannot be counted",
                     "use nodes.cpu.perKiB"),
             Need.of(
+                    "nodes.cpu.perEntry",
+                    view -> hasGuests(view)
+                            || !EntryProbe.findsNone(
+                                    cluster(view).group().protocol(),
+                                    cluster(view).group().replicas().size()),
+                    "the protocol's messages report no entries",
+                    "override Message.carriedEntries()"),
+            Need.of(
                     "nodes.cpu.sharedCores",
                     view -> cluster(view).group().containers().isEmpty(),
                     "nodes in containers share the cores of their machines",

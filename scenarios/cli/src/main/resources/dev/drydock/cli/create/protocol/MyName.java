@@ -61,6 +61,11 @@ final class MyName implements Protocol<MyName.State, MyName.MyMessage> {
         public int bytes() {
             return 16 + commands.stream().mapToInt(ClientRequest::bytes).sum();
         }
+
+        @Override
+        public int carriedEntries() {
+            return commands.size();
+        }
     }
 
     /** To n1: this number of commands is durable here. */
