@@ -252,6 +252,26 @@ class CommandLineTest {
     }
 
     @Test
+    void validatePrintsTheCostsOfAPreset() throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("like.yaml"),
+                "scenario: x\nduration: 5s\nnodes: { like: etcd, group: { protocol: raft } }");
+        String printed = drydock("validate", "--print", file).out();
+
+        assertThat(printed)
+                .contains("# nodes.like: etcd adds")
+                .containsPattern("#.* perRequest: ")
+                .containsPattern("#.* sync: ");
+        assertThat(drydock("validate", "--print", Files.writeString(file, printed))
+                        .out())
+                .isEqualTo(printed);
+        assertThat(drydock("validate", "--print", file, "--set", "nodes.disk.sync=1ms")
+                        .out())
+                .contains("sync: 1ms")
+                .doesNotContain("#");
+    }
+
+    @Test
     void whatValidatePrintsIsAScenario() throws IOException {
         Path printed = folder.resolve("printed.yaml");
         Files.writeString(printed, drydock("validate", "--print", scenario).out());

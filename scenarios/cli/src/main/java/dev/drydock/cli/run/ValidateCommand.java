@@ -13,6 +13,7 @@ import dev.drydock.report.block.Screen.Need;
 import dev.drydock.scenario.Nodes;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
+import dev.drydock.scenario.keys.PresetComments;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
@@ -83,6 +84,7 @@ public final class ValidateCommand implements Callable<Integer> {
                 Warnings.print(spec.commandLine().getErr(), files.size() > 1 ? text.name() : "", loaded);
                 if (print) {
                     out.print(new ScenarioLoader(protocols).print(loaded));
+                    out.print(PresetComments.of(loaded.variants()));
                 } else {
                     out.print(Console.wrapped(text.name() + ": valid" + described(loaded), "  "));
                 }
