@@ -50,7 +50,7 @@ record PermanentLearners(List<NodeId> named) {
     }
 
     /** Whether a leader has no task, apart from remembering that some of them had a corrupt journal. */
-    boolean areAllItWatches(Configuration configuration, LeaderTasks tasks) {
+    boolean isOtherwiseIdle(Configuration configuration, LeaderTasks tasks) {
         return tasks.isIdle()
                 || (tasks.change().isEmpty()
                         && tasks.handover().isEmpty()

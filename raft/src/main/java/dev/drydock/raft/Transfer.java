@@ -133,7 +133,7 @@ final class Transfer {
         }
         int own = preferred.indexOf(state.self());
         boolean fit = (own < 0 || rank < own)
-                && permanent.areAllItWatches(state.configuration(), leader.tasks())
+                && permanent.isOtherwiseIdle(state.configuration(), leader.tasks())
                 && !leader.tasks().declined().contains(from)
                 && state.configuration().isVoter(from)
                 && Reconfiguration.mayAppend(state)
