@@ -88,10 +88,8 @@ public final class FailureAnswer {
     }
 
     private static String check(Failure failure) {
-        if (failure.isOfHistory()) {
-            return "the history is not linearizable";
-        }
         return switch (failure.what()) {
+            case Checks.LINEARIZABLE -> "the history is not linearizable";
             case Checks.LINEARIZABLE_WRITES -> "the history has a fault that stale reads do not explain";
             case Checks.ECHOED -> "a text did not come back unchanged";
             case Checks.UNIQUE -> "ids were not unique";

@@ -1,6 +1,5 @@
 package dev.drydock.report.wording;
 
-import dev.drydock.check.HistoryChecks;
 import dev.drydock.record.Anomaly;
 import dev.drydock.record.Checks;
 import dev.drydock.record.Circumstance;
@@ -135,7 +134,7 @@ public record Failure(
 
     /** Returns true for a history that is not linearizable. */
     public boolean isOfHistory() {
-        return what.equals(HistoryChecks.LINEARIZABLE);
+        return Checks.isOfLinearizability(what);
     }
 
     /** Returns true for a rule of the protocol. */

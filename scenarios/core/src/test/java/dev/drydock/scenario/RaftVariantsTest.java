@@ -8,6 +8,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.answer.Answer;
+import dev.drydock.report.failure.FailureSection;
 import dev.drydock.scenario.remark.Remark;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.ScenarioText;
@@ -88,6 +89,18 @@ class RaftVariantsTest {
         assertThat(RunVerdict.status(read(STALE, "workload.clients.reads=" + contact, "expect=[" + expected + "]")
                         .run()))
                 .isEqualTo(status);
+    }
+
+    @Test
+    void aLostWriteIsDrawnAlthoughReadsMayBeStale() {
+        RunRecord run = read(
+                        STALE,
+                        IN_EU,
+                        "workload.operations={ write: 10%, read: 10%, cas: 80% }",
+                        "faults=[{ at: 500ms, crash: all, wipe: true, for: 10ms }]")
+                .run();
+
+        assertThat(FailureSection.of(run).orElseThrow().conflicts()).isPresent();
     }
 
     /** A batch has its first write and those of the next 20 ms: 1 + 0.02 × 200 = 5. They wait 12 ms on average. */

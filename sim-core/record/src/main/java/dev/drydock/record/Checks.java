@@ -67,6 +67,11 @@ public final class Checks {
 
     private Checks() {}
 
+    /** Returns true if a history that fails this check is not linearizable. */
+    public static boolean isOfLinearizability(String name) {
+        return name.equals(LINEARIZABLE) || name.equals(LINEARIZABLE_WRITES);
+    }
+
     /** Returns true if a check of a scenario means the verdict with this name. */
     public static boolean covers(String check, String verdict) {
         return check.equals(INVARIANTS) ? !NO_INVARIANTS.contains(verdict) : check.equals(verdict);

@@ -20,7 +20,7 @@ public final class Moment {
      */
     public static OptionalLong of(TrialRecord trial, Verdict broken) {
         Conflict conflict = trial.conflict();
-        if (broken.name().equals(Checks.LINEARIZABLE) && conflict != null) {
+        if (Checks.isOfLinearizability(broken.name()) && conflict != null) {
             return OptionalLong.of(conflict.operations().get(conflict.culprit()).completedNanos());
         }
         if (broken.name().equals(ClientProgress.NAME)) {

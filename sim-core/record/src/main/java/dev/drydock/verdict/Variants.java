@@ -33,9 +33,7 @@ public final class Variants {
         return run.variants().stream()
                 .flatMap(variant -> variant.verdicts().stream())
                 .map(Verdict::name)
-                .filter(name -> Checks.OF_ANSWERS.contains(name)
-                        && !name.equals(Checks.LINEARIZABLE)
-                        && !name.equals(Checks.LINEARIZABLE_WRITES))
+                .filter(name -> Checks.OF_ANSWERS.contains(name) && !Checks.isOfLinearizability(name))
                 .distinct()
                 .toList();
     }

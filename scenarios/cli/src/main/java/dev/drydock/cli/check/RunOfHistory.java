@@ -84,7 +84,7 @@ record RunOfHistory(Path folder, OptionalLong trials, Optional<String> hiddenVio
     private static Optional<String> violation(TrialRecord trial) {
         return trial.verdicts().stream()
                 .filter(each -> each.status() == Verdict.Status.BROKEN)
-                .filter(each -> each.name().equals(Checks.LINEARIZABLE) || each.anomaly() != null)
+                .filter(each -> Checks.isOfLinearizability(each.name()) || each.anomaly() != null)
                 .map(each -> "is not "
                         + (each.anomaly() == null
                                 ? Checks.LINEARIZABLE

@@ -168,7 +168,7 @@ final class TrialStory {
 
     /** Any broken law will do for a history that is not linearizable. */
     private void search(StoryGroups<?, ?, ?> groups, String reason) {
-        groups.search(members, spares, SCHEDULES, other -> other.equals(law) || law.equals(Checks.LINEARIZABLE), stop)
+        groups.search(members, spares, SCHEDULES, other -> other.equals(law) || Checks.isOfLinearizability(law), stop)
                 .ifPresent(failure -> found.add(new Found(
                         new Reducer(groups, failure.law())
                                 .until(stop)
