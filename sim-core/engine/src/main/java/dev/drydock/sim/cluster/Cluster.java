@@ -259,16 +259,10 @@ final class Cluster<S, M extends Message> {
         return connections;
     }
 
-    /** A hold begins with a request, so most steps need not be looked at. */
     private <O extends Record> void watchHolds(ProtocolSpec<S, M, O> protocol) {
         Holds holds = recorder.accounts.holds;
-        recorder.holding = (state, node) -> {
-            if (holds.holds(node) || nodes.get(node).waits().from() >= nodes.size()) {
-                holds.set(
-                        node,
-                        protocol.provider().hold(protocol.options(), state).orElse(null));
-            }
-        };
+        recorder.holding = (state, node) -> holds.set(
+                node, protocol.provider().hold(protocol.options(), state).orElse(null));
     }
 
     private Clients addClients(WorkloadSpec workload, Surroundings around, ClusterSpec spec, SlowFaults slow) {

@@ -63,7 +63,7 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
     /** Null without clients. */
     Laggards laggards;
 
-    /** Takes the state of a node after each step, to find out whether it holds back writes; null without clients. */
+    /** Takes the state of a node after a step, to find out whether it holds back writes; null without clients. */
     ObjIntConsumer<S> holding;
 
     NodeAccounts accounts;
@@ -121,7 +121,7 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
     public void stepped(int node, S before, S after) {
         invariants.stepped(simulation.now(), node, before, after);
         observe(node, after);
-        if (holding != null) {
+        if (accounts.holds.mayHold(node)) {
             holding.accept(after, node);
         }
     }

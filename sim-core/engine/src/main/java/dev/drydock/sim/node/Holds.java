@@ -16,6 +16,7 @@ public final class Holds {
     /** By node; null while it holds nothing back. */
     private final Hold[] present;
 
+    private final boolean[] watched;
     private final long[] since;
     private final long[] held;
     private final long[] full;
@@ -26,19 +27,26 @@ public final class Holds {
     public Holds(Simulation simulation, int nodes) {
         this.simulation = simulation;
         present = new Hold[nodes];
+        watched = new boolean[nodes];
         since = new long[nodes];
         held = new long[nodes];
         full = new long[nodes];
         delayed = new long[nodes];
     }
 
-    /** True if a node holds back writes now. */
-    public boolean holds(int node) {
-        return present[node] != null;
+    /** Notes that a node handles a request, with which every hold begins. */
+    public void requested(int node) {
+        watched[node] = true;
+    }
+
+    /** True if a node holds back writes, or may have begun to since it was last {@linkplain #set set}. */
+    public boolean mayHold(int node) {
+        return watched[node];
     }
 
     /** Notes why a node holds back writes from now on; null if it does not. */
     public void set(int node, Hold hold) {
+        watched[node] = hold != null;
         if (!Objects.equals(hold, present[node])) {
             settle(node);
             present[node] = hold;

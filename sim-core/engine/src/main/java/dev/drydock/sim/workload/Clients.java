@@ -305,6 +305,7 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
 
     @Override
     public void handled(RequestId request, NodeWaits node) {
+        diagnosis.accounts.holds.requested(node.node());
         OperationTrace trace = traceOf(request);
         if (trace != null) {
             trace.handled(node, simulation.now());
