@@ -30,8 +30,12 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class GuidedMistakesTest {
     /** These take thousands of schedules. */
-    private static final Set<String> RARE =
-            Set.of("snapshot-drops-vote", "ignores-clock-error", "transfers-blindly", "changes-members-at-once");
+    private static final Set<String> RARE = Set.of(
+            "snapshot-drops-vote",
+            "ignores-clock-error",
+            "transfers-blindly",
+            "changes-members-at-once",
+            "learner-confirms-reads");
 
     record Case(String protocol, Limits limits, List<String> options) {
         static Case of(String protocol, String mistake) {
