@@ -193,6 +193,9 @@ final class Page {
         int from = page.indexOf(START) + START.length();
         int to = page.lastIndexOf("</body>");
         Map<String, byte[]> all = new LinkedHashMap<>(parts);
+        for (String name : List.of("worker.js", "helper.js")) {
+            all.put(name, bytes(Compact.of(new String(parts.get(name), StandardCharsets.UTF_8))));
+        }
         all.put(OTHER_SCRIPTS, bytes(withInlineScripts(page.substring(from, to), hashes)));
         page = withInlineScripts(page.substring(0, from), hashes)
                 + inline("<script>", text("unpack.js") + WRITE_OTHER_SCRIPTS, hashes)
