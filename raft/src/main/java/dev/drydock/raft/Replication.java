@@ -81,7 +81,7 @@ final class Replication {
     /** @param log that of the state, with the added entries */
     private Leader sendAndStore(RaftState state, Leader leader, Log log, Entries added, Effects<RaftMessage> effects) {
         NodeMap<Progress> sent =
-                leader.progress().map((peer, progress) -> sendEntries(state, log, peer, progress, effects));
+                leader.progress().map((peer, progress) -> sendEntries(state, log, peer, progress, false, effects));
         effects.persist(new AppendedEntries(state.log().lastIndex(), added));
         long awaited = leader.awaitsDisk() ? leader.awaitedIndex() : awaitDisk(state, log.lastIndex(), effects);
         return leader.sending(sent, awaited);
@@ -134,7 +134,7 @@ final class Replication {
             // The same probe would be rejected again, once in every round trip.
             return counted;
         }
-        Progress sent = sendEntries(counted, counted.log(), from, learned, effects);
+        Progress sent = sendEntries(counted, counted.log(), from, learned, true, effects);
         return sent.sent() == learned.sent()
                 ? counted
                 : counted.withRole(updated.withProgress(updated.progress().with(from, sent)));
@@ -199,15 +199,18 @@ final class Replication {
      * If last log index >= nextIndex for a follower: send AppendEntries with entries starting at nextIndex (§5.3).
      *
      * @param log that of the state, with any entry that this step has appended
+     * @param replied whether the follower has just replied. Then heartbeats alone do not keep the window shut: if they are more
+     *     frequent than round trips, a small one would never open
      */
     private Progress sendEntries(
-            RaftState state, Log log, NodeId peer, Progress progress, Effects<RaftMessage> effects) {
+            RaftState state, Log log, NodeId peer, Progress progress, boolean replied, Effects<RaftMessage> effects) {
         if (SnapshotSending.mustSend(state, progress)) {
             return snapshots.sendChunks(state, peer, progress, effects);
         }
         Progress latest = progress;
         while (latest.nextIndex() <= log.lastIndex()
-                && latest.maySend(options.maxInflightAppends(), options.maxInflightBytes())) {
+                && (latest.maySend(options.maxInflightAppends(), options.maxInflightBytes())
+                        || (replied && latest.hasAllSent()))) {
             long first = latest.nextIndex();
             Entries batch = log.batch(first, options.maxEntriesPerAppend(), options.maxBytesPerAppend());
             latest = latest.sentEntries(first + batch.size() - 1, batch.bytes());

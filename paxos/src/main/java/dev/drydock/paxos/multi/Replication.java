@@ -23,22 +23,30 @@ final class Replication {
     /** Sends every acceptor the proposals that are due to it. */
     Leader sendValues(MultiPaxosState state, Leader leader, Effects<MultiPaxosMessage> effects) {
         return leader.withProgress(leader.progress()
-                .map((peer, progress) -> sendValues(state, leader.dueTo(peer), peer, progress, effects)));
+                .map((peer, progress) -> sendValues(state, leader.dueTo(peer), peer, progress, false, effects)));
     }
 
-    /** Sends new proposals to one acceptor. */
+    /**
+     * Sends new proposals to an acceptor that has just replied. Heartbeats alone do not keep its window shut: if they are more
+     * frequent than round trips, a small one would never open.
+     */
     Leader sendValues(MultiPaxosState state, Leader leader, NodeId peer, Effects<MultiPaxosMessage> effects) {
         Progress before = leader.progressOf(peer);
-        Progress sent = sendValues(state, leader.dueTo(peer), peer, before, effects);
+        Progress sent = sendValues(state, leader.dueTo(peer), peer, before, true, effects);
         return sent.equals(before)
                 ? leader
                 : leader.withProgress(leader.progress().with(peer, sent));
     }
 
     private Progress sendValues(
-            MultiPaxosState state, long lastSlot, NodeId peer, Progress progress, Effects<MultiPaxosMessage> effects) {
+            MultiPaxosState state,
+            long lastSlot,
+            NodeId peer,
+            Progress progress,
+            boolean replied,
+            Effects<MultiPaxosMessage> effects) {
         Progress latest = progress.from(state.log().trimmed() + 1);
-        while (latest.nextSlot() <= lastSlot && latest.maySend(maxInflight)) {
+        while (latest.nextSlot() <= lastSlot && (latest.maySend(maxInflight) || (replied && latest.hasAllSent()))) {
             long first = latest.nextSlot();
             List<Value> batch = batches.of(state.log(), first, lastSlot);
             latest = latest.sentValues(first + batch.size() - 1);

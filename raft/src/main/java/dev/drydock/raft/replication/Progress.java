@@ -82,6 +82,11 @@ public record Progress(
         return probing ? probe <= answered : sent - answered < maxInflightAppends && inflightBytes < maxInflightBytes;
     }
 
+    /** Whether the follower has acknowledged every entry that was sent, so that only heartbeats can be in flight. */
+    public boolean hasAllSent() {
+        return !probing && nextIndex == matchIndex + 1;
+    }
+
     /** Returns the progress after sending a message with entries up to this index, of this size. */
     public Progress sentEntries(long lastIndex, long bytes) {
         return probing

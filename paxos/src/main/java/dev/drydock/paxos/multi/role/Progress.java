@@ -47,6 +47,11 @@ public record Progress(
         return sent - answered < maxInflight;
     }
 
+    /** Whether the acceptor has every value before the next slot, so that only heartbeats can be unanswered. */
+    public boolean hasAllSent() {
+        return nextSlot == accepted.upTo() + 1;
+    }
+
     /** Returns the progress after sending a message with the values of the slots up to this one. */
     public Progress sentValues(long lastSlot) {
         return with().nextSlot(lastSlot + 1).sent(sent + 1).build();

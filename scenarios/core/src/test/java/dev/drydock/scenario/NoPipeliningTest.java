@@ -1,0 +1,34 @@
+package dev.drydock.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drydock.record.RunRecord;
+import dev.drydock.scenario.run.ScenarioRun;
+import dev.drydock.verdict.Variants;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class NoPipeliningTest {
+    @ParameterizedTest
+    @CsvSource({"raft, maxInflightAppends, maxEntriesPerAppend", "multi-paxos, maxInflightAccepts, maxValuesPerMessage"
+    })
+    void oneBatchTravelsInEachRoundTripWhateverTheHeartbeat(String protocol, String window, String batch) {
+        RunRecord run = ScenarioRun.of(InlineTrials.text("""
+                duration: 1500ms
+                measure: { trials: 1, warmup: 500ms }
+                network: { latency: 10ms }
+                nodes: { group: { protocol: %1$s }, %1$s: { %2$s: 1, %3$s: 10 } }
+                workload: { operations: { write: 100%% }, keys: { conflicts: 0%% }, arrivals: { closed: { clients: 64 } } }
+                sweep: { nodes.%1$s.heartbeat: [10ms, 30ms, 50ms] }
+                """.formatted(protocol, window, batch)))
+                .run();
+
+        assertThat(run.variants())
+                .hasSize(3)
+                .allSatisfy(variant -> assertThat(Variants.summary(variant, "throughput")
+                                .orElseThrow()
+                                .mean()
+                                .value())
+                        .isBetween(490.0, 510.0));
+    }
+}
