@@ -38,7 +38,10 @@ stale=(--no-compare --set duration=7s --set 'faults=[]' --set 'workload.timeout=
   --set 'network.links=[{from: n1, to: n2, latency: 300ms}, {from: n2, to: n3, latency: 300ms}, {from: n3, to: n1, latency: 300ms}]')
 ends 1 "${live[@]}" "${stale[@]}" --system etcd --image "$image" --system-option reads=serializable
 holds "$(verdict linearizable broken) and (.notes | any(contains(\"from the image $image\")))"
+counted='.periods[0].nodes | any(.leader) and all(.counters | .["processor.nanos"] > 0 and .["sync.count"] > 0)'
+holds "$counted" real/counters.json
 ends 1 "${live[@]}" "${stale[@]}" --system zookeeper --system-option reads=local
+holds "$counted" real/counters.json
 holds "$(verdict linearizable broken)"
 
 ends 3 "${live[@]}" --system zookeeper --image "$image"

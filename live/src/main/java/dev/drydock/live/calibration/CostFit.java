@@ -1,5 +1,7 @@
 package dev.drydock.live.calibration;
 
+import java.util.function.ToDoubleFunction;
+import dev.drydock.live.calibration.Calibration.Check;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -31,26 +33,29 @@ final class CostFit {
     /** The guess of a sync is measured, but includes processor time and waits for a core, which the model adds. */
     private static final double SYNC_GUESS_ERROR = 0.5;
 
-    /** Large enough to stand out from the noise of a short simulation; downwards, so that it overloads nothing. */
-    private static final double PROBE = -0.25;
+    /** A share of the measured processor time. Costs should explain that time, unless the latencies speak against it. */
+private static final double BACKGROUND_ERROR = 0.25;
+
+/** Large enough to stand out from the noise of a short simulation; downwards, so that it overloads nothing. */
+    private static final double PROBE = -0.5;
 
     /** The first guess may overload the simulated group, where no small change shows the way. */
     private static final double START = -0.4;
 
-    private static final double LONGEST_STEP = 1.2;
+    private static final double LONGEST_STEP = 0.8;
     private static final double[] DAMPINGS = {0, 3, 30, 300};
     private static final int MOST_STEPS = 10;
-    private static final double LEAST_GAIN = 0.02;
+    private static final double LEAST_GAIN = 0.01;
 
     private final List<MeasuredLoad> loads;
     private final Costs guess;
     private final List<CostKey> keys;
 
     /** @param uncertainty of each cost: the factor that corresponds to one standard error */
-    record Solution(Costs costs, Map<CostKey, Double> uncertainty) {}
+    record Solution(Costs costs, Map<CostKey, Double> uncertainty, Background background, List<Check> checks) {}
 
     /** @param logs of the costs, relative to the guess */
-    private record Point(RealVector logs, RealVector errors) {}
+    private record Point(RealVector logs, RealVector errors, Background background, List<Check> checks) {}
 
     CostFit(List<MeasuredLoad> loads, Costs guess) {
         this.loads = loads;
@@ -65,7 +70,7 @@ final class CostFit {
             Optional<Point> next = better(at, slopes);
             at = next.orElse(at);
             if (next.isEmpty() || step == MOST_STEPS) {
-                return new Solution(costs(at.logs()), uncertainty(slopes));
+                return new Solution(costs(at.logs()), uncertainty(slopes), at.background(), at.checks());
             }
         }
     }
@@ -92,7 +97,7 @@ final class CostFit {
     private Optional<Point> better(Point at, RealMatrix slopes) {
         return DoubleStream.of(DAMPINGS)
                 .mapToObj(damping -> inverse(slopes, damping).operate(slopes.preMultiply(at.errors())))
-                .map(step -> point(at.logs().subtract(step.mapDivide(Math.max(1, step.getLInfNorm() / LONGEST_STEP)))))
+                .map(step -> point(at.logs().subtract(step.map(each -> Math.clamp(each, -LONGEST_STEP, LONGEST_STEP)))))
                 .filter(tried -> tried.errors().getNorm()
                         < (1 - LEAST_GAIN) * at.errors().getNorm())
                 .findFirst();
@@ -108,7 +113,7 @@ final class CostFit {
         RealMatrix covariance = inverse(slopes, 0);
         Map<CostKey, Double> factors = new EnumMap<>(CostKey.class);
         for (int key = 0; key < keys.size(); key++) {
-            factors.put(keys.get(key), Math.exp(Math.sqrt(covariance.getEntry(key, key))));
+            factors.put(keys.get(key), FastMath.exp(Math.sqrt(covariance.getEntry(key, key))));
         }
         return factors;
     }
@@ -121,16 +126,27 @@ final class CostFit {
 
     private Point point(RealVector logs) {
         Costs costs = costs(logs);
-        DoubleStream ofLoads =
-                loads.stream().flatMapToDouble(load -> errors(load.simulated(costs), load.performance()));
-        DoubleStream ofGuess = IntStream.range(0, keys.size())
+        List<Performance> simulated = loads.stream().map(load -> load.simulated(costs)).toList();
+List<Performance> measured = loads.stream().map(MeasuredLoad::performance).toList();
+Background background = Background.between(simulated, measured);
+List<Check> checks = IntStream.range(0, loads.size()).mapToObj(i -> new Check(loads.get(i).load().label(), measured.get(i), background.addedTo(simulated.get(i), measured.get(i).throughput()))).toList();
+DoubleStream ofLoads = checks.stream().flatMapToDouble(check -> errors(check.simulated(), check.measured()));
+DoubleStream ofBackground = DoubleStream.of(
+backgroundError(background.leaderCores(), measured, Performance::leaderNanos),
+backgroundError(background.followerCores(), measured, Performance::followerNanos));
+DoubleStream ofGuess = IntStream.range(0, keys.size())
                 .mapToDouble(
                         key -> logs.getEntry(key) / (keys.get(key) == CostKey.SYNC ? SYNC_GUESS_ERROR : GUESS_ERROR));
         return new Point(
-                logs, new ArrayRealVector(DoubleStream.concat(ofLoads, ofGuess).toArray()));
+                logs, new ArrayRealVector(DoubleStream.concat(ofLoads, DoubleStream.concat(ofBackground, ofGuess)).toArray()), background, checks);
     }
 
-    private static DoubleStream errors(Performance simulated, Performance measured) {
+    private static double backgroundError(double cores, List<Performance> measured, ToDoubleFunction<Performance> nanos) {
+double used = measured.stream().mapToDouble(each -> nanos.applyAsDouble(each) * each.throughput() / 1e9).average().orElseThrow();
+return used > 0 ? cores / used / BACKGROUND_ERROR : 0;
+}
+
+private static DoubleStream errors(Performance simulated, Performance measured) {
         return DoubleStream.of(
                 error(simulated.throughput(), measured.throughput(), THROUGHPUT_ERROR),
                 error(simulated.medianNanos(), measured.medianNanos(), MEDIAN_ERROR),

@@ -1,5 +1,6 @@
 package dev.drydock.live.calibration;
 
+import org.apache.commons.math3.util.FastMath;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
@@ -19,12 +20,12 @@ public record Costs(Map<CostKey, Double> nanos, double syncSpread, double shared
 
     /** Returns the median of a sync's lognormal duration, in nanoseconds. */
     public double syncMedian() {
-        return nanos.get(CostKey.SYNC) * Math.exp(-syncSpread * syncSpread / 2);
+        return nanos.get(CostKey.SYNC) * FastMath.exp(-syncSpread * syncSpread / 2);
     }
 
     /** Returns its 99th percentile. */
     public double syncP99() {
-        return syncMedian() * Math.exp(Fit.Z99 * syncSpread);
+        return syncMedian() * FastMath.exp(Fit.Z99 * syncSpread);
     }
 
     /** Returns the disk's bandwidth, which must be among the fitted keys. */

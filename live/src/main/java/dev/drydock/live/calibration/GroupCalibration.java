@@ -28,7 +28,12 @@ public final class GroupCalibration {
     /** A cost that is uncertain by more than this factor has not been learned. */
     private static final double UNCERTAIN = 2;
 
-    private static final double TOLERANCE = 0.25;
+    private static final double NOTICEABLE_CORES = 0.01;
+
+/** The share of the machine that other programs may use. */
+private static final double CALM = 0.25;
+
+private static final double TOLERANCE = 0.25;
 
     private final List<MeasuredLoad> loads = new ArrayList<>();
     private final List<String> gaps = new ArrayList<>();
@@ -71,6 +76,9 @@ public final class GroupCalibration {
             gaps.add(leftOut + "the group did not keep up. Use a lower rate or a closed loop.");
         } else {
             loads.add(new MeasuredLoad(load, keptUp));
+if (loads.getLast().shareOfOthers() > CALM) {
+gaps.add("Other programs used " + Math.round(100 * loads.getLast().shareOfOthers()) + " % of the machine during " + load.label() + ", which distorts the costs. Measure on an idle machine.");
+}
         }
     }
 
@@ -103,9 +111,7 @@ public final class GroupCalibration {
                 "What clients and all other work left to the nodes; remove it if each node has its own machine",
                 String.format(Locale.ROOT, "%.3f", Math.max(0.001, costs.sharedCores())),
                 Optional.empty()));
-        List<Check> checks = loads.stream()
-                .map(each -> new Check(each.load().label(), each.performance(), each.simulated(costs)))
-                .toList();
+        List<Check> checks = solution.checks();
         List<String> missing = new ArrayList<>(gaps);
         missing.addAll(unlearned(solution));
         checks.forEach(check -> miss(check).ifPresent(missing::add));
@@ -143,7 +149,12 @@ public final class GroupCalibration {
         if (!fitted.containsKey(CostKey.SYNC)) {
             sentences.add("The nodes reported no syncs, so the disk's time is part of the other costs.");
         }
-        List<String> uncertain = fitted.keySet().stream()
+        Background background = solution.background();
+if (background.leaderCores() >= NOTICEABLE_CORES) {
+sentences.add(String.format(Locale.ROOT, "At every load, %.2f cores at the leader and %.2f at a follower delayed no operation;"
+ + " the fit counts them, but simulations leave them out.", background.leaderCores(), background.followerCores()));
+}
+List<String> uncertain = fitted.keySet().stream()
                 .filter(key -> fitted.get(key) > UNCERTAIN)
                 .flatMap(key -> key.paths().stream())
                 .toList();

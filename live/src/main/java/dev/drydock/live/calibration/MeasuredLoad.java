@@ -1,5 +1,6 @@
 package dev.drydock.live.calibration;
 
+import org.apache.commons.math3.util.FastMath;
 import dev.drydock.record.LiveCounters;
 import dev.drydock.record.LiveCounters.Counted;
 import dev.drydock.record.LiveCounters.Period;
@@ -63,7 +64,7 @@ record MeasuredLoad(Load load, List<Period> periods) {
         if (!(ratio > 1)) {
             return 0;
         }
-        return Math.min(WIDEST_SPREAD, Fit.Z99 - Math.sqrt(Math.max(0, Fit.Z99 * Fit.Z99 - 2 * Math.log(ratio))));
+        return Math.min(WIDEST_SPREAD, Fit.Z99 - Math.sqrt(Math.max(0, Fit.Z99 * Fit.Z99 - 2 * FastMath.log(ratio))));
     }
 
     private static double syncP99(Period period) {
@@ -91,13 +92,17 @@ record MeasuredLoad(Load load, List<Period> periods) {
 
     /** Returns the cores that the nodes would get on a full machine, if all other work grows with theirs. */
     double sharedCores() {
-        return median(period -> {
-            double nodes = sum(period.nodes(), LiveCounters.PROCESSOR);
-            double run =
-                    nodes + sum(period.nodes(), LiveCounters.RELAY) + sum(period.generators(), LiveCounters.PROCESSOR);
-            return period.cores() * nodes / Math.max(run, period.busyCores() * 1e9);
-        });
-    }
+return median(period -> period.cores() * sum(period.nodes(), LiveCounters.PROCESSOR) / Math.max(ofRun(period), period.busyCores() * 1e9));
+}
+
+/** Returns the share of the machine that was used outside the run's processes. */
+double shareOfOthers() {
+return median(period -> (period.busyCores() - ofRun(period) / 1e9) / period.cores());
+}
+
+private static double ofRun(Period period) {
+return sum(period.nodes(), LiveCounters.PROCESSOR) + sum(period.nodes(), LiveCounters.RELAY) + sum(period.generators(), LiveCounters.PROCESSOR);
+}
 
     /** Returns the leader's nanoseconds of processor time in a second. */
     static double ofLeader(Period period) {

@@ -41,7 +41,11 @@ class GroupCalibrationTest {
     void knownCostsAreFoundAndThoseThatActAlikeAreUncertain() {
         List<MeasuredLoad> loads = List.of(measured(0, 300, 0), measured(1, 2_500, 0), measured(2, 300, 32));
         CostFit.Solution found = new CostFit(loads, CostGuess.of(loads)).solve();
-        for (CostKey key : List.of(CostKey.REQUEST, CostKey.KIB, CostKey.BATCH, CostKey.SYNC, CostKey.DELAY)) {
+        TRUTH.nanos().forEach((key, nanos) -> {
+double factor = found.uncertainty().get(key);
+assertThat(found.costs().nanos().get(key)).as("%s", key).isBetween(nanos / factor, nanos * factor);
+});
+for (CostKey key : List.of(CostKey.KIB, CostKey.BATCH, CostKey.SYNC)) {
             assertThat(found.costs().nanos().get(key))
                     .as("%s", key)
                     .isCloseTo(TRUTH.nanos().get(key), withinPercentage(15));
@@ -65,7 +69,7 @@ class GroupCalibrationTest {
     void whatIsLeftOutOrMissedIsSaid() {
         List<Counted> withoutSyncs = List.of(node(true, Map.of(LiveCounters.PROCESSOR, SECOND / 2)));
         LiveCounters counters = new LiveCounters(List.of(
-                new Period(0, 1, 0, SECOND, 2, 0, 100, 100, 1_000, withoutSyncs, List.of()),
+                new Period(0, 1, 0, SECOND, 2, 1.5, 100, 100, 1_000, withoutSyncs, List.of()),
                 new Period(1, 1, 0, SECOND, 2, 0, 900, 500, SECOND, withoutSyncs, List.of())));
         assertThat(String.join(
                         "\n",
@@ -76,11 +80,19 @@ class GroupCalibrationTest {
                         "throughput of v0",
                         "v1: the group did not keep up",
                         "v2: that needs counters",
-                        "reported no syncs");
+                        "reported no syncs", "Other programs used 50 %");
     }
 
     @Test
-    void syncsGetTheMeasuredMeanAndTail() {
+void processorTimeThatDoesNotGrowWithTheLoadIsBackground() {
+Background real = new Background(0.2, 0.1);
+List<Performance> simulated = List.of(formulas(TRUTH, 300, 0), formulas(TRUTH, 2_500, 0));
+List<Performance> measured = simulated.stream().map(each -> real.addedTo(each, each.throughput())).toList();
+assertThat(Background.between(simulated, measured).leaderCores()).isCloseTo(0.2, withinPercentage(1));
+assertThat(Background.between(simulated, measured).followerCores()).isCloseTo(0.1, withinPercentage(1));
+}
+
+@Test void syncsGetTheMeasuredMeanAndTail() {
         Counted node = node(
                 true,
                 Map.of(

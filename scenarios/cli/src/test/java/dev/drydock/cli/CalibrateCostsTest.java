@@ -1,5 +1,6 @@
 package dev.drydock.cli;
 
+import org.junit.jupiter.api.Tag;
 import static dev.drydock.cli.Done.drydock;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
@@ -37,7 +38,8 @@ class CalibrateCostsTest {
     Path folder;
 
     @Test
-    void twoLoadsPredictTheGreatestThroughputOfFiveNodes() throws IOException {
+@Tag("simulation")
+void twoLoadsPredictTheGreatestThroughputOfFiveNodes() throws IOException {
         Path truth = Files.writeString(folder.resolve("truth.yaml"), TRUTH);
         List<Map<String, Double>> seen = run(truth, 3, "{poisson: 500/s}, {poisson: 2500/s}");
         LiveFiles files = live();
