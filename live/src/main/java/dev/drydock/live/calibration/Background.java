@@ -11,11 +11,14 @@ record Background(double leaderCores, double followerCores) {
 
     /** Returns what best fills the gaps between the simulations and the measurements of the same loads. */
     static Background between(List<Performance> simulated, List<Performance> measured) {
-        return new Background(cores(simulated, measured, Performance::leaderNanos), cores(simulated, measured, Performance::followerNanos));
+        return new Background(
+                cores(simulated, measured, Performance::leaderNanos),
+                cores(simulated, measured, Performance::followerNanos));
     }
 
     /** Minimises the squares of the relative errors. */
-    private static double cores(List<Performance> simulated, List<Performance> measured, ToDoubleFunction<Performance> nanos) {
+    private static double cores(
+            List<Performance> simulated, List<Performance> measured, ToDoubleFunction<Performance> nanos) {
         double gaps = 0;
         double weights = 0;
         for (int i = 0; i < measured.size(); i++) {
@@ -31,7 +34,11 @@ record Background(double leaderCores, double followerCores) {
 
     /** Adds it to a simulation of a load with this many operations in a second. */
     Performance addedTo(Performance simulated, double rate) {
-        return new Performance(simulated.throughput(), simulated.medianNanos(), simulated.leaderNanos() + leaderCores * 1e9 / rate,
-                simulated.followerNanos() + followerCores * 1e9 / rate, simulated.syncs());
+        return new Performance(
+                simulated.throughput(),
+                simulated.medianNanos(),
+                simulated.leaderNanos() + leaderCores * 1e9 / rate,
+                simulated.followerNanos() + followerCores * 1e9 / rate,
+                simulated.syncs());
     }
 }

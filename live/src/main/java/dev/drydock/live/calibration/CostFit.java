@@ -1,11 +1,11 @@
 package dev.drydock.live.calibration;
 
-import java.util.function.ToDoubleFunction;
 import dev.drydock.live.calibration.Calibration.Check;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.linear.ArrayRealVector;
@@ -34,9 +34,9 @@ final class CostFit {
     private static final double SYNC_GUESS_ERROR = 0.5;
 
     /** A share of the measured processor time. Costs should explain that time, unless the latencies speak against it. */
-private static final double BACKGROUND_ERROR = 0.25;
+    private static final double BACKGROUND_ERROR = 0.25;
 
-/** Large enough to stand out from the noise of a short simulation; downwards, so that it overloads nothing. */
+    /** Large enough to stand out from the noise of a short simulation; downwards, so that it overloads nothing. */
     private static final double PROBE = -0.5;
 
     /** The first guess may overload the simulated group, where no small change shows the way. */
@@ -126,27 +126,42 @@ private static final double BACKGROUND_ERROR = 0.25;
 
     private Point point(RealVector logs) {
         Costs costs = costs(logs);
-        List<Performance> simulated = loads.stream().map(load -> load.simulated(costs)).toList();
-List<Performance> measured = loads.stream().map(MeasuredLoad::performance).toList();
-Background background = Background.between(simulated, measured);
-List<Check> checks = IntStream.range(0, loads.size()).mapToObj(i -> new Check(loads.get(i).load().label(), measured.get(i), background.addedTo(simulated.get(i), measured.get(i).throughput()))).toList();
-DoubleStream ofLoads = checks.stream().flatMapToDouble(check -> errors(check.simulated(), check.measured()));
-DoubleStream ofBackground = DoubleStream.of(
-backgroundError(background.leaderCores(), measured, Performance::leaderNanos),
-backgroundError(background.followerCores(), measured, Performance::followerNanos));
-DoubleStream ofGuess = IntStream.range(0, keys.size())
+        List<Performance> simulated =
+                loads.stream().map(load -> load.simulated(costs)).toList();
+        List<Performance> measured =
+                loads.stream().map(MeasuredLoad::performance).toList();
+        Background background = Background.between(simulated, measured);
+        List<Check> checks = IntStream.range(0, loads.size())
+                .mapToObj(i -> new Check(
+                        loads.get(i).load().label(),
+                        measured.get(i),
+                        background.addedTo(simulated.get(i), measured.get(i).throughput())))
+                .toList();
+        DoubleStream ofLoads = checks.stream().flatMapToDouble(check -> errors(check.simulated(), check.measured()));
+        DoubleStream ofBackground = DoubleStream.of(
+                backgroundError(background.leaderCores(), measured, Performance::leaderNanos),
+                backgroundError(background.followerCores(), measured, Performance::followerNanos));
+        DoubleStream ofGuess = IntStream.range(0, keys.size())
                 .mapToDouble(
                         key -> logs.getEntry(key) / (keys.get(key) == CostKey.SYNC ? SYNC_GUESS_ERROR : GUESS_ERROR));
         return new Point(
-                logs, new ArrayRealVector(DoubleStream.concat(ofLoads, DoubleStream.concat(ofBackground, ofGuess)).toArray()), background, checks);
+                logs,
+                new ArrayRealVector(DoubleStream.concat(ofLoads, DoubleStream.concat(ofBackground, ofGuess))
+                        .toArray()),
+                background,
+                checks);
     }
 
-    private static double backgroundError(double cores, List<Performance> measured, ToDoubleFunction<Performance> nanos) {
-double used = measured.stream().mapToDouble(each -> nanos.applyAsDouble(each) * each.throughput() / 1e9).average().orElseThrow();
-return used > 0 ? cores / used / BACKGROUND_ERROR : 0;
-}
+    private static double backgroundError(
+            double cores, List<Performance> measured, ToDoubleFunction<Performance> nanos) {
+        double used = measured.stream()
+                .mapToDouble(each -> nanos.applyAsDouble(each) * each.throughput() / 1e9)
+                .average()
+                .orElseThrow();
+        return used > 0 ? cores / used / BACKGROUND_ERROR : 0;
+    }
 
-private static DoubleStream errors(Performance simulated, Performance measured) {
+    private static DoubleStream errors(Performance simulated, Performance measured) {
         return DoubleStream.of(
                 error(simulated.throughput(), measured.throughput(), THROUGHPUT_ERROR),
                 error(simulated.medianNanos(), measured.medianNanos(), MEDIAN_ERROR),

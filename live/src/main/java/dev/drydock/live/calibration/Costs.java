@@ -1,9 +1,9 @@
 package dev.drydock.live.calibration;
 
-import org.apache.commons.math3.util.FastMath;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
+import org.apache.commons.math3.util.FastMath;
 
 /**
  * What the work of a group costs.

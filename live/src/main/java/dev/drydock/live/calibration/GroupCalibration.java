@@ -30,10 +30,10 @@ public final class GroupCalibration {
 
     private static final double NOTICEABLE_CORES = 0.01;
 
-/** The share of the machine that other programs may use. */
-private static final double CALM = 0.25;
+    /** The share of the machine that other programs may use. */
+    private static final double CALM = 0.25;
 
-private static final double TOLERANCE = 0.25;
+    private static final double TOLERANCE = 0.25;
 
     private final List<MeasuredLoad> loads = new ArrayList<>();
     private final List<String> gaps = new ArrayList<>();
@@ -76,9 +76,11 @@ private static final double TOLERANCE = 0.25;
             gaps.add(leftOut + "the group did not keep up. Use a lower rate or a closed loop.");
         } else {
             loads.add(new MeasuredLoad(load, keptUp));
-if (loads.getLast().shareOfOthers() > CALM) {
-gaps.add("Other programs used " + Math.round(100 * loads.getLast().shareOfOthers()) + " % of the machine during " + load.label() + ", which distorts the costs. Measure on an idle machine.");
-}
+            if (loads.getLast().shareOfOthers() > CALM) {
+                gaps.add("Other programs used "
+                        + Math.round(100 * loads.getLast().shareOfOthers()) + " % of the machine during " + load.label()
+                        + ", which distorts the costs. Measure on an idle machine.");
+            }
         }
     }
 
@@ -150,11 +152,15 @@ gaps.add("Other programs used " + Math.round(100 * loads.getLast().shareOfOthers
             sentences.add("The nodes reported no syncs, so the disk's time is part of the other costs.");
         }
         Background background = solution.background();
-if (background.leaderCores() >= NOTICEABLE_CORES) {
-sentences.add(String.format(Locale.ROOT, "At every load, %.2f cores at the leader and %.2f at a follower delayed no operation;"
- + " the fit counts them, but simulations leave them out.", background.leaderCores(), background.followerCores()));
-}
-List<String> uncertain = fitted.keySet().stream()
+        if (background.leaderCores() >= NOTICEABLE_CORES) {
+            sentences.add(String.format(
+                    Locale.ROOT,
+                    "At every load, %.2f cores at the leader and %.2f at a follower delayed no operation;"
+                            + " the fit counts them, but simulations leave them out.",
+                    background.leaderCores(),
+                    background.followerCores()));
+        }
+        List<String> uncertain = fitted.keySet().stream()
                 .filter(key -> fitted.get(key) > UNCERTAIN)
                 .flatMap(key -> key.paths().stream())
                 .toList();

@@ -1,6 +1,5 @@
 package dev.drydock.live.calibration;
 
-import org.apache.commons.math3.util.FastMath;
 import dev.drydock.record.LiveCounters;
 import dev.drydock.record.LiveCounters.Counted;
 import dev.drydock.record.LiveCounters.Period;
@@ -11,6 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import org.apache.commons.math3.stat.descriptive.rank.Median;
+import org.apache.commons.math3.util.FastMath;
 
 /**
  * What was measured at one load. Each figure is the median of the trials, so that one disturbed trial does not move it.
@@ -92,17 +92,21 @@ record MeasuredLoad(Load load, List<Period> periods) {
 
     /** Returns the cores that the nodes would get on a full machine, if all other work grows with theirs. */
     double sharedCores() {
-return median(period -> period.cores() * sum(period.nodes(), LiveCounters.PROCESSOR) / Math.max(ofRun(period), period.busyCores() * 1e9));
-}
+        return median(period -> period.cores()
+                * sum(period.nodes(), LiveCounters.PROCESSOR)
+                / Math.max(ofRun(period), period.busyCores() * 1e9));
+    }
 
-/** Returns the share of the machine that was used outside the run's processes. */
-double shareOfOthers() {
-return median(period -> (period.busyCores() - ofRun(period) / 1e9) / period.cores());
-}
+    /** Returns the share of the machine that was used outside the run's processes. */
+    double shareOfOthers() {
+        return median(period -> (period.busyCores() - ofRun(period) / 1e9) / period.cores());
+    }
 
-private static double ofRun(Period period) {
-return sum(period.nodes(), LiveCounters.PROCESSOR) + sum(period.nodes(), LiveCounters.RELAY) + sum(period.generators(), LiveCounters.PROCESSOR);
-}
+    private static double ofRun(Period period) {
+        return sum(period.nodes(), LiveCounters.PROCESSOR)
+                + sum(period.nodes(), LiveCounters.RELAY)
+                + sum(period.generators(), LiveCounters.PROCESSOR);
+    }
 
     /** Returns the leader's nanoseconds of processor time in a second. */
     static double ofLeader(Period period) {

@@ -7,6 +7,9 @@ import dev.drydock.live.plan.Delays;
 import dev.drydock.record.LiveCounters;
 import dev.drydock.record.LiveCounters.Counted;
 import dev.drydock.record.LiveCounters.Period;
+import dev.drydock.record.files.LiveFiles;
+import dev.drydock.record.files.RunFolder;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,16 +45,32 @@ class GroupCalibrationTest {
         List<MeasuredLoad> loads = List.of(measured(0, 300, 0), measured(1, 2_500, 0), measured(2, 300, 32));
         CostFit.Solution found = new CostFit(loads, CostGuess.of(loads)).solve();
         TRUTH.nanos().forEach((key, nanos) -> {
-double factor = found.uncertainty().get(key);
-assertThat(found.costs().nanos().get(key)).as("%s", key).isBetween(nanos / factor, nanos * factor);
-});
-for (CostKey key : List.of(CostKey.KIB, CostKey.BATCH, CostKey.SYNC)) {
-            assertThat(found.costs().nanos().get(key))
-                    .as("%s", key)
-                    .isCloseTo(TRUTH.nanos().get(key), withinPercentage(15));
+            double factor = found.uncertainty().get(key);
+            assertThat(found.costs().nanos().get(key)).as("%s", key).isBetween(nanos / factor, nanos * factor);
+        });
+        for (Calibration.Check check : found.checks()) {
+            assertThat(check.simulated().medianNanos())
+                    .isCloseTo(check.measured().medianNanos(), withinPercentage(5));
+            assertThat(check.simulated().leaderNanos())
+                    .isCloseTo(check.measured().leaderNanos(), withinPercentage(5));
         }
-        assertThat(found.uncertainty().get(CostKey.BATCH)).isLessThan(1.5);
+        assertThat(found.uncertainty().get(CostKey.KIB)).isLessThan(1.5);
         assertThat(found.uncertainty().get(CostKey.ENTRY)).isGreaterThan(2);
+    }
+
+    /** Three etcd 3.4.23 at 400 and 1,600 small writes a second, and at 200 of 32 KiB. */
+    @Test
+    void recordedCountersOfEtcdShowEveryCost() {
+        List<MeasuredLoad> loads = new LiveFiles(new RunFolder(Path.of("src/test/resources/etcd-loads")))
+                .counters().periods().stream()
+                        .map(period -> new MeasuredLoad(
+                                load(period.variant(), period.variant() == 2 ? 32 : 0), List.of(period)))
+                        .toList();
+        assertThat(loads.get(1).performance().leaderNanos()).isCloseTo(334e3, withinPercentage(1));
+        Costs costs = new CostFit(loads, CostGuess.of(loads)).solve().costs();
+        assertThat(costs.nanos()).containsOnlyKeys(CostKey.values());
+        assertThat(costs.nanos().get(CostKey.SYNC)).isBetween(400e3, 1e6);
+        assertThat(costs.sharedCores()).isBetween(1.3, 1.4);
     }
 
     @Test
@@ -80,19 +99,23 @@ for (CostKey key : List.of(CostKey.KIB, CostKey.BATCH, CostKey.SYNC)) {
                         "throughput of v0",
                         "v1: the group did not keep up",
                         "v2: that needs counters",
-                        "reported no syncs", "Other programs used 50 %");
+                        "reported no syncs",
+                        "Other programs used 50 %");
     }
 
     @Test
-void processorTimeThatDoesNotGrowWithTheLoadIsBackground() {
-Background real = new Background(0.2, 0.1);
-List<Performance> simulated = List.of(formulas(TRUTH, 300, 0), formulas(TRUTH, 2_500, 0));
-List<Performance> measured = simulated.stream().map(each -> real.addedTo(each, each.throughput())).toList();
-assertThat(Background.between(simulated, measured).leaderCores()).isCloseTo(0.2, withinPercentage(1));
-assertThat(Background.between(simulated, measured).followerCores()).isCloseTo(0.1, withinPercentage(1));
-}
+    void processorTimeThatDoesNotGrowWithTheLoadIsBackground() {
+        Background real = new Background(0.2, 0.1);
+        List<Performance> simulated = List.of(formulas(TRUTH, 300, 0), formulas(TRUTH, 2_500, 0));
+        List<Performance> measured = simulated.stream()
+                .map(each -> real.addedTo(each, each.throughput()))
+                .toList();
+        assertThat(Background.between(simulated, measured).leaderCores()).isCloseTo(0.2, withinPercentage(1));
+        assertThat(Background.between(simulated, measured).followerCores()).isCloseTo(0.1, withinPercentage(1));
+    }
 
-@Test void syncsGetTheMeasuredMeanAndTail() {
+    @Test
+    void syncsGetTheMeasuredMeanAndTail() {
         Counted node = node(
                 true,
                 Map.of(

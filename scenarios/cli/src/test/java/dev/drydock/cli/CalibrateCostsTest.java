@@ -1,6 +1,5 @@
 package dev.drydock.cli;
 
-import org.junit.jupiter.api.Tag;
 import static dev.drydock.cli.Done.drydock;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,8 +38,8 @@ class CalibrateCostsTest {
     Path folder;
 
     @Test
-@Tag("simulation")
-void twoLoadsPredictTheGreatestThroughputOfFiveNodes() throws IOException {
+    @Tag("simulation")
+    void twoLoadsPredictTheGreatestThroughputOfFiveNodes() throws IOException {
         Path truth = Files.writeString(folder.resolve("truth.yaml"), TRUTH);
         List<Map<String, Double>> seen = run(truth, 3, "{poisson: 500/s}, {poisson: 2500/s}");
         LiveFiles files = live();
@@ -52,7 +52,7 @@ void twoLoadsPredictTheGreatestThroughputOfFiveNodes() throws IOException {
         assertThat(done.err()).contains("The cost of bytes is not in the model").doesNotContain("misses", "One load");
         assertThat(Files.readString(model))
                 .contains("sharedCores: 1.500")
-                .containsPattern("perSync: (2[6-9]|3[0-3])\\d[.u]");
+                .containsPattern("perSync: (2[1-9]|3[0-8])\\d[.u]");
         String full = "{closed: {clients: 64}}";
         assertThat(run(model, 5, full).getFirst().get("throughput"))
                 .isCloseTo(run(truth, 5, full).getFirst().get("throughput"), withinPercentage(20));

@@ -17,12 +17,13 @@ public record PresetCosts(
         double diskSync) {
 
     /** Where they were fitted. */
-    public static final String MACHINE = "two cores of an AMD EPYC";
+    public static final String MACHINE = "two cores of an Intel Xeon";
 
-    /** Returns those of a system. ZooKeeper has etcd's, because its own were not measured. */
+    /** Returns those of a system, as {@code benchmarks/predictions} fitted them; a sync takes its mean. */
     static PresetCosts of(Preset system) {
         return switch (system) {
-            case ETCD, ZOOKEEPER -> new PresetCosts(165, 0, 0, 25, 0, 400, 730);
+            case ETCD -> new PresetCosts(29, 9.6, 9.6, 17, 2.9, 170, 920);
+            case ZOOKEEPER -> new PresetCosts(270, 16, 16, 25, 11, 100, 340);
         };
     }
 

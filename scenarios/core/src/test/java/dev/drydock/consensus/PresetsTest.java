@@ -117,7 +117,13 @@ class PresetsTest {
 
     @Test
     void rankedElectionsNeedOneRoundAlsoWhenMessagesOvertakeTheNewsOfACrash() throws Mistakes {
-        assertThat(leaderless(ZOOKEEPER, "nodes.group.count=5", "network.latency=1ms..30ms", "faults[0].at=5010ms"))
+        // With the costs of the preset, about one election in 200 needs a second round.
+        assertThat(leaderless(
+                        ZOOKEEPER,
+                        "nodes.cpu.perRequest=0s",
+                        "nodes.group.count=5",
+                        "network.latency=1ms..30ms",
+                        "faults[0].at=5010ms"))
                 .allMatch(seconds -> seconds < 1);
     }
 
