@@ -95,6 +95,11 @@ final class BottleneckAnswer {
     }
 
     private Optional<String> detail() {
+        if (!lacksCpu()
+                && tops.stream()
+                        .allMatch(top -> Bottleneck.of(top).orElseThrow().unsettles(top))) {
+            return Optional.of("the overloaded group also lost time to elections, although there was no fault");
+        }
         return limit.kind() == Bottleneck.Kind.CLIENTS
                 ? busiest()
                 : limit.waitedFor()

@@ -233,10 +233,14 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
         }
 
         String named = new SettingWords(run).with(finding.variants());
-        // A name of one word is no longer, and leaves no doubt about which value a cause explains.
-        boolean brief =
-                finding.kind().role() == Finding.Role.CAUSE && named.strip().split(" ", -1).length == 2;
-        return continues(finding) && !brief ? "in that case, " : named;
+        if (!continues(finding)) {
+            return named;
+        } else if (told().get(told().indexOf(finding) - 1).kind() != Finding.Kind.VALUE) {
+            return "in that case, ";
+        }
+        // A result lists several cases. A name is clearest, if it is no longer than pointing at one.
+        String last = "in the last case, ";
+        return named.split(" ", -1).length <= last.split(" ", -1).length ? named : last;
     }
 
     private List<String> said(Finding finding, String clause) {

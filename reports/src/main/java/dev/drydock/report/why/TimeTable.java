@@ -8,12 +8,13 @@ import dev.drydock.record.Measure.Unit;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TimeSpent;
 import dev.drydock.report.wording.CauseWords;
+import dev.drydock.report.wording.ShownMeasures;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The table of where one population's time went. Of a sweep it shows the slowest percent only. */
+/** The table of where one population's time went. Of a sweep it shows the mean or the median if that is asked for, or else the slowest percent. */
 final class TimeTable {
     private TimeTable() {}
 
@@ -22,7 +23,13 @@ final class TimeTable {
         VariantCells variants = new VariantCells(run);
         String things = new CauseWords(run).things(times.of());
         List<Column> columns = new ArrayList<>();
-        columns.add(Column.text(single ? "time of the " + things : "slowest 1 % of the " + things));
+        TimeSpent.Band band = band(run, times);
+        String which = switch (band) {
+            case ALL -> "mean time";
+            case MEDIAN -> "median time";
+            default -> "slowest 1 %";
+        };
+        columns.add(Column.text((single ? "time" : which) + " of the " + things));
         boolean hasMean = single
                 && times.in(run.variants().getFirst())
                         .orElseThrow()
@@ -36,7 +43,7 @@ final class TimeTable {
         columns.add(Column.text("key"));
         List<List<Cell>> rows = new ArrayList<>();
         for (Cause part : times.parts()) {
-            if (!single && amongSlowest(run, times, part).findAny().isEmpty()) {
+            if (!single && inBand(run, times, part, band).findAny().isEmpty()) {
                 continue;
             }
             List<Cell> row = new ArrayList<>(List.of(Cell.of(part.title()).withDetail(part.reason())));
@@ -50,30 +57,41 @@ final class TimeTable {
             } else {
                 row.addAll(variants.cells(
                         variant -> times.in(variant)
-                                .map(time -> time.nanos(part, true))
+                                .map(time -> time.nanos(part, band))
                                 .orElse(Double.NaN),
                         Unit.NANOSECONDS));
             }
-            row.add(Cell.of(single ? part.keyInWords() : keys(run, times, part)));
+            row.add(Cell.of(single ? part.keyInWords() : keys(run, times, part, band)));
             rows.add(row);
         }
         return new Block.Table(columns, rows);
     }
 
-    /** Returns a part as each variant has it whose slowest percent spent time on it, the most first. */
-    private static Stream<Cause> amongSlowest(RunRecord run, Times times, Cause cause) {
+    private static TimeSpent.Band band(RunRecord run, Times times) {
+        return Stream.concat(ShownMeasures.named(run).stream(), ShownMeasures.expected(run).stream())
+                .findFirst()
+                .flatMap(asked -> run.variants().stream()
+                        .flatMap(variant -> times.in(variant).stream())
+                        .findFirst()
+                        .map(time -> time.band(asked)))
+                .filter(band -> band == TimeSpent.Band.ALL || band == TimeSpent.Band.MEDIAN)
+                .orElse(TimeSpent.Band.SLOWEST);
+    }
+
+    /** Returns a part as each variant has it whose requests in a band spent time on it, the most first. */
+    private static Stream<Cause> inBand(RunRecord run, Times times, Cause cause, TimeSpent.Band band) {
         return run.variants().stream()
                 .flatMap(variant -> times.in(variant).stream())
                 .flatMap(time -> time.parts().stream())
-                .filter(part -> part.cause().name().equals(cause.name()) && part.slowestNanos() != 0)
-                .sorted(Comparator.comparingDouble(part -> -part.slowestNanos()))
+                .filter(part -> part.cause().name().equals(cause.name()) && part.nanos(band) != 0)
+                .sorted(Comparator.comparingDouble(part -> -part.nanos(band)))
                 .map(TimeSpent.Part::cause);
     }
 
-    private static String keys(RunRecord run, Times times, Cause part) {
+    private static String keys(RunRecord run, Times times, Cause part, TimeSpent.Band band) {
         return String.join(
                 ", ",
-                amongSlowest(run, times, part)
+                inBand(run, times, part, band)
                         .map(Cause::keyInWords)
                         .filter(key -> !key.isEmpty())
                         .distinct()

@@ -60,6 +60,7 @@ public final class WhySection implements SectionProvider {
                 .filter(times -> times.parts().size() > 1 || run.variants().size() > 1)
                 .forEach(times -> blocks.add(timeFirst ? 0 : blocks.size(), TimeTable.of(run, times)));
         blocks.addAll(findings);
+        blocks.addAll(TaskTable.of(run));
         return blocks;
     }
 
@@ -71,14 +72,19 @@ public final class WhySection implements SectionProvider {
             return Optional.empty();
         }
         CauseWords words = new CauseWords(run);
-        return Optional.of(section(h2(title()), html.of(findings), html.of(causes), each(times, each -> {
-                    String heading = "Where the time of the " + words.things(each.of()) + " went";
-                    DomContent bars = new TimeBars(run, each).html();
-                    DomContent table = html.of(List.of(TimeTable.of(run, each)));
-                    return each.equals(times.getFirst())
-                            ? each(h3(heading), bars, details(summary("Each part, and its key"), table))
-                            : details(summary(heading), bars, table);
-                }))
+        return Optional.of(section(
+                        h2(title()),
+                        html.of(findings),
+                        html.of(causes),
+                        html.of(TaskTable.of(run)),
+                        each(times, each -> {
+                            String heading = "Where the time of the " + words.things(each.of()) + " went";
+                            DomContent bars = new TimeBars(run, each).html();
+                            DomContent table = html.of(List.of(TimeTable.of(run, each)));
+                            return each.equals(times.getFirst())
+                                    ? each(h3(heading), bars, details(summary("Each part, and its key"), table))
+                                    : details(summary(heading), bars, table);
+                        }))
                 .withClass("why"));
     }
 }

@@ -43,7 +43,8 @@ public final class ShownMeasures {
      */
     public static List<Measure> headlines(RunRecord run) {
         List<Measure> measures = Variants.measures(run);
-        Stream<Measure> usual = ranked(measures, Traits::rank).filter(measure -> isInformative(run, measure));
+        Stream<Measure> usual = ranked(measures, Traits::rank)
+                .filter(measure -> isInformative(run, measure) && !isOfWarmup(run, measure));
         return withLeftOut(
                 run,
                 Stream.of(
@@ -54,6 +55,18 @@ public final class ShownMeasures {
                                 ofLaterQueues(run, OF_QUEUES))
                         .flatMap(each -> each)
                         .toList());
+    }
+
+    /** Returns true if a measure only describes a first election that was over before any operation was measured. */
+    private static boolean isOfWarmup(RunRecord run, Measure measure) {
+        return (OF_ELECTIONS.contains(measure.name()) || measure.name().equals(Measures.FIRST_TIMEOUT))
+                && Harmless.isCalm(run)
+                && run.variants().stream()
+                        .allMatch(variant -> Variants.summary(variant, Measures.FIRST_LEADER).stream()
+                                        .allMatch(first -> first.max() < run.warmupNanos())
+                                && Variants.summary(variant, Measures.ELECTIONS).stream()
+                                        .allMatch(count -> count.max() <= 1
+                                                || !measure.name().equals(Measures.ELECTIONS)));
     }
 
     /** Returns the median and the tail of the latency, if a workload has neither reads nor writes. */

@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.answer.Answer;
+import dev.drydock.report.why.WhySection;
 import dev.drydock.report.wording.BottleneckWords;
+import dev.drydock.report.wording.ShownMeasures;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.verdict.Bottleneck;
 import dev.drydock.verdict.Variants;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,12 +77,12 @@ class BottlenecksTest {
                 arguments(
                         "a follower's disk",
                         "nodes.disk.sync",
-                        RAFT + "disk: { sync: 5ms, groupCommit: false }",
+                        RAFT + "disk: { sync: 5ms, bandwidth: 5MB/s, groupCommit: false }",
                         MANY,
                         ""),
                 arguments(
                         "several nodes' disks",
-                        "nodes.disk",
+                        "nodes.disk.bandwidth",
                         RAFT + "disk: { sync: 1ms, bandwidth: 5MB/s }",
                         MANY + LARGE,
                         ""),
@@ -161,8 +165,38 @@ class BottlenecksTest {
                 "arrivals: { constant: 50/s }" + LARGE,
                 NARROW + "\noperator: [ { at: 4s, add: n4 } ]");
 
-        assertThat(Answer.of(run).orElseThrow()).contains("network card", "network.bandwidth");
+        assertThat(Answer.of(run).orElseThrow()).contains("the leader's network card", "network.bandwidth");
         assertThat(millis(run, "handover")).isZero();
+        assertThat(why(run)).contains("operator's tasks", "add n4");
+    }
+
+    @Test
+    void electionsDoNotHideAnOverload() {
+        RunRecord run = run(
+                3000,
+                "throughput",
+                "group: { protocol: raft }, cpu: { perApply: 1ms }",
+                "arrivals: { poisson: 1500/s }",
+                "network: { latency: 500us }");
+
+        assertThat(millis(run, "processor")).isLessThan(0.45 * mean(run, "write.mean") / 1e6);
+        assertThat(Answer.of(run).orElseThrow()).contains("bottleneck", "nodes.cpu.perApply");
+    }
+
+    @Test
+    void theTablesOfASweepKeepToTheQuestion() {
+        RunRecord run = run(
+                1000,
+                "write.mean",
+                RAFT,
+                "arrivals: { poisson: 100/s }",
+                "sweep: { nodes.raft.batchDelay: [0ms, 10ms] }");
+
+        assertThat(why(run)).contains("mean time of the operations");
+        assertThat(ShownMeasures.headlines(run))
+                .extracting(Measure::name)
+                .contains("throughput")
+                .doesNotContain("firstLeader", "elections");
     }
 
     @Test
@@ -203,6 +237,10 @@ class BottlenecksTest {
 
         assertThat(cause(run)).isEqualTo(cause);
         assertThat(Answer.of(run).orElseThrow()).doesNotContain("conflict");
+    }
+
+    private static String why(RunRecord run) {
+        return new WhySection(List.of()).blocks(run).toString();
     }
 
     private static String cause(RunRecord run) {

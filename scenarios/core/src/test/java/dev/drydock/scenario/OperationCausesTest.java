@@ -411,7 +411,7 @@ class OperationCausesTest {
         assertThat(median(oneKey, "replication")).isGreaterThan(199e6);
         assertThat(oneKey.times().getFirst().largest().cause().reason())
                 .isEqualTo(
-                        "waiting for messages between the nodes, with further rounds where commands conflict (network.latency)");
+                        "waiting for messages between the nodes, with further rounds where commands conflict on workload.keys (network.latency)");
         assertThat(raft.times().getFirst().parts())
                 .extracting(part -> part.cause().reason())
                 .contains("waiting for messages between the nodes (network.latency)");

@@ -23,8 +23,8 @@ public enum NodeResource {
     /** With group commit a disk is busy at almost any load, and only the time for the bytes limits it. */
     DISK_CAPACITY(
             "diskCapacity",
-            "Disk capacity",
-            "used disk capacity",
+            "Disk saturation",
+            "disk saturation",
             "needed its disk for work that larger batches would not save");
 
     /** Whichever node led at the time. */

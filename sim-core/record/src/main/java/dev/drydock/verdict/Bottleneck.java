@@ -90,6 +90,9 @@ public record Bottleneck(Kind kind, String who, double utilisation, Optional<Cau
                                         ? each.share(variant) > OFTEN_BUSY
                                         : closed && each.holdsTheClients(variant)))
                         .max(Comparator.comparingDouble(Bottleneck::utilisation)))
+                .or(() -> resources.stream()
+                        .filter(each -> each.unsettles(variant))
+                        .max(Comparator.comparingDouble(Bottleneck::utilisation)))
                 .or(() -> Optional.of(
                         new Bottleneck(troubled ? Kind.OTHER : closed ? Kind.CLIENTS : Kind.LOAD, "", 0, obstacle)));
     }
@@ -125,6 +128,21 @@ public record Bottleneck(Kind kind, String who, double utilisation, Optional<Cau
     /** Returns true if it is a resource or a window. */
     public boolean isSaturated() {
         return kind.compareTo(Kind.WINDOW) <= 0;
+    }
+
+    /**
+     * Returns true if the queue at this resource explains why a group without faults lost time to elections. The resource idles
+     * during those, and they can take far longer than the queue itself, so it is compared only with the rest of the time.
+     */
+    public boolean unsettles(VariantRecord variant) {
+        double unsettled = share(variant, Bottleneck::isUnsettled);
+        return kind != Kind.WINDOW
+                && utilisation >= OFTEN_BUSY
+                && Variants.faults(variant).isEmpty()
+                && mean(variant, Measures.ELECTIONS) > 1
+                && unsettled >= NOTICEABLE
+                && share(variant) > OFTEN_BUSY * (1 - unsettled)
+                && share(variant) * inSystem(variant) >= QUEUE;
     }
 
     /** Returns the key of the scenario that changes it; empty if there is none. */
@@ -230,15 +248,26 @@ public record Bottleneck(Kind kind, String who, double utilisation, Optional<Cau
         return Stream.of(Kind.values()).anyMatch(kind -> isWaitFor(kind, cause));
     }
 
+    private static boolean isUnsettled(Cause cause) {
+        return isAny(
+                cause,
+                OperationCause.DEPOSED,
+                OperationCause.NODE_DEPOSED,
+                OperationCause.FAILING_ELECTIONS,
+                OperationCause.REDIRECT);
+    }
+
     private static boolean isAny(Cause cause, OperationCause... some) {
         return Stream.of(some).anyMatch(each -> each.id().equals(cause.name()));
     }
 
     /** Returns true for a processor that takes nearly all of the latency, and by Little's law has a queue. */
     private boolean holdsTheClients(VariantRecord variant) {
-        return kind == Kind.PROCESSOR
-                && share(variant) >= SATURATED
-                && mean(variant, Measures.THROUGHPUT) * nanos(variant, any -> true) / 1e9 >= QUEUE;
+        return kind == Kind.PROCESSOR && share(variant) >= SATURATED && inSystem(variant) >= QUEUE;
+    }
+
+    private static double inSystem(VariantRecord variant) {
+        return mean(variant, Measures.THROUGHPUT) * nanos(variant, any -> true) / 1e9;
     }
 
     private double share(VariantRecord variant) {

@@ -162,14 +162,14 @@ class OwnCausesTest {
     void variantsAreToldApartByTheirCause() throws IOException {
         assertThat(told(run("sweep={gate.locked: [0, 47, 40]}")))
                 .contains(
-                        "at 47. In that case, visitors failed because =the gate was locked.",
+                        "at 47. With locked = 47, visitors failed because =the gate was locked.",
                         "With locked = 0, visitors at a <locked> gate fall from 4.70 % to 0.");
     }
 
     @Test
     void aVariantThatOnlyTradesOneCauseForAnotherIsNoCure() throws IOException {
         assertThat(told(run("sweep={gate: {shut: {locked: 50}, open: {locked: 0, full: 48}}}")))
-                .contains("with shut. In that case, visitors failed because")
+                .contains("with shut. With gate = shut, visitors failed because")
                 .doesNotContain("fall from");
     }
 

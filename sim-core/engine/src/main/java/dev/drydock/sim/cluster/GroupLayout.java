@@ -8,6 +8,7 @@ import dev.drydock.record.cause.Term;
 import dev.drydock.record.course.GroupCondition;
 import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.OperationRules;
+import dev.drydock.sim.disk.DiskSpec;
 import dev.drydock.sim.network.Network;
 import dev.drydock.sim.node.CpuSpec;
 import dev.drydock.sim.node.NodeLinks;
@@ -170,7 +171,7 @@ final class GroupLayout implements GroupCondition.Layout {
     }
 
     /** Names the keys of the scenario that set the time in processors, disks and the network. */
-    static void addKeys(ClusterSpec spec, OperationRules rules) {
+    static void addKeys(ClusterSpec spec, List<? extends SimNode<?, ?>> nodes, OperationRules rules) {
         CpuSpec cpu = spec.cpu();
         List<String> work = new ArrayList<>();
         addIfSet(cpu.perRequest(), "nodes.cpu.perRequest", work);
@@ -185,14 +186,25 @@ final class GroupLayout implements GroupCondition.Layout {
             name(rules, OperationCause.CORES_SHARED, "nodes.cpu.sharedCores");
         }
         name(rules, OperationCause.PROCESSOR, work.size() == 1 ? work.getFirst() : "nodes.cpu");
-        boolean syncs =
-                spec.disk().sync().isPresent() && spec.disk().bytesPerSecond().isEmpty();
-        name(rules, OperationCause.DISK, syncs ? "nodes.disk.sync" : "nodes.disk");
+        rules.detailLater(OperationCause.DISK, () -> Term.NOTHING.keyed(diskKey(spec.disk(), nodes)));
         boolean limited = spec.network().bitsPerSecond().isPresent();
         name(rules, OperationCause.BANDWIDTH, limited ? "network.bandwidth" : "network.links");
         boolean spread = spec.group().places().stream().distinct().count() > 1;
         name(rules, OperationCause.REPLICATION, spread ? "nodes.group.place" : "network.latency");
         name(rules, OperationCause.CLIENT_NETWORK, spread ? "workload.clients" : "network.latency");
+    }
+
+    /** Returns the key of what has taken the disks longer: the bytes, or the fixed time of each write. */
+    private static String diskKey(DiskSpec disk, List<? extends SimNode<?, ?>> nodes) {
+        long bytes =
+                nodes.stream().mapToLong(node -> node.disk().writtenBytes()).sum();
+        long syncs = nodes.stream().mapToLong(node -> node.disk().syncs()).sum();
+        double fixed = disk.sync().map(Distribution::mean).orElse(0.0)
+                + disk.write().map(Distribution::mean).orElse(0.0);
+        if (bytes > 0 && bytes * 1e9 / disk.bytesPerSecond().getAsLong() > syncs * fixed) {
+            return "nodes.disk.bandwidth";
+        }
+        return disk.sync().isPresent() ? "nodes.disk.sync" : "nodes.disk";
     }
 
     private static void addIfSet(Optional<Distribution> time, String key, List<String> keys) {

@@ -104,7 +104,7 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
     GroupCondition diagnose(ClusterSpec spec, Surroundings around, List<? extends SimNode<?, ?>> all, SlowFaults slow) {
         Tuning tuning = spec.group().protocol().tuning();
         condition = new GroupCondition(nodes.size(), leadership, new GroupLayout(spec, around, all, slow), tuning);
-        GroupLayout.addKeys(spec, condition.rules());
+        GroupLayout.addKeys(spec, all, condition.rules());
         slow.explainIn(condition.rules(), spec.disk().blocking());
         timedOut = node -> all.get(node).hasTimedOut();
         around.network().beforeCut(() -> condition.changes(simulation.now()));

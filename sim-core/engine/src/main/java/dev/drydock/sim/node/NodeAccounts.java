@@ -192,6 +192,12 @@ public final class NodeAccounts {
         ofRoles.merge(resource.measure(who), (double) busy, Double::sum);
     }
 
+    /** Returns true if the leader's card was over one and a half times as busy as any other, in the periods that have ended. */
+    public boolean leaderSentMost() {
+        return ofRoles.getOrDefault(NodeResource.CARD.measure(NodeResource.LEADER), 0.0)
+                > 1.5 * ofRoles.getOrDefault(NodeResource.CARD.measure(NodeResource.FOLLOWER), 0.0);
+    }
+
     /** Adds the measures, when the load ends. */
     public void measure(boolean hasClients, Map<String, Double> measures) {
         endPeriod();

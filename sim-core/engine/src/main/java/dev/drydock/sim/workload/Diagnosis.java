@@ -78,7 +78,7 @@ public final class Diagnosis {
         rules.detailLater(OperationCause.WINDOW, () -> accounts.holds.detail(false));
         rules.detailLater(OperationCause.BATCH_DELAY, () -> accounts.holds.detail(true));
         if (!accounts.has(NodeResource.LINK)) {
-            rules.onlyCardsAreLimited();
+            rules.onlyCardsAreLimited(accounts::leaderSentMost);
         }
     }
 

@@ -245,6 +245,11 @@ public enum GroupKind implements CauseKind {
             "operations behind a full link|cards and links",
             "a node had more to send than its network card carries|waiting for the network cards of the nodes",
             ""),
+    LEADERS_CARD(
+            "bandwidth",
+            "operations behind a full link|cards and links",
+            "the leader had more to send than its network card carries|waiting for the leader's network card",
+            ""),
 
     // For nodes that can answer alone.
     IN_NODE(
@@ -285,7 +290,7 @@ public enum GroupKind implements CauseKind {
 
     // Other details.
     MISSING_NODES(": it may need the missing nodes", "faults"),
-    CONFLICTS(", with further rounds where commands conflict", ""),
+    CONFLICTS(", with further rounds where commands conflict on workload.keys", ""),
     SMALL_BATCHES(", with batches limited by {option}", ""),
     WITH_ELECTIONS(", which caused elections", ""),
     ON_NODES(" on {nodes:node}", ""),

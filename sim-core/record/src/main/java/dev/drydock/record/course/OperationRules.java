@@ -20,7 +20,7 @@ public final class OperationRules {
     /** Null until a leader is lost. */
     private GroupKind leaderLoss;
 
-    private boolean onlyCardsAreLimited;
+    private Supplier<GroupKind> bandwidth = () -> GroupKind.BANDWIDTH;
     private boolean sharesKeys = true;
     private boolean lostSilently;
     private boolean needsMajority = true;
@@ -59,8 +59,8 @@ public final class OperationRules {
     }
 
     /** Notes that links have no limit of their own, so that a wait for bandwidth is one for a network card. */
-    public void onlyCardsAreLimited() {
-        onlyCardsAreLimited = true;
+    public void onlyCardsAreLimited(BooleanSupplier leaderSendsMost) {
+        bandwidth = () -> leaderSendsMost.getAsBoolean() ? GroupKind.LEADERS_CARD : GroupKind.FULL_CARD;
     }
 
     /** Notes that no two clients use the same key, so that no commands conflict. */
@@ -103,7 +103,7 @@ public final class OperationRules {
             case ELECTION -> GroupKind.ELECTION.of(leaderLoss == null ? GroupKind.FAILED : leaderLoss);
             case REPLICATION -> (needsMajority ? cause.kind : GroupKind.IN_NODE).of();
             case STALLED -> (needsMajority ? cause.kind : GroupKind.SILENT_NODE).of();
-            case BANDWIDTH -> (onlyCardsAreLimited ? GroupKind.FULL_CARD : cause.kind).of();
+            case BANDWIDTH -> bandwidth.get().of();
             case PROCESSOR -> (leaderIsBusiest.getAsBoolean() ? GroupKind.BUSY_LEADER : cause.kind).of();
             default ->
                 cause.kind.row().parameters().isEmpty() ? cause.kind.of() : cause.kind.of(Term.time(timeoutNanos));
