@@ -56,7 +56,7 @@ public final class GroupCalibration {
                     "One load cannot separate the cost of a batch from that of an operation, so the model holds only near"
                             + " this load. Measure two: " + command + " --set 'sweep={workload.arrivals: [{poisson: "
                             + rate / 2
-                            + "/s}, {poisson: " + 2 * rate + "/s}]}'");
+                            + "/s}, {closed: {clients: 256}}]}'");
         }
     }
 

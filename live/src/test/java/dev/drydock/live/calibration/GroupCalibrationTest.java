@@ -80,7 +80,8 @@ class GroupCalibrationTest {
                         new LiveCounters(only.periods()), List.of(only.load()), "drydock live a")
                 .fit(Optional.of(Delays.of(7_000_000)));
         assertThat(ModelText.of(result, "a run"))
-                .contains("drydock live a --set 'sweep={workload.arrivals: [{poisson: 200/s}, {poisson: 800/s}]}'")
+                .contains(
+                        "drydock live a --set 'sweep={workload.arrivals: [{poisson: 200/s}, {closed: {clients: 256}}]}'")
                 .containsPattern("jitter: 7\\.\\d+ms");
     }
 
