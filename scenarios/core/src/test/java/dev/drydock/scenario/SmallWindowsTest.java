@@ -3,12 +3,27 @@ package dev.drydock.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.VariantRecord;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.verdict.Variants;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class NoPipeliningTest {
+class SmallWindowsTest {
+    @Test
+    void aWindowOfBytesAlsoLimitsTheSizeOfAMessage() {
+        RunRecord run = ScenarioRun.of(InlineTrials.text("""
+                duration: 2s
+                measure: { trials: 1, warmup: 1s }
+                network: { latency: 25ms }
+                nodes: { group: { protocol: raft }, raft: { maxInflightBytes: 100000 } }
+                workload: { operations: { write: 100% }, valueSize: 10KB, arrivals: { closed: { clients: 50 } } }
+                """)).run();
+
+        assertThat(throughput(run.variants().getFirst())).isBetween(180.0, 220.0);
+    }
+
     @ParameterizedTest
     @CsvSource({"raft, maxInflightAppends, maxEntriesPerAppend", "multi-paxos, maxInflightAccepts, maxValuesPerMessage"
     })
@@ -25,10 +40,10 @@ class NoPipeliningTest {
 
         assertThat(run.variants())
                 .hasSize(3)
-                .allSatisfy(variant -> assertThat(Variants.summary(variant, "throughput")
-                                .orElseThrow()
-                                .mean()
-                                .value())
-                        .isBetween(490.0, 510.0));
+                .allSatisfy(variant -> assertThat(throughput(variant)).isBetween(490.0, 510.0));
+    }
+
+    private static double throughput(VariantRecord variant) {
+        return Variants.summary(variant, "throughput").orElseThrow().mean().value();
     }
 }
