@@ -74,9 +74,11 @@ final class GroupConditions {
 
     static boolean dependsOnPresetCosts(Situation at) {
         return PresetCosts.applyTo(at.scenario())
-                && (at.movesLatency(Double.POSITIVE_INFINITY)
-                        || at.asks(Measures.THROUGHPUT)
-                        || at.mean(Measures.OVERLOADED) > 0);
+                && (at.movesLatency(Double.POSITIVE_INFINITY) || at.asks(Measures.THROUGHPUT));
+    }
+
+    static boolean overloadsPreset(Situation at) {
+        return PresetCosts.applyTo(at.scenario()) && at.mean(Measures.OVERLOADED) > 0;
     }
 
     static boolean disconnectsClients(Situation at) {

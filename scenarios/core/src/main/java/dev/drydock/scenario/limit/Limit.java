@@ -164,8 +164,13 @@ public enum Limit {
             "Processors take no time here, because nodes.like adds no costs to your own. Set those under nodes.cpu too.",
             GroupConditions::computesAtOnce),
 
-    @ShownIf(
-            "the answer is about latency or throughput, or the group is overloaded, with `nodes.like` and no costs of your own")
+    @ShownIf("a group with `nodes.like` and no costs of your own is overloaded")
+    PRESET_OVERLOAD(
+            GROUPS,
+            "Overloaded nodes queue every request here, at costs from our machine. A real store may carry far more; use a closed loop.",
+            GroupConditions::overloadsPreset),
+
+    @ShownIf("the answer is about latency or throughput, with `nodes.like` and no costs of your own")
     PRESET_COSTS(
             GROUPS,
             "The costs of nodes.like were fitted on " + PresetCosts.MACHINE

@@ -308,6 +308,12 @@ final class LimitCases {
                     "like: etcd, cpu: { perRequest: 1us }",
                     "like: etcd, ",
                     ""),
+            of(Limit.PRESET_OVERLOAD, """
+                    duration: 4s
+                    measure: { warmup: 1s }
+                    nodes: { like: zookeeper, group: { protocol: raft }, cpu: { sharedCores: 0.05 } }
+                    workload: { operations: { write: 100% }, arrivals: { poisson: 200/s } }
+                    """, "200/s", "10/s", "like: zookeeper, ", ""),
             of(
                     Limit.PRESET_COSTS,
                     like("etcd", "write.p50"),
