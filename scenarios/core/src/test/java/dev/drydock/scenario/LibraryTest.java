@@ -100,6 +100,22 @@ class LibraryTest {
         assertThat(LOADER.print(again)).isEqualTo(printed);
     }
 
+    @Test
+    void aSweepOverAlternativesToDefaultsReadsBack() throws Mistakes {
+        ScenarioLoader.Loaded swept = LOADER.load(new ScenarioText("swept", """
+                scenario: A closed loop
+                nodes: { group: { protocol: raft } }
+                workload: { operations: { write: 100% } }
+                sweep:
+                  workload.keys.conflicts: [0%, 2%]
+                  workload.arrivals.closed.clients: [1, 2]
+                """), List.of());
+
+        assertThat(LOADER.load(new ScenarioText("printed", LOADER.print(swept)), List.of())
+                        .variants())
+                .isEqualTo(swept.variants());
+    }
+
     @ParameterizedTest
     @MethodSource("files")
     void opensWithItsQuestion(Path file) throws Mistakes {

@@ -36,6 +36,8 @@ import dev.drydock.sim.service.spec.ServicesSpec;
 import dev.drydock.sim.service.traffic.RequestDraws;
 import dev.drydock.trial.TrialSpec;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -378,11 +380,18 @@ public final class ScenarioLoader {
 
     /**
      * Like {@link #print(Scenario)}, but leaves out the keys that a swept preset sets: if they were written, they would win
-     * over it when the text is read back.
+     * over it when the text is read back. It also leaves out a default to which a swept key is an alternative.
      */
     public String print(Loaded loaded) {
         Object tree = form.print(loaded.scenario());
+        Set<String> seen = new HashSet<>();
         for (Variant variant : loaded.variants()) {
+            for (String key : variant.settings().keySet()) {
+                if (seen.add(key)
+                        && variant.settings().keySet().stream().noneMatch(above -> key.startsWith(above + "."))) {
+                    removeAlternative(tree, form.print(variant.scenario()), key);
+                }
+            }
             if (!like(variant.scenario()).equals(like(loaded.scenario()))) {
                 if (variant.scenario().network().connections()
                         != loaded.scenario().network().connections()) {
@@ -404,6 +413,23 @@ public final class ScenarioLoader {
             }
         }
         return YamlPrinter.print(tree);
+    }
+
+    /** Removes the block above a swept key if it has none of the keys that it has in the variant, such as {@code poisson} for {@code closed}. */
+    private static void removeAlternative(Object base, Object variant, String key) {
+        int dot = key.indexOf('.');
+        if (dot > 0 && base instanceof Map<?, ?> parent) {
+            String name = key.substring(0, dot);
+            Map<?, ?> own = under(base, name);
+            Map<?, ?> swept = under(variant, name);
+            String rest = key.substring(dot + 1);
+            String next = rest.split("\\.", 2)[0];
+            if (!own.isEmpty() && swept.containsKey(next) && Collections.disjoint(own.keySet(), swept.keySet())) {
+                parent.remove(name);
+            } else {
+                removeAlternative(own, swept, rest);
+            }
+        }
     }
 
     private static Optional<Preset> like(Scenario scenario) {
