@@ -81,7 +81,8 @@ class SessionTest {
             String name = script.get().name();
             String text = script.get().text();
             GivenLesson given = new GivenLesson(name, Lesson.read(text), protocols, Opening.scenarios(name), "");
-            LessonSession session = new LessonSession(given, text, screen, message -> message, screen.out()::println);
+            LessonSession session =
+                    new LessonSession(given, text, screen, Exception::getMessage, screen.out()::println);
             session.begin(Optional.empty(), -1);
             return session;
         }
