@@ -5,6 +5,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.cause.CauseTrait;
+import dev.drydock.record.cause.GroupKind;
 import dev.drydock.report.wording.BottleneckWords;
 import dev.drydock.report.wording.SettingWords;
 import dev.drydock.report.wording.Words;
@@ -84,7 +85,17 @@ final class BottleneckAnswer {
         String state = window ? " of the time" : lacksCpu() ? " busy or short of CPU time" : " busy";
         return BottleneckWords.name(limit) + (window ? ", full " : ", ")
                 + (percent.getMin() < percent.getMax() ? percent.getMin() + " to " : "") + percent.getMax() + " %"
-                + state + (withKey && !limit.key().isEmpty() ? " (" + limit.key() + ")" : "");
+                + state + (withKey && !limit.key().isEmpty() ? " (" + keys() + ")" : "");
+    }
+
+    /** A window counts batches, so the option that limits those widens it too. */
+    private String keys() {
+        List<String> keys = new ArrayList<>(List.of(limit.key()));
+        limit.waitedFor()
+                .map(Cause::term)
+                .ifPresent(
+                        term -> term.argumentsOf(GroupKind.SMALL_BATCHES).forEach(option -> keys.add(option.text())));
+        return String.join(", ", keys);
     }
 
     private boolean lacksCpu() {

@@ -10,6 +10,9 @@ public final class Quantities {
     /** Minimum number of significant digits. */
     private static final int DIGITS = 3;
 
+    /** However narrow an interval is, it adds no decimals beyond this many significant digits. */
+    private static final int MAX_DIGITS = 5;
+
     private static final int MAX_DECIMALS = 4;
 
     private static final Scale SECONDS = new Scale(1e9, " s");
@@ -160,7 +163,8 @@ public final class Quantities {
         double scaled = estimate.value() / scale.divisor();
         double half = (estimate.high() - estimate.low()) / 2 / scale.divisor();
         int plain = decimals(scaled, unit);
-        return half > 0 ? Math.max(plain, Math.min(MAX_DECIMALS, -magnitude(half / 3))) : plain;
+        int most = Math.min(MAX_DECIMALS, MAX_DIGITS - 1 - magnitude(Math.max(1, Math.abs(scaled))));
+        return half > 0 ? Math.max(plain, Math.min(most, -magnitude(half / 3))) : plain;
     }
 
     /** Number of decimals for three significant digits; whole counts have none. */

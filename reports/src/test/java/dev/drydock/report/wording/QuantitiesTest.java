@@ -57,6 +57,8 @@ class QuantitiesTest {
         Estimate wide = new Estimate(412.3456e6, 390e6, 434e6, 0.95, 20);
         Estimate narrow = new Estimate(499.8123, 499.2, 500.4, 0.95, 20);
 
+        assertThat(Quantities.value(new Estimate(250.6172, 250.6151, 250.6193, 0.95, 2), Unit.BYTES))
+                .isEqualTo("250.62 B");
         assertThat(Quantities.value(wide, Unit.NANOSECONDS)).isEqualTo("412 ms");
         assertThat(Quantities.interval(wide, Unit.NANOSECONDS)).isEqualTo("390 – 434 ms");
         assertThat(Quantities.value(narrow, Unit.PER_SECOND)).isEqualTo("499.8/s");

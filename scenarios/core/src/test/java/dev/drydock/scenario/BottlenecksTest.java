@@ -171,6 +171,47 @@ class BottlenecksTest {
     }
 
     @Test
+    void aWindowIsNamedWithTheLimitOfItsBatches() {
+        RunRecord run =
+                run(1500, "throughput", RAFT + "raft: { maxInflightAppends: 1, maxEntriesPerAppend: 4 }", MANY, SLOW);
+
+        assertThat(Answer.of(run).orElseThrow()).contains("(maxInflightAppends, maxEntriesPerAppend)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "30000, 1s, 10s, was not confirmed",
+        "45000, 1s, 60s, was not answered",
+        "60000, 10s, 60s, was not answered"
+    })
+    void aFullCardExplainsWhyAMemberIsNotAdded(int millis, String timeout, String giveUp, String outcome) {
+        RunRecord run = run(
+                millis,
+                "write.p99",
+                "group: { protocol: raft, count: 4, spares: n4 }, raft: { electionTimeout: 1s..2s }",
+                "arrivals: { constant: 50/s }, valueSize: 20KB, timeout: " + timeout,
+                "network: { connections: true, bandwidth: 20Mb/s }\noperator: [ { at: 10s, add: n4, giveUp: " + giveUp
+                        + " } ]");
+
+        assertThat(Answer.of(run).orElseThrow()).contains(outcome, "network card", "network.bandwidth");
+        assertThat(run.variants().getFirst().causes())
+                .extracting(each -> each.cause().name())
+                .doesNotContain("handover", "stalled");
+    }
+
+    @Test
+    void theBackOffAfterATransferBelongsToTheHandover() {
+        RunRecord run = run(
+                5000,
+                "outage",
+                RAFT,
+                "arrivals: { poisson: 300/s }, clients: { latency: 50us }",
+                "network: { connections: true, latency: 10ms }\noperator: [ { from: 2s, every: 2s, transfer: follower } ]");
+
+        assertThat(Answer.of(run).orElseThrow()).contains("handover").doesNotContain("workload.timeout", "placed");
+    }
+
+    @Test
     void electionsDoNotHideAnOverload() {
         RunRecord run = run(
                 3000,

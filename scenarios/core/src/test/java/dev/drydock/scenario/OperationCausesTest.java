@@ -304,7 +304,7 @@ class OperationCausesTest {
                         "5ms..20ms"),
                 new Case(
                         "handover",
-                        "workload.timeout",
+                        "",
                         scenario(RAFT, WRITES, "network: { latency: 20ms }", "@"),
                         "operator: [ { at: 1s, transfer: n2 }, { at: 2s, transfer: n3 } ]",
                         ""));

@@ -76,7 +76,7 @@ public record Bottleneck(Kind kind, String who, double utilisation, Optional<Cau
         Optional<Cause> longest = longest(variant, any -> true);
         boolean troubled = behind || (closed && share(variant, Bottleneck::isOrdinary) < SATURATED);
         Optional<Cause> obstacle = troubled && !behind ? longest(variant, cause -> !isOrdinary(cause)) : longest;
-        double limit = closed || behind ? SATURATED : EXHAUSTED;
+        double limit = closed || behind || !Variants.failedChecks(variant).isEmpty() ? SATURATED : EXHAUSTED;
         return resources.stream()
                 .filter(each -> each.utilisation >= limit)
                 .filter(each -> each.kind != Kind.LINK || longest.isEmpty() || each.share(variant) >= NOTICEABLE)

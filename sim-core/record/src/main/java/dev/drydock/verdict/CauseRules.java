@@ -30,7 +30,9 @@ record CauseRules(Question question) {
                         rules.limits(Bottleneck::overloads),
                         rules.losses(LeftOut.MANY),
                         question.measures().stream().flatMap(rules::indirect),
-                        rules.snapshotLoops())
+                        rules.snapshotLoops(),
+                        rules.limits(
+                                variant -> !Variants.failedChecks(variant).isEmpty() && Bottleneck.isReached(variant)))
                 .flatMap(each -> each);
     }
 

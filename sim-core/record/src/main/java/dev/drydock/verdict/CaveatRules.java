@@ -11,6 +11,7 @@ import dev.drydock.record.SearchRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.cause.CauseTrait;
+import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.QueueMeasures;
 import dev.drydock.record.course.Staleness;
 import dev.drydock.verdict.Finding.Kind;
@@ -235,7 +236,7 @@ record CaveatRules(Question question, VariantRecord variant) {
     private Stream<Finding> sideEffects() {
         return Stream.concat(
                 unstated()
-                        .filter(each -> each.measure().name().equals(Measures.LEADER_ELSEWHERE))
+                        .filter(each -> each.measure().name().equals(Measures.LEADER_ELSEWHERE) && !isMovedOnRequest())
                         .map(each -> found(Kind.LEADER_ELSEWHERE, each)),
                 unstated()
                         .filter(each -> SIDE_EFFECTS.contains(each.measure().plainName())
@@ -243,6 +244,17 @@ record CaveatRules(Question question, VariantRecord variant) {
                                 && Variants.summary(variant, each.measure().sibling(QueueMeasures.FORWARDED))
                                         .isEmpty())
                         .map(each -> found(Kind.SIDE_EFFECT, each)));
+    }
+
+    /** Returns true if there were handovers, and nothing but the operator disturbed the group. */
+    private boolean isMovedOnRequest() {
+        List<FaultBand> bands = variant.trials().stream()
+                .flatMap(trial -> trial.faults().stream())
+                .toList();
+        return !bands.isEmpty()
+                && bands.stream().allMatch(FaultBand::isOfOperator)
+                && variant.causes().stream()
+                        .anyMatch(each -> each.cause().name().equals(OperationCause.HANDOVER.id()));
     }
 
     /** Returns the measures that are not always 0, and that the results are not about. */

@@ -167,7 +167,7 @@ public abstract class Operator extends Client {
     protected final void giveUp() {
         if (isExposed() && current.changesMembers()) {
             membership.unsettled();
-            end(Kind.GIVEN_UP, "nobody knows whether it came about");
+            end(Kind.GIVEN_UP, "there was no answer in time");
         } else if (refusal.isEmpty()) {
             end(Kind.GIVEN_UP, isExposed() ? "there was no answer" : "nobody led");
         } else {
@@ -188,7 +188,9 @@ public abstract class Operator extends Client {
         lastNanos = world().now();
         observer.answered(current.text(), how, why);
         if (how != Kind.DONE && !current.stubborn()) {
-            missing.add(current.text() + " at " + TimeText.seconds(asked) + " did not come about: " + why);
+            boolean unknown = how == Kind.GIVEN_UP && isExposed() && current.changesMembers();
+            missing.add(current.text() + " at " + TimeText.seconds(asked)
+                    + (unknown ? " was not confirmed: " : " did not come about: ") + why);
         }
         current = null;
         askNext();

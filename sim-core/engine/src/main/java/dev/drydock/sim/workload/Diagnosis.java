@@ -292,11 +292,17 @@ public final class Diagnosis {
         // Without a leader, the request may have been passed on to any node.
         boolean anywhere =
                 !causes.condition().hasLeaders() && age > ROUND_TRIPS * network.longestRoundTrip(attempt.node);
+        boolean overdue =
+                now - attempt.handled > STALLED_AFTER * (network.longestRoundTrip(attempt.node) + node.meanWrite());
         Meter saturated = null;
         accounts.sample(age);
         for (int other = 0; (full || anywhere) && other < nodes.size(); other++) {
             saturated = busiest(saturated, other, attempt.node);
             saturated = busiest(saturated, attempt.node, other);
+        }
+        if (overdue) {
+            // The protocol is not to blame while the node itself has no room.
+            saturated = busiest(saturated, attempt.node, attempt.site);
         }
         if (saturated != null) {
             return switch (saturated.resource) {
@@ -306,11 +312,8 @@ public final class Diagnosis {
             };
         } else if (full) {
             return OperationCause.WINDOW;
-        } else if (now - attempt.handled
-                <= STALLED_AFTER * (network.longestRoundTrip(attempt.node) + node.meanWrite())) {
-            return OperationCause.SHORT_TIMEOUT;
         }
-        return stalled(attempt);
+        return overdue ? stalled(attempt) : OperationCause.SHORT_TIMEOUT;
     }
 
     /** Returns the busiest of a meter, those of a node, and that of its link to another; null unless one has just been saturated. */

@@ -92,7 +92,7 @@ class OperatorTest {
                 List.of(at(50 * MILLI, new Fault.Crash(named("n1"), false))),
                 once(100 * MILLI, new Task.Add(named("n4"))));
         assertThat(operated(record))
-                .containsExactly("100 ASKED add n4", "1100 GIVEN_UP add n4: nobody knows whether it came about");
+                .containsExactly("100 ASKED add n4", "1100 GIVEN_UP add n4: there was no answer in time");
     }
 
     @Test

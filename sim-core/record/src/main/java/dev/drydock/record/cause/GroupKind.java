@@ -53,7 +53,7 @@ public enum GroupKind implements CauseKind {
     HANDOVER(
             "handover",
             "operations during handovers|handover",
-            "the leadership or the members changed on request|waiting at the old leader after a handover",
+            "the leadership or the members changed on request|on a handover and the clients' wait to try again",
             "workload.timeout: {timeout}"),
     LAGGING_TARGET(
             "lagging-target",

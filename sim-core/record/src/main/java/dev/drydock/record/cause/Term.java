@@ -105,6 +105,15 @@ public record Term(String kind, List<Term> arguments, String text, double low, d
         return traits.size() < 2 ? traits : traits.stream().distinct().sorted().toList();
     }
 
+    /** Returns the arguments of its parts of one kind, at any depth. */
+    public List<Term> argumentsOf(CauseKind part) {
+        return hasRow() && row().equals(part.row())
+                ? arguments
+                : arguments.stream()
+                        .flatMap(each -> each.argumentsOf(part).stream())
+                        .toList();
+    }
+
     boolean hasRow() {
         return kind.contains(".");
     }

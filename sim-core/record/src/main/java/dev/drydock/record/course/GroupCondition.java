@@ -83,6 +83,9 @@ public final class GroupCondition implements Connectivity {
         /** Whether it has missed messages of the present leader. */
         boolean lostTouch;
 
+        /** Whether it has ever belonged to the group, unlike a spare. */
+        boolean belonged;
+
         long lostOfficeAt = -1;
         OperationCause lostOfficeBy;
     }
@@ -215,7 +218,11 @@ public final class GroupCondition implements Connectivity {
 
     /** Returns true if a node that sends clients on does so because of a change that was asked for. */
     public boolean handsOver(int node) {
-        return operated || !belongs(node);
+        return operated || wasRemoved(node);
+    }
+
+    private boolean wasRemoved(int node) {
+        return nodes[node].belonged && !belongs(node);
     }
 
     private boolean belongs(int node) {
@@ -242,7 +249,7 @@ public final class GroupCondition implements Connectivity {
         settle(now);
         Node asked = nodes[node];
         if (asked.downUntil > since) {
-            return belongs(node) ? OperationCause.NODE_DOWN : OperationCause.HANDOVER;
+            return wasRemoved(node) ? OperationCause.HANDOVER : OperationCause.NODE_DOWN;
         } else if (2 * absent(node, since, now) > now - since) {
             return asked.absence.cause;
         } else if (asked.lostOfficeAt <= since) {
@@ -391,6 +398,7 @@ public final class GroupCondition implements Connectivity {
 
     private void assessNode(int index, boolean quorum, long now) {
         Node node = nodes[index];
+        node.belonged |= belongs(index);
         OperationCause cause = null;
         if (node.process == Kind.PAUSED) {
             cause = OperationCause.NODE_FROZEN;

@@ -15,6 +15,7 @@ public final class OperationRules {
     private final Term[] details = new Term[OperationCause.ALL.length];
     private final Map<OperationCause, Supplier<Term>> later = new EnumMap<>(OperationCause.class);
     private final boolean[] elects = new boolean[OperationCause.ALL.length];
+    private final boolean[] timesOut = new boolean[OperationCause.ALL.length];
     private BooleanSupplier leaderIsBusiest = () -> false;
 
     /** Null until a leader is lost. */
@@ -73,6 +74,11 @@ public final class OperationRules {
         needsMajority = false;
     }
 
+    /** Notes that a cause has made a client wait for its timeout. */
+    void causedTimeout(OperationCause cause) {
+        timesOut[cause.number()] = true;
+    }
+
     /** Notes that a cause has cost a leader its office, or made elections fail. */
     void causedElection(OperationCause cause) {
         elects[cause.number()] = true;
@@ -125,6 +131,7 @@ public final class OperationRules {
                         .filter(any -> !lostSilently)
                         .map(delay -> plain.keyed(delay.key(), Term.time(delay.nanos())))
                         .orElse(byTimeout(plain, tuning));
+            case HANDOVER -> timesOut[cause.number()] ? plain.with(detail) : plain.keyed("");
             case STUCK_LEADER -> plain.keyed(tuning.stepDown(), false);
             case DISRUPTED -> plain.keyed(tuning.preVote(), false);
             case REFUSED -> plain.with(detail).keyed(tuning.limit());

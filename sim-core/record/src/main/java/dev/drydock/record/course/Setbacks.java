@@ -64,6 +64,7 @@ public final class Setbacks {
         retry = condition.ofRepeat(ofLastTimeout);
         pause = cause;
         timeouts++;
+        condition.rules().causedTimeout(cause);
         spend(cause, now);
     }
 
@@ -75,8 +76,9 @@ public final class Setbacks {
     public void turnedAway(OperationCause cause, OperationCause trouble, long now) {
         retry = cause == OperationCause.REDIRECT && retried > 0 ? retry : cause;
         retry = trouble == null ? retry : trouble;
-        pause = cause;
-        spend(cause, now);
+        // Clients back off because the handover turned them away, even once it is over.
+        pause = cause == OperationCause.REDIRECT && retry == OperationCause.HANDOVER ? retry : cause;
+        spend(pause, now);
     }
 
     /** Records that another attempt is sent. */
