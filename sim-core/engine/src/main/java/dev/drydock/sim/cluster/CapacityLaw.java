@@ -5,6 +5,7 @@ import dev.drydock.record.Checks;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.Verdict;
 import dev.drydock.sim.disk.Disk;
+import dev.drydock.sim.network.Bandwidth;
 import dev.drydock.sim.network.Network;
 import dev.drydock.sim.node.LeastTime;
 import dev.drydock.sim.node.SimNode;
@@ -42,12 +43,14 @@ final class CapacityLaw {
             law.check(
                     "the shared cores", computed, spec.cpu().sharedMillicores().getAsLong() / 1e3 * nanos);
         }
-        int endpoints = network.isLimited() ? nodes.size() + network.sites() : 0;
+        int endpoints = Bandwidth.of(network).isLimited() ? nodes.size() + network.sites() : 0;
         for (int from = 0; from < endpoints; from++) {
             for (int to = 0; to < endpoints; to++) {
-                if (network.isLimited(from, to)) {
-                    law.check("a link of n" + (Math.min(from, to) + 1), network.linkNeededNanos(from, to), (double)
-                            network.linkDoneAt(from, to));
+                if (Bandwidth.of(network).isLimited(from, to)) {
+                    law.check(
+                            "a link of n" + (Math.min(from, to) + 1),
+                            Bandwidth.of(network).linkNeededNanos(from, to),
+                            (double) Bandwidth.of(network).linkDoneAt(from, to));
                 }
             }
         }
@@ -75,8 +78,8 @@ final class CapacityLaw {
                 .bitsPerSecond()
                 .ifPresent(bits -> check(
                         "the card of " + node.name(),
-                        network.sentBytes(node.index()) * 8e9 / bits,
-                        network.cardBusyNanos(node.index()),
+                        Bandwidth.of(network).sentBytes(node.index()) * 8e9 / bits,
+                        Bandwidth.of(network).cardBusyNanos(node.index()),
                         nanos));
         if (!spec.disk().instant()) {
             double syncs = (double) disk.syncs();

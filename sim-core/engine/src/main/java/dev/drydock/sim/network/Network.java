@@ -51,10 +51,7 @@ public final class Network extends Entity {
     private final Link[] links;
     private final Receiver[] receivers;
 
-    /** By node; empty without a bandwidth. */
-    private final Card[] cards;
-
-    private final boolean limited;
+    final Bandwidth bandwidth;
     private final boolean ordered;
     private final boolean connections;
 
@@ -83,13 +80,9 @@ public final class Network extends Entity {
         this.nodes = endpoints.nodes().size();
         this.links = endpoints.links(spec);
         this.receivers = new Receiver[count];
-        this.cards = new Card[spec.bitsPerSecond().isPresent() ? nodes : 0];
-        for (int node = 0; node < cards.length; node++) {
-            cards[node] = new Card(simulation, this, spec.bitsPerSecond().getAsLong(), count);
-        }
+        this.bandwidth = new Bandwidth(simulation, this, spec, endpoints, links);
         this.connections = spec.connections();
-        this.limited =
-                cards.length > 0 || Arrays.stream(links).anyMatch(link -> link != null && link.bitsPerSecond > 0);
+
         this.ordered = spec.ordered();
         this.lostAt = new long[nodes];
         Arrays.fill(lostAt, Long.MIN_VALUE);
@@ -197,9 +190,7 @@ public final class Network extends Entity {
             }
         }
         tracing.hash().fold(((long) size << 32) | (from * count + to));
-        if (from < cards.length) {
-            cards[from].send(link, size, message, delayNanos);
-        } else {
+        if (!bandwidth.queue(link, size, message, delayNanos)) {
             leave(link, size, message, delayNanos);
         }
     }
@@ -238,9 +229,7 @@ public final class Network extends Entity {
 
     /** Loses what a node that goes down has not sent yet, and breaks its connections. */
     public void goesDown(int node) {
-        if (node < cards.length) {
-            cards[node].clear();
-        }
+        bandwidth.clear(node);
         for (int other = 0; other < count; other++) {
             disconnect(links[node * count + other], MessageLoss.SENDER_DOWN);
             disconnect(links[other * count + node], MessageLoss.RECEIVER_DOWN);
@@ -344,74 +333,22 @@ public final class Network extends Entity {
                 slowest = Math.max(slowest, link.highLatency() + link.longestPassage);
             }
         }
-        long longestAtCard = 0;
-        for (Card card : cards) {
-            longestAtCard = Math.max(longestAtCard, card.longestNanos);
-        }
-        return 2 * slowest + (double) count * longestAtCard;
+        return 2 * slowest + (double) count * bandwidth.longestAtCard();
     }
 
     /** Returns the time until all that a node has sent has left its network card and its fullest link. */
     public long backlog(int node) {
-        long freeAt = 0;
-        for (int other = 0; other < nodes; other++) {
-            freeAt = other == node ? freeAt : Math.max(freeAt, links[node * count + other].freeAt());
-        }
-        return Math.max(cardBacklog(node), freeAt - simulation.now());
+        return bandwidth.backlog(node);
     }
 
     /** Returns the time until all that a node has sent has left its network card. */
     public long cardBacklog(int node) {
-        return node < cards.length ? cards[node].backlog(null) : 0;
-    }
-
-    /** Returns the time until all that a node has sent to one endpoint has left its card and their link. */
-    public long cardWait(int node, int endpoint) {
-        Link link = links[node * count + endpoint];
-        return link == null
-                ? 0
-                : Math.max(node < cards.length ? cards[node].backlog(link) : 0, link.freeAt() - simulation.now());
-    }
-
-    /** True if any card or link has a bandwidth. */
-    public boolean isLimited() {
-        return limited;
-    }
-
-    /** True if the link from one endpoint to another has a bandwidth of its own. */
-    public boolean isLimited(int from, int to) {
-        return limited && links[from * count + to] != null && links[from * count + to].bitsPerSecond > 0;
-    }
-
-    /** Returns the time that the messages of a limited link need by their size. */
-    public double linkNeededNanos(int from, int to) {
-        return links[from * count + to].neededNanos;
-    }
-
-    /** Returns when the last message of a limited link is through. */
-    public long linkDoneAt(int from, int to) {
-        return links[from * count + to].lastLeft;
+        return bandwidth.cardBacklog(node);
     }
 
     /** Returns the mean time from one endpoint to another now, in nanoseconds. */
     public long oneWay(int from, int to) {
         return from == to ? 0 : (long) (meanLatency(from, to) * now.slower());
-    }
-
-    /** Returns for how long a link has been sending so far; 0 if it has no bandwidth of its own. */
-    public long linkBusyNanos(int from, int to) {
-        Link link = links[from * count + to];
-        return link == null ? 0 : link.busyNanos(simulation.now());
-    }
-
-    /** Returns for how long the card of a node has been sending so far; 0 without a bandwidth. */
-    public long cardBusyNanos(int node) {
-        return node < cards.length ? cards[node].busyNanos() : 0;
-    }
-
-    /** Returns the size of all messages whose last bit has left the card of a node; 0 without a bandwidth. */
-    public long sentBytes(int node) {
-        return node < cards.length ? cards[node].sentBytes : 0;
     }
 
     /** True if a message between this node and another was lost by chance since a time of the trial. */

@@ -2,6 +2,7 @@ package dev.drydock.sim.node;
 
 import dev.drydock.record.NodeResource;
 import dev.drydock.sim.Simulation;
+import dev.drydock.sim.network.Bandwidth;
 import dev.drydock.sim.network.Network;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -47,7 +48,7 @@ public final class NodeAccounts {
         Network network = around.network();
         simulation = around.simulation();
         nodes = group.size();
-        endpoints = network.isLimited() ? nodes + network.sites() : 0;
+        endpoints = Bandwidth.of(network).isLimited() ? nodes + network.sites() : 0;
         holds = new Holds(simulation, nodes);
         sharedCores = inContainers ? 0 : around.cpu().sharedMillicores().orElse(0) / 1e3;
         boolean computes = around.cpu().takesTime();
@@ -64,7 +65,11 @@ public final class NodeAccounts {
             addIf(computes && (inContainers || sharedCores > 0), NodeResource.CPU_WAIT, index, node.work()::lostNanos);
             addIf(perSync > 0, NodeResource.CPU_SYNC, index, () ->
                     (long) (perSync * node.disk().syncs()));
-            addIf(limitedCards, NodeResource.CARD, index, () -> network.cardBusyNanos(index));
+            addIf(
+                    limitedCards,
+                    NodeResource.CARD,
+                    index,
+                    () -> Bandwidth.of(network).cardBusyNanos(index));
             addIf(writes, NodeResource.DISK, index, node.disk()::busyNanos);
             addIf(canFill, NodeResource.DISK_CAPACITY, index, node.disk()::usedNanos);
         }
@@ -73,10 +78,10 @@ public final class NodeAccounts {
             int from = link / endpoints;
             int to = link % endpoints;
             links[link] = addIf(
-                    Math.min(from, to) < nodes && network.isLimited(from, to),
+                    Math.min(from, to) < nodes && Bandwidth.of(network).isLimited(from, to),
                     NodeResource.LINK,
                     from < nodes ? from : to,
-                    () -> network.linkBusyNanos(from, to));
+                    () -> Bandwidth.of(network).linkBusyNanos(from, to));
         }
     }
 

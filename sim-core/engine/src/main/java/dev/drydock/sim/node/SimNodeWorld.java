@@ -17,6 +17,7 @@ import dev.drydock.record.TraceEvent.What;
 import dev.drydock.record.course.Counts;
 import dev.drydock.sim.disk.CheckpointRecord;
 import dev.drydock.sim.disk.Disk;
+import dev.drydock.sim.network.Bandwidth;
 import dev.drydock.sim.network.Network;
 import dev.drydock.sim.trace.Tracing;
 import java.util.List;
@@ -105,7 +106,10 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
     private void sendNow(int to, Message message) {
         network.sendAnnounced(index, to, message.bytes(), message, 0);
         if (steps.waits != null) {
-            steps.waits.sends(message, to, network.isLimited() ? network.cardWait(index, to) : 0);
+            steps.waits.sends(
+                    message,
+                    to,
+                    Bandwidth.of(network).isLimited() ? Bandwidth.of(network).cardWait(index, to) : 0);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.drydock.sim.workload;
 
+import dev.drydock.sim.network.Bandwidth;
 import dev.drydock.sim.network.Network;
 import dev.drydock.sim.node.NodeWaits;
 import dev.drydock.sim.node.Wait;
@@ -80,7 +81,9 @@ final class AnswerPath {
                 return;
             }
             // What is sent later to others takes its share of the card, and any further delay is the latency's.
-            long most = network.isLimited(from, at) ? before : step.unsent() * (nodes.size() + network.sites());
+            long most = Bandwidth.of(network).isLimited(from, at)
+                    ? before
+                    : step.unsent() * (nodes.size() + network.sites());
             hop.sending = Math.min(
                     Math.min(before, most), Math.max(step.unsent(), arrived - step.sent() - network.oneWay(from, at)));
             before = Math.max(0, Math.min(before, step.sent() - handled));

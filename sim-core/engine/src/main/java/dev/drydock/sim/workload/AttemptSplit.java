@@ -4,6 +4,7 @@ import dev.drydock.record.NodeResource;
 import dev.drydock.record.course.GroupCondition;
 import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.Setbacks;
+import dev.drydock.sim.network.Bandwidth;
 import dev.drydock.sim.network.Network;
 import dev.drydock.sim.node.Meter;
 import dev.drydock.sim.node.NodeAccounts;
@@ -73,7 +74,7 @@ final class AttemptSplit {
         back -= takeProcessor(setbacks, attempt, nodes.get(attempt.answerer), attempt.blocked, back);
         back -= takeLost(setbacks, nodes.get(attempt.answerer), attempt.blockedLost, back);
         back -= take(setbacks, OperationCause.MESSAGE_LOST, attempt.replyResent, back);
-        long sending = network.cardBusyNanos(attempt.answerer) - attempt.cardBusy;
+        long sending = Bandwidth.of(network).cardBusyNanos(attempt.answerer) - attempt.cardBusy;
         addWay(setbacks, attempt, attempt.answerer, attempt.site, back, sending, now - back);
     }
 
@@ -81,7 +82,8 @@ final class AttemptSplit {
     private void addWay(
             Setbacks setbacks, AttemptTrace attempt, int from, int to, long nanos, long cardBusy, long sent) {
         long beyond = Math.max(0, nanos - network.oneWay(from, to));
-        long left = nanos - takeSending(setbacks, from, to, network.isLimited(from, to) ? nanos : cardBusy, beyond);
+        long left = nanos
+                - takeSending(setbacks, from, to, Bandwidth.of(network).isLimited(from, to) ? nanos : cardBusy, beyond);
         left -= take(setbacks, OperationCause.AVOIDED, attempt.detour / 2, left);
         addNetwork(setbacks, OperationCause.CLIENT_NETWORK, left, sent, sent);
     }

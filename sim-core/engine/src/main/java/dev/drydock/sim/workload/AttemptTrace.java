@@ -1,5 +1,6 @@
 package dev.drydock.sim.workload;
 
+import dev.drydock.sim.network.Bandwidth;
 import dev.drydock.sim.node.Holds;
 import dev.drydock.sim.node.NodeWaits;
 import dev.drydock.sim.node.Wait;
@@ -97,7 +98,7 @@ final class AttemptTrace {
     void answer(NodeWaits at, Diagnosis diagnosis, long now) {
         answerer = at.node();
         unsent = diagnosis.unsent(answerer, site);
-        cardBusy = diagnosis.network.cardBusyNanos(answerer);
+        cardBusy = Bandwidth.of(diagnosis.network).cardBusyNanos(answerer);
         Holds holds = diagnosis.accounts.holds;
         held = holds.held(node) - held;
         full = holds.full(node) - full;

@@ -10,6 +10,7 @@ import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.OperationCauses;
 import dev.drydock.record.course.OperationRules;
 import dev.drydock.record.course.Setbacks;
+import dev.drydock.sim.network.Bandwidth;
 import dev.drydock.sim.network.Network;
 import dev.drydock.sim.node.Meter;
 import dev.drydock.sim.node.NodeAccounts;
@@ -110,7 +111,7 @@ public final class Diagnosis {
 
     /** Returns the time until a message that a node sends now begins to leave it. */
     long unsent(int node, int to) {
-        return network.isLimited() ? network.cardWait(node, to) : 0;
+        return Bandwidth.of(network).isLimited() ? Bandwidth.of(network).cardWait(node, to) : 0;
     }
 
     /** Notes the state of a node's container when an attempt is sent to it. */
@@ -260,7 +261,7 @@ public final class Diagnosis {
                 ? unsent(attempt.site, attempt.node)
                 : attempt.answered >= 0
                         ? unsent(attempt.answerer, attempt.site)
-                        : network.isLimited()
+                        : Bandwidth.of(network).isLimited()
                                 ? Math.max(
                                         unsent(attempt.node, attempt.site),
                                         ofMajority(attempt.node, peer -> unsent(attempt.node, peer.node())))

@@ -225,7 +225,7 @@ class NetworkTest {
         network.send(0, 1, 1_000, "behind");
         simulation.runUntil(10 * MILLI);
         network.send(0, 2, 1_000, "beside");
-        assertThat(network.cardWait(0, 2)).isEqualTo(2 * MILLI);
+        assertThat(Bandwidth.of(network).cardWait(0, 2)).isEqualTo(2 * MILLI);
         assertThat(network.cardBacklog(0)).isEqualTo(92 * MILLI);
         simulation.run();
         assertThat(arrivals)
@@ -251,8 +251,8 @@ class NetworkTest {
         simulation.run();
         assertThat(arrivals).hasSize(MANY);
         assertThat(arrivals.getLast().at()).isEqualTo(freeAt);
-        assertThat(network.sentBytes(0)).isEqualTo(bytes);
-        assertThat(network.cardBusyNanos(0)).isEqualTo(1_000 * bytes);
+        assertThat(Bandwidth.of(network).sentBytes(0)).isEqualTo(bytes);
+        assertThat(Bandwidth.of(network).cardBusyNanos(0)).isEqualTo(1_000 * bytes);
     }
 
     @Test
