@@ -43,7 +43,6 @@
   keys:
     - nodes.raft.maxInflightAppends
     - nodes.raft.maxPending
-    - nodes.raft.maxInflightBytes
     - nodes.raft.clockErrorBound
     - nodes.raft.maxEntriesPerAppend
     - nodes.raft.maxBytesPerAppend

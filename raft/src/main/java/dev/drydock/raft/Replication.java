@@ -212,9 +212,7 @@ final class Replication {
                 && (latest.maySend(options.maxInflightAppends(), options.maxInflightBytes())
                         || (replied && latest.hasAllSent()))) {
             long first = latest.nextIndex();
-            int room = (int) Math.max(
-                    1, Math.min(options.maxBytesPerAppend(), options.maxInflightBytes() - latest.inflightBytes()));
-            Entries batch = log.batch(first, options.maxEntriesPerAppend(), room);
+            Entries batch = log.batch(first, options.maxEntriesPerAppend(), options.maxBytesPerAppend());
             latest = latest.sentEntries(first + batch.size() - 1, batch.bytes());
             effects.send(peer, appendEntries(state, log, first, batch, latest.sent()));
         }

@@ -12,16 +12,24 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SmallWindowsTest {
     @Test
-    void aWindowOfBytesAlsoLimitsTheSizeOfAMessage() {
-        RunRecord run = ScenarioRun.of(InlineTrials.text("""
+    void aWindowOfBytesBelowOneMessageGetsAWarningWhoseAdviceHolds() {
+        String scenario = """
                 duration: 2s
                 measure: { trials: 1, warmup: 1s }
                 network: { latency: 25ms }
                 nodes: { group: { protocol: raft }, raft: { maxInflightBytes: 100000 } }
                 workload: { operations: { write: 100% }, valueSize: 10KB, arrivals: { closed: { clients: 50 } } }
-                """)).run();
+                """;
+        ScenarioRun advised =
+                ScenarioRun.of(InlineTrials.text(scenario.replace("100000", "100000, maxBytesPerAppend: 11000")));
 
-        assertThat(throughput(run.variants().getFirst())).isBetween(180.0, 220.0);
+        assertThat(ScenarioRun.of(InlineTrials.text(scenario))
+                        .loaded()
+                        .remarks()
+                        .toString())
+                .contains("maxBytesPerAppend");
+        assertThat(advised.loaded().remarks()).isEmpty();
+        assertThat(throughput(advised.run().variants().getFirst())).isBetween(180.0, 220.0);
     }
 
     @ParameterizedTest

@@ -49,6 +49,12 @@ final class GroupNeeds implements RemarkRule {
                     view -> !cluster(view).network().connections(),
                     "only delays messages: connections keep their order",
                     "set network.connections to false"),
+            new Need<>(
+                    "nodes.raft.maxInflightBytes",
+                    view -> !(cluster(view).group().protocol().options() instanceof RaftOptions raft)
+                            || raft.maxInflightBytes() >= raft.maxBytesPerAppend(),
+                    "is less than one message may carry, so more than that can be in flight",
+                    "lower nodes.raft.maxBytesPerAppend to a small part of it"),
             leases("raft"),
             leases("multi-paxos"),
             Need.of(
