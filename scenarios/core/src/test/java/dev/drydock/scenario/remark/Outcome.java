@@ -11,6 +11,8 @@ import dev.drydock.sim.measure.TrialRun;
 import dev.drydock.trial.Trials;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -64,8 +66,13 @@ final class Outcome {
                 .anyMatch(warned -> key.startsWith(warned) || warned.startsWith(key));
     }
 
+    /** A resource that is never used counts as one that is free, which has no utilisation. */
     boolean hasMeasuresOf(Outcome other) {
-        return agrees(other, TrialRecord::measures);
+        return agrees(other, trial -> {
+            Map<String, Double> measures = new TreeMap<>(trial.measures());
+            measures.entrySet().removeIf(each -> each.getKey().startsWith("utilisation.") && each.getValue() == 0);
+            return measures;
+        });
     }
 
     boolean hasResultsOf(Outcome other) {
