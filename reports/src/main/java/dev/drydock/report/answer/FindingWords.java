@@ -39,6 +39,9 @@ import java.util.Optional;
 
 /** Puts each kind of finding into words. */
 record FindingWords(Question question, Selection chosen, Optional<LiveComparison> beside) {
+    /** The words and signs in a name such as {@code with protocol = raft}. */
+    private static final int SHORT_NAME = 4;
+
     /** Returns what the answer says of a finding, followed by any sentences that only add details. */
     List<String> of(Finding finding) {
         RunRecord run = question.run();
@@ -238,9 +241,11 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
         } else if (told().get(told().indexOf(finding) - 1).kind() != Finding.Kind.VALUE) {
             return "in that case, ";
         }
-        // A result lists several cases. A name is clearest, if it is no longer than pointing at one.
-        String last = "in the last case, ";
-        return named.split(" ", -1).length <= last.split(" ", -1).length ? named : last;
+        // A result lists several cases. A name is clearest, if it is short.
+        if (named.strip().split(" ", -1).length <= SHORT_NAME) {
+            return named;
+        }
+        return run.variants().size() == 2 ? "with the latter, " : "in the last case, ";
     }
 
     private List<String> said(Finding finding, String clause) {
