@@ -196,7 +196,7 @@ public enum GroupKind implements CauseKind {
     SNAPSHOT_LOOP(
             "snapshot-loop",
             "snapshots in a loop",
-            "a follower was in a snapshot loop: it needed the next snapshot before it had caught up from the last",
+            "a follower was in a snapshot loop: each was outdated before it caught up",
             ""),
     REPLICATION(
             "replication",
