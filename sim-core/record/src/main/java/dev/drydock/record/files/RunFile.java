@@ -20,7 +20,7 @@ public enum RunFile {
     FIGURE(
             RunFolder.FIGURES,
             Pattern.compile("((course|latency|comparison)(-\\d+)?|latency-all|distribution-.+|simulated-measured"
-                    + "|sweep-.+-(over-.+|heat-map(-\\d+)?))\\.(png|svg|pdf|csv|txt)")),
+                    + "|latency-by-place(-\\d+)?|sweep-.+-(over-.+|heat-map(-\\d+)?))\\.(png|svg|pdf|csv|txt)")),
     SCRIPT("", RunFolder.FAILURE, RunFolder.FAILURE_SCENARIO, RunFolder.EXCEPTION),
     NODE_LOG(NodeLogFolder.ALL, Pattern.compile("(stopped|(variant-\\d+-)?trial-\\d+)/n\\d+\\.log")),
     TRACE("", RunFolder.TRACE, RunFolder.COMPRESSED_TRACE),
