@@ -6,6 +6,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.files.RunFile;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.comparison.Contest;
 import dev.drydock.report.course.CourseFigure;
@@ -81,6 +82,8 @@ final class Figures {
         for (int i = 0; i < all.size(); i++) {
             between.run();
             PaperFigure figure = all.get(i);
+            assert RunFile.FIGURE.has(RunFolder.FIGURES + "/" + figure.name() + ".svg")
+                    : figure.name() + " must be listed in RunFile, or it would outlive its run";
             Picture picture = figure.picture();
             boolean png = i < withPng.size();
             files.put(figure.name() + ".svg", picture.svg().getBytes(StandardCharsets.UTF_8));

@@ -5,6 +5,7 @@ import dev.drydock.record.Section;
 import dev.drydock.record.SectionProvider;
 import dev.drydock.record.ShortStory;
 import dev.drydock.report.block.BlockHtml;
+import dev.drydock.report.block.PageSection;
 import dev.drydock.report.block.SectionJson;
 import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.servers.ClientPlacesSection;
@@ -13,15 +14,14 @@ import dev.drydock.report.servers.MachinesSection;
 import dev.drydock.report.servers.ServicesSection;
 import dev.drydock.report.servers.UtilisationSection;
 import dev.drydock.report.servers.WorkloadsSection;
-import dev.drydock.report.sweep.LoadCurves;
 import dev.drydock.report.sweep.PeakSection;
 import dev.drydock.report.theory.TheorySection;
 import dev.drydock.report.why.WhySection;
-import dev.drydock.verdict.Harmless;
 import j2html.tags.DomContent;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The sections that terminal, page and JSON render from blocks. */
@@ -42,8 +42,6 @@ final class Sections {
 
     /** Names of the sections that few people read. */
     private static final List<String> FOLDED = List.of("theory", "machines", "search-points");
-
-    private static final int BEFORE_TABLES = 140;
 
     /** A section of a page, and its place among the others. */
     record Ranked(int rank, DomContent content) {}
@@ -68,22 +66,17 @@ final class Sections {
         List<Ranked> all = new ArrayList<>();
         why.html(run, html).ifPresent(content -> all.add(new Ranked(why.rank(), content)));
         for (Section section : of(OWN.stream(), run)) {
-            DomContent content = section.name().equals(ClientPlacesSection.NAME)
-                    ? ClientPlacesSection.html(run, section, html)
-                    : html.of(section);
+            Optional<PageSection> special = OWN.stream()
+                    .filter(own -> own instanceof PageSection && own.name().equals(section.name()))
+                    .map(PageSection.class::cast)
+                    .findFirst();
+            DomContent content =
+                    special.map(own -> own.html(run, section, html)).orElseGet(() -> html.of(section));
             all.add(new Ranked(
-                    rankOnPage(section, run), FOLDED.contains(section.name()) ? PageFrame.folded(content) : content));
+                    special.map(own -> own.rankOnPage(run)).orElse(section.rank()),
+                    FOLDED.contains(section.name()) ? PageFrame.folded(content) : content));
         }
         return all;
-    }
-
-    /** Sections that show the answer move up: places if the group had no outage, and busy nodes beside the peaks. */
-    private static int rankOnPage(Section section, RunRecord run) {
-        return switch (section.name()) {
-            case ClientPlacesSection.NAME -> Harmless.isCalm(run) ? BEFORE_TABLES : section.rank();
-            case UtilisationSection.NAME -> LoadCurves.of(run).isPresent() ? PeakSection.RANK : section.rank();
-            default -> section.rank();
-        };
     }
 
     /** Returns those of JSON. */

@@ -15,7 +15,6 @@ import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.failure.FailureText;
 import dev.drydock.report.live.LiveText;
 import dev.drydock.report.servers.ServicesSection;
-import dev.drydock.report.servers.UtilisationSection;
 import dev.drydock.report.sweep.LoadCurves;
 import dev.drydock.report.sweep.PeakSection;
 import dev.drydock.report.text.TextStyle;
@@ -186,7 +185,7 @@ public final class TextReport {
             case ServicesSection.NAME, "search" -> Need.MAIN;
             case "servers" -> remarkable ? Need.USEFUL : Need.NEVER;
             case "theory" -> Need.NEVER;
-            case "machines", UtilisationSection.NAME -> Need.EXTRA;
+            case "machines", "utilisation" -> Need.EXTRA;
             default -> Need.USEFUL;
         };
         screen.add(need, BlockText.of(section, style)).shortly(brief);

@@ -22,7 +22,9 @@ import java.util.Optional;
 final class BottleneckAnswer {
     private final List<VariantRecord> variants = new ArrayList<>();
     private final List<VariantRecord> tops = new ArrayList<>();
+    private final LongSummaryStatistics percent = new LongSummaryStatistics();
     private final Bottleneck limit;
+    private boolean unsettlesAll = true;
 
     private BottleneckAnswer(Bottleneck limit) {
         this.limit = limit;
@@ -38,6 +40,8 @@ final class BottleneckAnswer {
                     List.of(limit.kind(), limit.who(), limit.key()), any -> new BottleneckAnswer(limit));
             same.variants.addAll(curve);
             same.tops.add(top);
+            same.percent.accept(Math.round(100 * limit.utilisation()));
+            same.unsettlesAll &= limit.unsettles(top);
         }
         List<BottleneckAnswer> all = alike.values().stream()
                 .sorted(Comparator.comparing((BottleneckAnswer each) -> !each.limit.isSaturated())
@@ -77,10 +81,6 @@ final class BottleneckAnswer {
     }
 
     private String resource(boolean withKey) {
-        LongSummaryStatistics percent = tops.stream()
-                .mapToLong(
-                        top -> Math.round(100 * Bottleneck.of(top).orElseThrow().utilisation()))
-                .summaryStatistics();
         boolean window = limit.kind() == Bottleneck.Kind.WINDOW;
         String state = window ? " of the time" : lacksCpu() ? " busy or short of CPU time" : " busy";
         return BottleneckWords.name(limit) + (window ? ", full " : ", ")
@@ -106,9 +106,7 @@ final class BottleneckAnswer {
     }
 
     private Optional<String> detail() {
-        if (!lacksCpu()
-                && tops.stream()
-                        .allMatch(top -> Bottleneck.of(top).orElseThrow().unsettles(top))) {
+        if (!lacksCpu() && unsettlesAll) {
             return Optional.of("the overloaded group also lost time to elections, although there was no fault");
         }
         return limit.kind() == Bottleneck.Kind.CLIENTS

@@ -98,23 +98,26 @@ final class CurveAnswer {
 
     /** Describes two curves in one clause, if both clearly rise or both clearly fall between the same two places. */
     private Optional<String> alike(List<Curve> described) {
-        List<String> openings = new ArrayList<>();
+        record Move(String from, String to, boolean rises) {}
+        List<Move> moves = new ArrayList<>();
         List<String> ranges = new ArrayList<>();
         for (Curve curve : flatLast(described)) {
             List<Curve.Point> stops = curve.stops(curves.size());
             Curve.Point from = stops.getFirst();
             Curve.Point to = stops.getLast();
             if (stops.size() == 2 && to.differs(from, curves.size())) {
-                openings.add("from " + axis.name() + " = " + place(from) + " to " + place(to) + ", the "
-                        + measure.phrase() + (to.mean() > from.mean() ? " rose " : " fell "));
+                moves.add(new Move(place(from), place(to), to.mean() > from.mean()));
                 ranges.add("from " + MeasureWords.value(from.summary()) + partial(from)
                         + (curve.plateau().isPresent() ? " to a plateau of " : " to ")
                         + MeasureWords.value(to.summary()) + partial(to) + " with " + name(curve));
             }
         }
-        return openings.size() == 2 && openings.getFirst().equals(openings.getLast())
-                ? Optional.of(openings.getFirst() + String.join(", and ", ranges))
-                : Optional.empty();
+        if (moves.size() != 2 || !moves.getFirst().equals(moves.getLast())) {
+            return Optional.empty();
+        }
+        Move move = moves.getFirst();
+        return Optional.of("from " + axis.name() + " = " + move.from() + " to " + move.to() + ", the "
+                + measure.phrase() + (move.rises() ? " rose " : " fell ") + String.join(", and ", ranges));
     }
 
     /** Puts the curves that do not change, or far less than another, behind the rest. */

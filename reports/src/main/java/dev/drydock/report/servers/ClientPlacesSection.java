@@ -18,12 +18,13 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Section;
-import dev.drydock.record.SectionProvider;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.block.BlockHtml;
+import dev.drydock.report.block.PageSection;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.ShownMeasures;
+import dev.drydock.verdict.Harmless;
 import dev.drydock.verdict.Variants;
 import j2html.TagCreator;
 import j2html.tags.DomContent;
@@ -33,20 +34,25 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The latency of a group's operations by the place of their clients, with the share that it leaves out. */
-public final class ClientPlacesSection implements SectionProvider {
-    public static final String NAME = "places";
+public final class ClientPlacesSection implements PageSection {
+    private static final int BEFORE_TABLES = 140;
 
     static final int MAX_VARIANTS = 24;
     private static final String USUAL = "all.mean";
 
     @Override
     public String name() {
-        return NAME;
+        return "places";
     }
 
     @Override
     public String title() {
         return "Latency by place";
+    }
+
+    @Override
+    public int rankOnPage(RunRecord run) {
+        return Harmless.isCalm(run) ? BEFORE_TABLES : rank();
     }
 
     @Override
@@ -84,7 +90,8 @@ public final class ClientPlacesSection implements SectionProvider {
     }
 
     /** Returns the section of a page: the figures, and below them the tables, which are folded. */
-    public static DomContent html(RunRecord run, Section tables, BlockHtml html) {
+    @Override
+    public DomContent html(RunRecord run, Section tables, BlockHtml html) {
         return section(
                 h2(tables.title()),
                 each(

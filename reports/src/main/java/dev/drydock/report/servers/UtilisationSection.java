@@ -6,10 +6,11 @@ import dev.drydock.record.Column;
 import dev.drydock.record.Measure;
 import dev.drydock.record.NodeResource;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.SectionProvider;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.report.block.PageSection;
 import dev.drydock.report.sweep.LoadCurves;
+import dev.drydock.report.sweep.PeakSection;
 import dev.drydock.report.wording.Titles;
 import dev.drydock.verdict.Peak;
 import dev.drydock.verdict.Variants;
@@ -21,9 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** How busy the processors, network cards and disks of a group's nodes were. */
-public final class UtilisationSection implements SectionProvider {
-    public static final String NAME = "utilisation";
-
+public final class UtilisationSection implements PageSection {
     private static final int MAX_ROWS = 24;
 
     /** A smaller share would be shown as 0 %. */
@@ -31,7 +30,7 @@ public final class UtilisationSection implements SectionProvider {
 
     @Override
     public String name() {
-        return NAME;
+        return "utilisation";
     }
 
     @Override
@@ -42,6 +41,11 @@ public final class UtilisationSection implements SectionProvider {
     @Override
     public int rank() {
         return 500;
+    }
+
+    @Override
+    public int rankOnPage(RunRecord run) {
+        return LoadCurves.of(run).isPresent() ? PeakSection.RANK : rank();
     }
 
     @Override

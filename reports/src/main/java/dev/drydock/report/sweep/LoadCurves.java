@@ -13,7 +13,6 @@ import dev.drydock.verdict.Peak;
 import dev.drydock.verdict.Variants;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -23,10 +22,6 @@ import java.util.stream.Stream;
  * @param latency the one that is shown against the throughput
  */
 public record LoadCurves(SweptAxis axis, List<Peak> peaks, Measure latency) {
-    /** The keys to which the load is proportional, unlike a think time or the start of a spike. */
-    private static final Pattern LOAD =
-            Pattern.compile("workload\\.arrivals\\.(poisson|constant|(closed\\.)?clients|(sine|batch)\\.rate)\\.?");
-
     /** Returns the curves of a run; empty for any other kind of run, or if a variant has no result. */
     public static Optional<LoadCurves> of(RunRecord run) {
         if (run.search() != null
@@ -38,8 +33,8 @@ public record LoadCurves(SweptAxis axis, List<Peak> peaks, Measure latency) {
         }
         return SweptAxis.of(run).stream()
                 .filter(axis -> axis.isCurved()
-                        && LOAD.matcher(axis.key().key() + "." + axis.key().inner())
-                                .matches())
+                        && Variants.scalesLoad(
+                                axis.key().key() + "." + axis.key().inner()))
                 // If the system changes along with the load, the points are not of one system.
                 .filter(axis ->
                         axis.along().stream().allMatch(key -> key.equals("duration") || key.startsWith("measure.")))

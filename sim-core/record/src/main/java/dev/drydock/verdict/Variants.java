@@ -23,6 +23,9 @@ import java.util.regex.Pattern;
 public final class Variants {
     private static final Pattern LOAD = Pattern.compile("(.*\\.)?(load|arrivals|publish)(\\..*)?");
 
+    private static final Pattern RATE =
+            Pattern.compile("workload\\.arrivals\\.(poisson|constant|(closed\\.)?clients|(sine|batch)\\.rate)\\.?");
+
     /** A value such as {@code 5ms}, or a map that begins with one. */
     private static final Pattern NUMBER = Pattern.compile("(\\{[\\w-]+: )?\\d.*");
 
@@ -41,6 +44,11 @@ public final class Variants {
     /** Returns true if a key sets how much the clients ask for. */
     public static boolean isLoad(String key) {
         return LOAD.matcher(key).matches();
+    }
+
+    /** Returns true if a group's load is proportional to such a key, unlike a think time or the start of a spike. */
+    public static boolean scalesLoad(String key) {
+        return RATE.matcher(key).matches();
     }
 
     /** Returns false if the variants differ in their load or duration, unless the run was asked to compare just that. */
