@@ -19,6 +19,7 @@ public final class Measures {
     public static final String OPERATIONS_REFUSED = "operations.refused";
     public static final String LOST_OPERATIONS = "lost.operations";
     public static final String OUTAGE = "outage";
+    public static final String OUTAGE_REQUESTS = "outage.requests";
     public static final String RETRIES = "retries";
     public static final String UNAVAILABILITY = "unavailability";
     public static final String LEADERLESS_TOTAL = "leaderless.total";

@@ -66,6 +66,8 @@ public enum RequestKind implements CauseKind {
     THROTTLE("throttle", "throttled requests", "the throttle held them back", "caller.throttle"),
     ENDED_BY_CALLER("ended-by-caller", "requests that the caller ended", "their caller ended them", "caller"),
     IN_CALL("{callee}-{cause}", "{cause} ({callee})", "in calls to {callee}, {cause}", ""),
+    LOST_IN_GROUP("group-{cause}", "failed calls to the group ({cause:alt})", "calls to the group failed: {cause}", ""),
+    KEPT_FROM_GROUP("group-{cause}", "{cause} (group)", "in calls to the group, {cause}", ""),
     AT_CALLEE("{callee}-{cause}", "{cause}", "{cause}", ""),
 
     // Limits that turn a part of the time into a loss or a repetition.
@@ -134,6 +136,16 @@ public enum RequestKind implements CauseKind {
             "{service}-backoff",
             "back-off from {service}|waiting to retry {service}",
             "waiting to retry {service}",
+            "retries.backoff"),
+    IN_GROUP(
+            "{service}-group-{cause}",
+            "group: {cause:alt}|in the group ({cause:alt})",
+            "in the group, {cause:alt}",
+            ""),
+    GROUP_BACKOFF(
+            "{service}-group-backoff",
+            "back-off from the group|waiting to retry the group",
+            "waiting to retry the group",
             "retries.backoff"),
     HEDGE_DELAY(
             "{service}-hedge-delay",

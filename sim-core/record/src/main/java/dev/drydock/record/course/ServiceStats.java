@@ -36,6 +36,10 @@ public final class ServiceStats {
     private final long lastPart;
     private LongSupplier atServers = () -> 0;
     private String inFlightTitle = "Requests in flight";
+
+    /** Null unless outages are watched. */
+    private RequestOutage outage;
+
     private long failedLate;
     private long offeredLast;
     private long okLast;
@@ -81,10 +85,25 @@ public final class ServiceStats {
         clients = count;
     }
 
+    /** Also measures the longest outage. Call it before the first request. */
+    public void watchOutages() {
+        outage = new RequestOutage(warmup, end);
+    }
+
+    /** Adds the longest outage, if it had not ended with the load. */
+    public void censored(String prefix, Map<String, Double> times) {
+        if (outage != null && measured() > 0 && outage.isOpen()) {
+            times.put(prefix + Measures.OUTAGE_REQUESTS, (double) outage.nanos());
+        }
+    }
+
     /** Records the arrival of a request. */
     public void began(long now) {
         note(now);
         begun++;
+        if (outage != null) {
+            outage.began(now);
+        }
     }
 
     /** Records the end of a request with its time of arrival and its waiting time at servers. */
@@ -94,6 +113,9 @@ public final class ServiceStats {
         overArea += now - arrived;
         if (ended == Ended.OK) {
             untalliedOk++;
+            if (outage != null) {
+                outage.succeeded(now, begun > over);
+            }
             answers.succeeded(now, arrived, waited);
         } else {
             answers.failed(now, arrived);
@@ -234,6 +256,9 @@ public final class ServiceStats {
             measures.put(prefix + Measures.UNFINISHED, (measured - failed - ok) / (double) measured);
             measures.put(prefix + Measures.LOST, (measured - ok) / (double) measured);
             measures.put(prefix + Measures.OVERLOADED, backlogGrows(true) ? 1.0 : 0.0);
+            if (outage != null) {
+                measures.put(prefix + Measures.OUTAGE_REQUESTS, (double) outage.nanos());
+            }
         }
         measures.put(prefix + Measures.IN_SYSTEM, (areaAtEnd - areaAtWarmup) / (end - warmup));
         if (ok > 0) {
@@ -363,6 +388,15 @@ public final class ServiceStats {
                         .stated("%s of the requests failed or were never answered")
                         .tolerating(0.02)
                         .with(traits -> traits.kind(Traits.Kind.LOSS).ifZero("every request succeeded")),
+                Measure.period(
+                                Measures.OUTAGE_REQUESTS,
+                                "Longest outage for users",
+                                "Longest time from a moment at which a request was waiting until the next success of any, or to the end of"
+                                        + " the load. Only if a service calls the group, whose own is outage.")
+                        .ranked(76)
+                        .answering(5)
+                        .tolerating(0.25)
+                        .with(traits -> traits.ifUnended("an outage for users lasted to the end, for %s or more")),
                 Measure.count(Measures.IN_SYSTEM, "Requests in progress", "Mean number of requests under way.")
                         .phrased("number of requests in progress")
                         .tolerating(0.25),

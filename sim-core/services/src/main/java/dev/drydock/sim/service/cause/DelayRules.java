@@ -20,6 +20,8 @@ final class DelayRules {
         return switch (blame.what) {
             case Blamed.Called called -> of(called.blame());
             case Blamed.Slow slow -> slowdown(blame, slow.kind());
+            case Blamed.InGroup in ->
+                RequestKind.IN_GROUP.of(blame.owner.spec.name(), blame.owner.group.terms.apply(in.cause()));
             case Blamed.Time time -> delay(blame, time.use());
             default -> throw new IllegalArgumentException("a loss is no part of the time: " + blame.what);
         };
@@ -50,6 +52,7 @@ final class DelayRules {
             case BROKER -> RequestKind.BROKER.of(service, Term.some(blame.owner.queues));
             case CALLER -> gated(blame, RequestKind.CALLER.of(service));
             case BACKOFF -> RequestKind.BACKOFF.of(service);
+            case GROUP_BACKOFF -> RequestKind.GROUP_BACKOFF.of(service);
             case HEDGE_DELAY -> RequestKind.HEDGE_DELAY.of(service);
             case FAILED_ATTEMPTS -> RequestKind.FAILED_ATTEMPTS.of(service).with(LossRules.ofAttempts(blame.owner));
         };

@@ -35,6 +35,8 @@ final class LossRules {
             case Blamed.OfReplicas given ->
                 given.cause().term().with(given.cause().key().isEmpty() ? ServerRules.stillUsed(blame) : Term.NOTHING);
             case Blamed.Limited limited -> limited(blame, limited.limit(), limited.delay());
+            case Blamed.LostInGroup lost -> RequestKind.LOST_IN_GROUP.of(blame.owner.group.terms.apply(lost.cause()));
+            case Blamed.KeptFromGroup kept -> RequestKind.KEPT_FROM_GROUP.of(kept.failure().kind);
             case Blamed.Failed failed -> failure(blame, failed.failure());
             default -> throw new IllegalArgumentException("a delay is a loss only at a limit: " + blame.what);
         };

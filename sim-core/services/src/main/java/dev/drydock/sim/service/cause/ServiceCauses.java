@@ -4,11 +4,14 @@ import dev.drydock.record.Cause;
 import dev.drydock.record.Fate;
 import dev.drydock.record.Measures;
 import dev.drydock.record.Population;
+import dev.drydock.record.cause.Term;
 import dev.drydock.record.course.CauseCounter;
+import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.TimeSplit;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.service.server.Slowdown;
+import dev.drydock.sim.service.spec.CallSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +30,9 @@ public final class ServiceCauses {
     Optional<OverloadedCallee> behind = Optional.empty();
     List<CalleeFault> calleeFaults = List.of();
     boolean beyondCapacity;
+
+    /** Null unless it calls the group. */
+    GroupWaits group;
 
     /** True if a server has gone on with an attempt that its caller had given up. */
     boolean untold;
@@ -62,7 +68,7 @@ public final class ServiceCauses {
         return blames.getLast();
     }
 
-    private <E extends Enum<E>> RequestBlame of(RequestBlame[] known, E what, Function<E, Blamed> blamed) {
+    <E extends Enum<E>> RequestBlame of(RequestBlame[] known, E what, Function<E, Blamed> blamed) {
         if (known[what.ordinal()] == null) {
             known[what.ordinal()] = add(blamed.apply(what));
         }
@@ -113,7 +119,9 @@ public final class ServiceCauses {
      * @param afterNanos the time that the limit allowed
      */
     public RequestBlame limited(RequestBlame blame, Limit limit, long afterNanos) {
-        if (!(blame.what instanceof Blamed.Time || blame.what instanceof Blamed.Slow)) {
+        if (!(blame.what instanceof Blamed.Time
+                || blame.what instanceof Blamed.Slow
+                || blame.what instanceof Blamed.InGroup)) {
             return own(blame);
         }
         RequestBlame limited = blame.derive(this, limit);
@@ -134,6 +142,14 @@ public final class ServiceCauses {
     /** Notes the time between the active checks of a server. */
     public void checksEvery(long nanos) {
         checkNanos = nanos;
+    }
+
+    GroupWaits callsGroup(Function<OperationCause, Term> terms) {
+        if (group == null) {
+            int calls = spec.calls().calls().stream().mapToInt(CallSpec::count).sum();
+            group = new GroupWaits(terms, end, spec.work().mean() / calls);
+        }
+        return group;
     }
 
     /** Notes a queue that the service calls. */

@@ -19,6 +19,8 @@ public enum TimeUse {
     CALLER,
     FAILED_ATTEMPTS,
     BACKOFF,
+    /** Between the operations of a call to the group. */
+    GROUP_BACKOFF,
     /** Before the hedge that was answered. */
     HEDGE_DELAY
 }
