@@ -607,7 +607,7 @@
             <groups>
               <group>
                 <title>Public API: write a protocol or a policy</title>
-                <packages>dev.drydock.protocol:dev.drydock.protocol.balance:dev.drydock.protocol.collection:dev.drydock.protocol.guest:dev.drydock.protocol.placement:dev.drydock.protocol.workload</packages>
+                <packages>dev.drydock.protocol:dev.drydock.protocol.balance:dev.drydock.protocol.collection:dev.drydock.protocol.guest:dev.drydock.protocol.leader:dev.drydock.protocol.placement:dev.drydock.protocol.workload</packages>
               </group>
               <group>
                 <title>Public API: the Raft lab for students</title>

@@ -61,13 +61,14 @@ final class ListCommand implements Callable<Integer> {
         POLICIES,
         POLICY,
         PLACEMENTS,
+        LEADER_POLICIES,
         ORCHESTRATORS,
         TOPOLOGIES,
         MEASURES,
         ALL;
 
         String word() {
-            return name().toLowerCase(Locale.ROOT);
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
     }
 
@@ -90,8 +91,8 @@ final class ListCommand implements Callable<Integer> {
             defaultValue = "all",
             completionCandidates = Kinds.class,
             description =
-                    "symptoms, scenarios, protocols, policies, policy, placements, orchestrators, topologies, measures or"
-                            + " all. Other words search the ready-made scenarios. Default: all.")
+                    "symptoms, scenarios, protocols, policies, policy, placements, leader-policies, orchestrators,"
+                            + " topologies, measures or all. Other words search the ready-made scenarios. Default: all.")
     private String first;
 
     @Parameters(
@@ -100,7 +101,7 @@ final class ListCommand implements Callable<Integer> {
             paramLabel = "NAME",
             completionCandidates = Names.Described.class,
             description =
-                    "For policy and placements: show details of this policy only. Otherwise more words to search for.")
+                    "For policy, placements and leader-policies: show details of this policy only. Otherwise more words to search for.")
     private List<String> more = new ArrayList<>();
 
     @Option(
@@ -155,12 +156,14 @@ final class ListCommand implements Callable<Integer> {
     private void list(Screen screen, What what) {
         boolean all = what == What.ALL;
         String name = more.isEmpty() ? null : String.join(" ", more);
-        if (name == null ? what == What.POLICY : what != What.POLICY && what != What.PLACEMENTS) {
+        if (name == null
+                ? what == What.POLICY
+                : !List.of(What.POLICY, What.PLACEMENTS, What.LEADER_POLICIES).contains(what)) {
             throw new InputException(
                     name == null
                             ? "`drydock list policy` needs the name of a policy; `drydock list policies` lists"
                                     + " them"
-                            : "only `drydock list policy` and `drydock list placements` accept a name, not"
+                            : "only `drydock list policy`, `placements` and `leader-policies` accept a name, not"
                                     + " `drydock list " + what.word() + "`");
         }
         if (what == What.POLICY) {
@@ -208,6 +211,16 @@ final class ListCommand implements Callable<Integer> {
                     what,
                     "Placement policies (nodes.orchestrator.placement, drydock place --policy)",
                     scenario.protocols().placements().values().stream()
+                            .map(each -> new Item(each.name(), each.summary(), each.source())));
+        }
+        if (what == What.LEADER_POLICIES && name != null) {
+            PolicyText.describeLeaders(screen, name, scenario.protocols());
+        } else if (all || what == What.LEADER_POLICIES) {
+            section(
+                    screen,
+                    what,
+                    "Leader policies (nodes.group.shards.leaders.policy)",
+                    scenario.protocols().leaderPolicies().values().stream()
                             .map(each -> new Item(each.name(), each.summary(), each.source())));
         }
         if (all || what == What.ORCHESTRATORS) {

@@ -3,6 +3,7 @@ package dev.drydock.cli;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.balance.PolicyProvider;
+import dev.drydock.protocol.leader.LeaderPolicyProvider;
 import dev.drydock.protocol.placement.PlacementPolicyProvider;
 import dev.drydock.report.block.Listing;
 import dev.drydock.report.block.Screen;
@@ -20,15 +21,17 @@ final class PolicyText {
 
     static void describe(Screen screen, String name, Protocols protocols) {
         PolicyProvider<?> policy = protocols.policiesAndBrokers().get(name);
+        if (policy == null && protocols.leaderPolicies().containsKey(name)) {
+            describeLeaders(screen, name, protocols);
+            return;
+        }
         if (policy == null) {
             throw new InputException("unknown policy '" + name + "'"
                     + ProxyPolicies.question(name)
                             .orElse(Unknown.question(
                                     name, protocols.policiesAndBrokers().keySet(), "policies")));
         }
-        screen.add(Need.ESSENTIAL, Console.wrapped(name + ": " + policy.summary(), ""))
-                .last();
-        screen.add(Need.MAIN, Console.wrapped("Source: " + policy.source(), "")).joined();
+        heading(screen, name, policy.summary(), policy.source());
         screen.add(Need.MAIN, weights(policy)).joined();
         options(screen, "policy:", name, OptionText.of(policy));
     }
@@ -47,10 +50,23 @@ final class PolicyText {
             throw new InputException("unknown placement policy '" + name + "'"
                     + Unknown.question(name, protocols.placements().keySet(), "placements"));
         }
-        screen.add(Need.ESSENTIAL, Console.wrapped(name + ": " + policy.summary(), ""))
-                .last();
-        screen.add(Need.MAIN, Console.wrapped("Source: " + policy.source(), "")).joined();
+        heading(screen, name, policy.summary(), policy.source());
         options(screen, "placement:", name, OptionText.of(policy));
+    }
+
+    static void describeLeaders(Screen screen, String name, Protocols protocols) {
+        LeaderPolicyProvider<?> policy = protocols.leaderPolicies().get(name);
+        if (policy == null) {
+            throw new InputException("unknown leader policy '" + name + "'"
+                    + Unknown.question(name, protocols.leaderPolicies().keySet(), "leader-policies"));
+        }
+        heading(screen, name, policy.summary(), policy.source());
+        options(screen, "policy:", name, OptionText.of(policy));
+    }
+
+    private static void heading(Screen screen, String name, String summary, String source) {
+        screen.add(Need.ESSENTIAL, Console.wrapped(name + ": " + summary, "")).last();
+        screen.add(Need.MAIN, Console.wrapped("Source: " + source, "")).joined();
     }
 
     private static void options(Screen screen, String key, String name, List<OptionText> options) {

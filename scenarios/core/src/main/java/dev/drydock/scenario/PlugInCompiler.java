@@ -6,6 +6,7 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.balance.PolicyProvider;
 import dev.drydock.protocol.guest.GuestProvider;
+import dev.drydock.protocol.leader.LeaderPolicyProvider;
 import dev.drydock.protocol.placement.PlacementPolicyProvider;
 import dev.drydock.record.MeasureProvider;
 import dev.drydock.record.SectionProvider;
@@ -38,6 +39,7 @@ final class PlugInCompiler {
             GuestProvider.class,
             PolicyProvider.class,
             PlacementPolicyProvider.class,
+            LeaderPolicyProvider.class,
             OrchestratorProvider.class,
             PartProvider.class,
             MeasureProvider.class,

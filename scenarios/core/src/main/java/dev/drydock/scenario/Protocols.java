@@ -5,6 +5,7 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.balance.PolicyProvider;
 import dev.drydock.protocol.guest.GuestProvider;
+import dev.drydock.protocol.leader.LeaderPolicyProvider;
 import dev.drydock.protocol.placement.PlacementPolicyProvider;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureCatalogue;
@@ -17,6 +18,7 @@ import dev.drydock.scenario.example.TwoPhaseCommitProvider;
 import dev.drydock.scenario.library.GrpcProvider;
 import dev.drydock.scenario.program.ProgramProvider;
 import dev.drydock.scenario.program.ProgramStarter;
+import dev.drydock.sim.operator.LeaderPolicySpec;
 import dev.drydock.sim.orchestration.OrchestratorProvider;
 import dev.drydock.sim.service.Brokers;
 import dev.drydock.trial.PartProvider;
@@ -34,7 +36,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The protocols, balancing and placement policies, orchestrators, parts, measures and sections available to scenario files by name.
+ * The protocols, balancing, placement and leader policies, orchestrators, parts, measures and sections available to scenario files by name.
  *
  * @param byName every provider of a protocol
  * @param policies every provider of a balancing policy, by its name
@@ -208,6 +210,10 @@ public record Protocols(
         for (PlacementPolicyProvider<?> provider : ServiceLoader.load(PlacementPolicyProvider.class, loader)) {
             names.add(placements, "placement policy", provider.name(), provider, provider.getClass());
         }
+        SortedMap<String, LeaderPolicyProvider<?>> leaders = onlyDefaultLeaderPolicy();
+        for (LeaderPolicyProvider<?> provider : ServiceLoader.load(LeaderPolicyProvider.class, loader)) {
+            names.add(leaders, "leader policy", provider.name(), provider, provider.getClass());
+        }
         SortedMap<String, OrchestratorProvider<?>> orchestrators = new TreeMap<>();
         for (OrchestratorProvider<?> provider : ServiceLoader.load(OrchestratorProvider.class, loader)) {
             names.add(orchestrators, "orchestrator", provider.name(), provider, provider.getClass());
@@ -231,7 +237,7 @@ public record Protocols(
         return new Protocols(
                 Collections.unmodifiableSortedMap(byName),
                 Collections.unmodifiableSortedMap(policies),
-                Collections.unmodifiableSortedMap(placements),
+                new PlacementProviders(placements, leaders),
                 Collections.unmodifiableSortedMap(orchestrators),
                 Collections.unmodifiableSortedMap(parts),
                 List.copyOf(measures),
@@ -268,10 +274,22 @@ public record Protocols(
         return all;
     }
 
+    /** Returns every provider of a leader policy, by its name. */
+    public SortedMap<String, LeaderPolicyProvider<?>> leaderPolicies() {
+        return placements instanceof PlacementProviders loaded ? loaded.ofLeaders : onlyDefaultLeaderPolicy();
+    }
+
+    private static SortedMap<String, LeaderPolicyProvider<?>> onlyDefaultLeaderPolicy() {
+        SortedMap<String, LeaderPolicyProvider<?>> providers = new TreeMap<>();
+        providers.put(LeaderPolicySpec.NONE.name(), LeaderPolicySpec.NONE.provider());
+        return providers;
+    }
+
     private int size() {
         return byName.size()
                 + policies.size()
                 + placements.size()
+                + leaderPolicies().size()
                 + orchestrators.size()
                 + parts.size()
                 + measureProviders.size()

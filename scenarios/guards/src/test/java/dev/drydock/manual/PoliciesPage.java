@@ -32,6 +32,7 @@ final class PoliciesPage {
     private static final Kind PROTOCOLS = new Kind("Protocols", "Protocol", "");
     private static final Kind POLICIES = new Kind("Balancing policies", "Policy", "policy");
     private static final Kind PLACEMENTS = new Kind("Placement policies", "Placement", "placement policy");
+    private static final Kind LEADERS = new Kind("Leader policies", "Leader policy", "leader policy");
     private static final Kind ORCHESTRATORS = new Kind("Orchestrators", "Orchestrator", "orchestrator");
 
     /** Where the papers of a protocol are cited, unless it has a page with its name. */
@@ -61,7 +62,7 @@ final class PoliciesPage {
                 return Optional.of(Markdown.link("map", FILE, PROTOCOLS.headingOf(name)));
             }
         }
-        return Stream.of(POLICIES, PLACEMENTS, ORCHESTRATORS)
+        return Stream.of(POLICIES, PLACEMENTS, LEADERS, ORCHESTRATORS)
                 .filter(kind -> value.reference().equals(Optional.of(kind.definition())))
                 .map(kind -> Markdown.link(kind.definition(), FILE, kind.heading()))
                 .findFirst();
@@ -69,7 +70,7 @@ final class PoliciesPage {
 
     String page() {
         page.paragraph("""
-                This page lists the protocols, balancing policies, placement policies and orchestrators that a scenario can
+                This page lists the protocols, the balancing, placement and leader policies, and the orchestrators that a scenario can
                 choose, with their options and sources. `drydock list` prints their names and, with `--plugin`, your own. All
                 other keys are in [Keys of scenario files](reference-keys.md).""");
         protocols();
@@ -78,6 +79,10 @@ final class PoliciesPage {
                 Write `nodes.orchestrator: { placement: best-fit }`, or with options `{ placement: { best-fit: { by: cpu } } }`.
                 [Containers](placement.md#placement-policies) shows how to compare them.""");
         protocols.placements().forEach((name, each) -> entry(PLACEMENTS, name, each.summary(), each.source(), ""));
+        begin(LEADERS, protocols.leaderPolicies().keySet(), """
+                Write `nodes.group.shards.leaders.policy: by-load`, or with options `{ by-load: { tolerance: 20% } }`.
+                [Whole systems](systems.md#balancing-leaders) shows how to compare them.""");
+        protocols.leaderPolicies().forEach((name, each) -> entry(LEADERS, name, each.summary(), each.source(), ""));
         begin(ORCHESTRATORS, protocols.orchestrators().keySet(), """
                 Write `nodes.orchestrator: swarm`, or with options `{ swarm: { managers: group } }`. To use only a placement
                 policy instead of an orchestrator, write the key `placement`. [Docker, Swarm and

@@ -64,10 +64,10 @@ public abstract class Names implements Iterable<String> {
         }
     }
 
-    /** Balancing policies. */
+    /** Policies that balance requests or leaders. */
     public static final class Policies extends Names {
         Policies() {
-            super(() -> Protocols.builtIn().policiesAndBrokers().keySet());
+            super(Names::policies);
         }
     }
 
@@ -90,9 +90,7 @@ public abstract class Names implements Iterable<String> {
     /** Policies with a details page in {@code drydock list}. */
     public static final class Described extends Names {
         Described() {
-            super(() -> union(
-                    Protocols.builtIn().policiesAndBrokers().keySet(),
-                    Protocols.builtIn().placements().keySet()));
+            super(() -> union(policies(), Protocols.builtIn().placements().keySet()));
         }
     }
 
@@ -129,6 +127,11 @@ public abstract class Names implements Iterable<String> {
         OnlyFiles() {
             super(() -> List.of());
         }
+    }
+
+    private static Collection<String> policies() {
+        Protocols all = Protocols.builtIn();
+        return union(all.policiesAndBrokers().keySet(), all.leaderPolicies().keySet());
     }
 
     private static Collection<String> union(Collection<String> some, Collection<String> others) {

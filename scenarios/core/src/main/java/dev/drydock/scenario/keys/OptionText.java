@@ -1,6 +1,7 @@
 package dev.drydock.scenario.keys;
 
 import dev.drydock.protocol.balance.PolicyProvider;
+import dev.drydock.protocol.leader.LeaderPolicyProvider;
 import dev.drydock.protocol.placement.PlacementPolicyProvider;
 import dev.drydock.scenario.library.GrpcProvider;
 import java.util.List;
@@ -19,6 +20,11 @@ public record OptionText(String name, String value, String about) {
                     .map(key -> new OptionText(key.name(), key.example(), key.about()))
                     .toList();
         }
+        return OptionKeys.texts(provider.defaults());
+    }
+
+    /** Returns the options of a leader policy, in their order. */
+    public static List<OptionText> of(LeaderPolicyProvider<?> provider) {
         return OptionKeys.texts(provider.defaults());
     }
 

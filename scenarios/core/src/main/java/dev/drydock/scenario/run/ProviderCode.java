@@ -108,6 +108,7 @@ public final class ProviderCode {
                         protocols.byName(),
                         protocols.policies(),
                         protocols.placements(),
+                        protocols.leaderPolicies(),
                         protocols.orchestrators(),
                         protocols.parts(),
                         programs,

@@ -58,6 +58,7 @@ public final class RecordList {
         all.withExamples().values().forEach(each -> list.visit(each.defaults().getClass()));
         all.policies().values().forEach(each -> list.visit(each.defaults().getClass()));
         all.placements().values().forEach(each -> list.visit(each.defaults().getClass()));
+        all.leaderPolicies().values().forEach(each -> list.visit(each.defaults().getClass()));
         all.orchestrators().values().forEach(each -> list.visit(each.defaults().getClass()));
         String about = About.class.descriptorString();
         ClassPath.visit(jars, (name, file) -> {

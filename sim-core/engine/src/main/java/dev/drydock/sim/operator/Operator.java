@@ -5,6 +5,7 @@ import dev.drydock.engine.World;
 import dev.drydock.engine.client.Client;
 import dev.drydock.protocol.Administration;
 import dev.drydock.protocol.ClientRequest;
+import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.RequestId;
 import dev.drydock.protocol.Result;
 import dev.drydock.protocol.text.TimeText;
@@ -15,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +37,10 @@ public abstract class Operator extends Client {
     private final OperatorObserver observer;
     private final Deque<AdminRequest> waiting = new ArrayDeque<>();
     private AdminRequest current;
+
+    /** What follows the success of the current request if that is a {@linkplain #transfer balancer's}; otherwise null. */
+    private Runnable transferred;
+
     private ClientRequest request;
     private long sequence;
     private long asked;
@@ -95,7 +101,7 @@ public abstract class Operator extends Client {
     public final List<String> missing() {
         List<String> all = new ArrayList<>(agenda.tooLate());
         all.addAll(missing);
-        Stream.concat(Stream.ofNullable(current), waiting.stream())
+        Stream.concat(Stream.ofNullable(transferred == null ? current : null), waiting.stream())
                 .filter(each -> !each.stubborn())
                 .forEach(each -> all.add(each.text() + " was not answered when the trial ended"));
         return all;
@@ -106,15 +112,37 @@ public abstract class Operator extends Client {
         return lastNanos;
     }
 
+    /**
+     * Starts a transfer for a balancer of leaders. It is routine and not a task of the scenario, so it is not reported to the observer, is
+     * never {@linkplain #missing missing}, and leaves {@link #lastNanos} as it is.
+     *
+     * @param done runs if the group confirms the transfer
+     * @return false, and does nothing, if the operator is busy
+     */
+    public final boolean transfer(NodeId to, long giveUpNanos, Runnable done) {
+        if (current != null) {
+            return false;
+        }
+        transferred = done;
+        take(new AdminRequest(new Administration.TransferLeadership(Optional.of(to)), giveUpNanos, false));
+        // The target has just reported and knows its leader, whereas the last node that was asked may be down.
+        ask(to.number() - 1);
+        return true;
+    }
+
+    private void take(AdminRequest next) {
+        current = next;
+        request = new ClientRequest(new RequestId(SESSION, ++sequence), next.command());
+        asked = world().now();
+        refusal = "";
+    }
+
     private void askNext() {
         if (current != null || waiting.isEmpty()) {
             return;
         }
-        current = waiting.remove();
-        request = new ClientRequest(new RequestId(SESSION, ++sequence), current.command());
-        asked = world().now();
+        take(waiting.remove());
         lastNanos = asked;
-        refusal = "";
         if (current.changesMembers()) {
             membership.changing(current::applied);
         }
@@ -177,6 +205,17 @@ public abstract class Operator extends Client {
 
     private void end(Kind how, String why) {
         end();
+        if (transferred == null) {
+            endTask(how, why);
+        } else if (how == Kind.DONE) {
+            transferred.run();
+        }
+        transferred = null;
+        current = null;
+        askNext();
+    }
+
+    private void endTask(Kind how, String why) {
         if (current.changesMembers() && how == Kind.DONE) {
             membership.changed();
             if (current.command() instanceof Administration.RemoveMember remove) {
@@ -192,7 +231,5 @@ public abstract class Operator extends Client {
             missing.add(current.text() + " at " + TimeText.seconds(asked)
                     + (unknown ? " was not confirmed: " : " did not come about: ") + why);
         }
-        current = null;
-        askNext();
     }
 }

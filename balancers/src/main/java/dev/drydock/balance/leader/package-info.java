@@ -1,0 +1,2 @@
+/** Policies that balance the leaders of shards among machines. */
+package dev.drydock.balance.leader;
