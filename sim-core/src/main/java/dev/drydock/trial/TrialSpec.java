@@ -6,6 +6,7 @@ import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.cluster.GroupSpec;
 import dev.drydock.sim.measure.MeasureSpec;
 import dev.drydock.sim.orchestration.OrchestratorFactory;
+import dev.drydock.sim.service.spec.GroupCallers;
 import dev.drydock.sim.service.spec.ServicesSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,9 @@ public record TrialSpec(
         services = services.isPresent() ? Optional.of(ContainerBindings.on(deployment, services.get())) : services;
         if (cluster.isPresent()) {
             ContainerBindings.require(deployment, cluster.get().group());
+        }
+        if (services.filter(ServicesSpec::callsGroup).isPresent()) {
+            cluster = Optional.of(GroupCallers.join(services.get(), cluster));
         }
         boolean discovers = services.map(ServicesSpec::registered)
                 .filter(all -> !all.isEmpty())

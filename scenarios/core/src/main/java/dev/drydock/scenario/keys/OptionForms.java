@@ -3,10 +3,12 @@ package dev.drydock.scenario.keys;
 import static dev.drydock.scenario.form.ChoiceForm.Alternative.WORD;
 import static dev.drydock.scenario.form.DeferredForm.deferred;
 
+import dev.drydock.balance.caller.CallerOptions;
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.Bounds;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.TimeRange;
+import dev.drydock.protocol.balance.CallerFactory;
 import dev.drydock.protocol.placement.Taint;
 import dev.drydock.scenario.ContainerValues;
 import dev.drydock.scenario.ContainerValues.PodManagement;
@@ -76,6 +78,7 @@ final class OptionForms {
             own(ArrivalSpec.Trace.class, TraceForm::new),
             own(Noise.Speeds.class, MeasuredSpeedsForm::new),
             own(ProgramCommand.class, ProgramCommandForm::new),
+            own(CallerFactory.class, () -> OptionKeys.of(CallerOptions.class)),
             own(NodeId.class, () -> NameForms.NODE),
             own(NodeSelector.class, () -> NameForms.SELECTOR),
             own(Place.class, () -> NameForms.PLACE),

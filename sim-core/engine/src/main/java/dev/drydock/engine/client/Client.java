@@ -117,17 +117,28 @@ public abstract class Client {
     /** Handles a time-out of an attempt, or the end of a pause. */
     private void wake() {
         if (awaiting) {
-            awaiting = false;
-            exposed = true;
-            setBack(Setback.TIMED_OUT);
-            silent(target);
-            target = after(target);
+            timeOut();
         }
         if (left() > 0 && mayResend()) {
             attempt(target);
         } else {
             giveUp();
         }
+    }
+
+    /** Ends the attempt under way, whose node has not answered in time. */
+    protected final void timeOut() {
+        awaiting = false;
+        exposed = true;
+        setBack(Setback.TIMED_OUT);
+        silent(target);
+        target = after(target);
+    }
+
+    /** Gives up the request before its time. An attempt that is under way may still take effect. */
+    protected final void abandon() {
+        exposed |= awaiting;
+        giveUp();
     }
 
     private boolean mayResend() {

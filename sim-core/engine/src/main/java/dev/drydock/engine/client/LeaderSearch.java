@@ -68,6 +68,21 @@ public final class LeaderSearch {
         return leader == NOBODY ? nearest(client) : leader;
     }
 
+    /**
+     * Returns the first node for a client that may have no time for a second: the leader if one is known and wanted, else
+     * the nearest that is not avoided, else the one whose silence is longest ago.
+     */
+    int firstThatAnswers(long client, boolean near, long now) {
+        if (!near && leader != NOBODY) {
+            return leader;
+        }
+        int best = answering(client, now);
+        for (int member : group.members()) {
+            best = avoidedUntil[best] > Math.max(now, avoidedUntil[member]) ? member : best;
+        }
+        return best;
+    }
+
     /** Returns true if clients believe some node to be the leader. */
     public boolean knowsLeader() {
         return leader != NOBODY;

@@ -94,6 +94,11 @@ public abstract class StoreClient extends Client {
         return search.first(number, near || !(resends() || search.knowsLeader()), world().now());
     }
 
+    /** Returns the first node for an operation that may be abandoned before it gets to try another. */
+    protected final int firstThatAnswers() {
+        return search.firstThatAnswers(number, near, world().now());
+    }
+
     @Override
     protected final long left() {
         return giveUpAt - world().now();

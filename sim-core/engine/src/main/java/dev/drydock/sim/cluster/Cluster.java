@@ -212,8 +212,7 @@ final class Cluster<S, M extends Message> {
             return new Endpoints(places, List.of(), Optional.empty(), operator, registrySites);
         }
         var clients = spec.workload().get().clients();
-        List<Place> sites = clients.places().isEmpty() ? places : clients.places();
-        return new Endpoints(places, sites, clients.oneWay(), operator, registrySites);
+        return new Endpoints(places, spec.clientSites(), clients.oneWay(), operator, registrySites);
     }
 
     private <O extends Record> void addNodes(
@@ -290,7 +289,13 @@ final class Cluster<S, M extends Message> {
         if (spec.group().protocol().whyNotRepeatable().isPresent()) {
             diagnosis.lacksControl();
         }
-        Clients all = new Clients(around, resolved, spec.measure().window(), recorder, diagnosis);
+        Clients all = new Clients(
+                around,
+                resolved,
+                spec.measure().window(),
+                recorder,
+                diagnosis,
+                spec.callers().size());
         if (workload.keys() instanceof KeySpec.Conflicts conflicts && conflicts.share() == 0) {
             condition.rules().sharesNoKeys();
         }

@@ -31,6 +31,7 @@ import dev.drydock.sim.node.SimNode;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.trace.Tracing;
 import dev.drydock.sim.workload.ArrivalSpec;
+import dev.drydock.sim.workload.GroupEntry;
 import dev.drydock.sim.workload.Saturation;
 import java.util.ArrayList;
 import java.util.List;
@@ -158,6 +159,11 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
     /** Returns what judges the answers while they come; empty without clients, and for lin-kv. */
     public Optional<WorkloadCheck> workloadCheck() {
         return cluster.clients == null ? Optional.empty() : cluster.clients.check();
+    }
+
+    /** Returns where services start their operations; null without clients. */
+    public GroupEntry entry() {
+        return cluster.clients;
     }
 
     /** Returns the network between them. */

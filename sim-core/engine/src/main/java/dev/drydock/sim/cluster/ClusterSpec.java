@@ -17,6 +17,7 @@ import dev.drydock.sim.workload.ListedRequest;
 import dev.drydock.sim.workload.WorkloadSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The complete specification of a trial, except its seed. Immutable, so that trials in several threads can share it.
@@ -25,6 +26,8 @@ import java.util.Optional;
  * @param faults in the order in which faults of the same instant happen
  * @param operator the operator's tasks, in the order in which tasks of the same instant are due; empty without an
  *     operator
+ * @param callers the places of the servers that call the group; if there are any, there is a workload too, whose
+ *     settings their clients use
  */
 public record ClusterSpec(
         GroupSpec group,
@@ -35,7 +38,8 @@ public record ClusterSpec(
         Optional<WorkloadSpec> workload,
         List<FaultSpec> faults,
         List<OperatorSpec> operator,
-        MeasureSpec measure) {
+        MeasureSpec measure,
+        List<Place> callers) {
 
     /**
      * Checks what depends on several parts: that places exist, and that links and faults name existing nodes.
@@ -43,6 +47,7 @@ public record ClusterSpec(
      * @throws IllegalArgumentException with a sentence for the user
      */
     public ClusterSpec {
+        callers = List.copyOf(callers);
         faults = List.copyOf(faults);
         operator = List.copyOf(operator);
         group.places().forEach(network.topology()::requirePlace);
@@ -70,6 +75,20 @@ public record ClusterSpec(
         }
         operator.forEach(task -> requireNodes(task, group));
         requireAdministrable(group, operator);
+    }
+
+    /** Creates a cluster that no service calls. */
+    public ClusterSpec(
+            GroupSpec group,
+            NetworkSpec network,
+            DiskSpec disk,
+            CpuSpec cpu,
+            ClockSpec clock,
+            Optional<WorkloadSpec> workload,
+            List<FaultSpec> faults,
+            List<OperatorSpec> operator,
+            MeasureSpec measure) {
+        this(group, network, disk, cpu, clock, workload, faults, operator, measure, List.of());
     }
 
     /** Creates a cluster without an operator. */
@@ -101,27 +120,34 @@ public record ClusterSpec(
 
     /** Returns the same cluster with these clients. */
     public ClusterSpec with(WorkloadSpec clients) {
-        return new ClusterSpec(group, network, disk, cpu, clock, Optional.of(clients), faults, operator, measure);
+        return new ClusterSpec(
+                group, network, disk, cpu, clock, Optional.of(clients), faults, operator, measure, callers);
     }
 
     /** Returns the same cluster with this disk in every node. */
     public ClusterSpec with(DiskSpec disks) {
-        return new ClusterSpec(group, network, disks, cpu, clock, workload, faults, operator, measure);
+        return new ClusterSpec(group, network, disks, cpu, clock, workload, faults, operator, measure, callers);
     }
 
     /** Returns the same cluster with these faults. */
     public ClusterSpec with(List<FaultSpec> plan) {
-        return new ClusterSpec(group, network, disk, cpu, clock, workload, plan, operator, measure);
+        return new ClusterSpec(group, network, disk, cpu, clock, workload, plan, operator, measure, callers);
     }
 
     /** Returns the same cluster with this group. */
     public ClusterSpec with(GroupSpec others) {
-        return new ClusterSpec(others, network, disk, cpu, clock, workload, faults, operator, measure);
+        return new ClusterSpec(others, network, disk, cpu, clock, workload, faults, operator, measure, callers);
     }
 
     /** Returns the same cluster with these tasks of an operator. */
     public ClusterSpec withOperator(List<OperatorSpec> tasks) {
-        return new ClusterSpec(group, network, disk, cpu, clock, workload, faults, tasks, measure);
+        return new ClusterSpec(group, network, disk, cpu, clock, workload, faults, tasks, measure, callers);
+    }
+
+    /** Returns the same cluster, called by servers at these places. */
+    public ClusterSpec calledFrom(List<Place> places) {
+        Optional<WorkloadSpec> clients = workload.or(() -> Optional.of(WorkloadSpec.ONLY_CALLS));
+        return new ClusterSpec(group, network, disk, cpu, clock, clients, faults, operator, measure, places);
     }
 
     /** Returns the smallest number of members that the operator's tasks can leave, whichever of them succeed. */
@@ -231,10 +257,23 @@ public record ClusterSpec(
         if (workload.isEmpty()) {
             return List.of();
         }
-        List<Place> own = workload.get().clients().places();
-        List<Place> sites = own.isEmpty() ? group.places() : own;
+        List<Place> sites = clientSites();
         return sites.stream().allMatch(sites.getFirst()::equals)
                 ? List.of()
                 : sites.stream().map(Place::toString).toList();
+    }
+
+    /** Returns the places of clients that have none of their own. */
+    public List<Place> usualSites() {
+        return workload.map(load -> load.clients().places())
+                .filter(own -> !own.isEmpty())
+                .orElse(group.places());
+    }
+
+    /** Returns the sites of all clients: those of the workload, and then the {@link #callers}. */
+    public List<Place> clientSites() {
+        boolean direct =
+                workload.filter(load -> callers.isEmpty() || load.hasArrivals()).isPresent();
+        return direct ? Stream.concat(usualSites().stream(), callers.stream()).toList() : callers;
     }
 }

@@ -13,13 +13,15 @@ import dev.drydock.protocol.workload.WorkloadResult;
 import dev.drydock.record.Action;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
+import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.workload.WorkloadOperation;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 
 /** A simulated client process; its session has its number. */
-final class ClientProcess extends StoreClient {
+final class ClientProcess extends StoreClient implements GroupEntry.Started {
     /** The source of its operations. */
     final OperationSource source;
 
@@ -56,6 +58,12 @@ final class ClientProcess extends StoreClient {
     private final Supplier<String> delay = this::delay;
     private ClientRequest request;
 
+    /** Waits for the operation, or did for the last one; null for a process of the workload. */
+    private GroupEntry.Listener caller;
+
+    /** True if the last attempt has timed out. */
+    private boolean timedOut;
+
     private long began;
     private int attempts;
 
@@ -76,6 +84,43 @@ final class ClientProcess extends StoreClient {
         source.draw(this);
         position = at;
         start(command(action));
+    }
+
+    /** Starts the operation of a call, which will be at this position in the history. */
+    void begin(long at, OperationKind kind, int picked, GroupEntry.Listener listener) {
+        operations++;
+        caller = listener;
+        source.give(this, kind, picked);
+        position = at;
+        start(command(action));
+    }
+
+    /** Returns true if it runs in a server that calls the group. */
+    boolean isCalled() {
+        return caller != null;
+    }
+
+    @Override
+    public void expire() {
+        long now = world().now();
+        if (isAwaiting() && 2 * (now - trace.sentAt()) >= now - began) {
+            timeOut();
+        } else if (isAwaiting()) {
+            // The node has had too little of the time to count as silent.
+            setBack(Setback.TIMED_OUT);
+        }
+        abandon();
+    }
+
+    @Override
+    public void drop() {
+        trace.dropped(world().now());
+        abandon();
+    }
+
+    @Override
+    public void split(ObjLongConsumer<OperationCause> into) {
+        trace.split(isAwaiting(), world().now(), into);
     }
 
     /** Starts a listed operation, which will be at this position in the history. */
@@ -127,6 +172,9 @@ final class ClientProcess extends StoreClient {
 
     @Override
     protected int first() {
+        if (isCalled()) {
+            return stays() ? super.first() : firstThatAnswers();
+        }
         return clients.listed != null && afterFinalRead == null ? seat : super.first();
     }
 
@@ -146,6 +194,7 @@ final class ClientProcess extends StoreClient {
         attempts++;
         sends++;
         connected = false;
+        timedOut = false;
         trace.send(node, world().now());
         if (clients.diagnosis.hadSilence
                 && attempts == 1
@@ -190,6 +239,7 @@ final class ClientProcess extends StoreClient {
 
     @Override
     protected void setBack(Setback setback) {
+        timedOut = setback == Setback.TIMED_OUT;
         trace.setBack(setback, world().now());
     }
 
@@ -218,7 +268,7 @@ final class ClientProcess extends StoreClient {
         if (outcome == Outcome.OK) {
             written(seen).ifPresent(value -> source.learn(key, value));
         }
-        over(operation(seen, world().now(), outcome));
+        over(operation(seen, world().now(), outcome), GroupEntry.End.ANSWERED);
         clients.next(this);
     }
 
@@ -252,7 +302,7 @@ final class ClientProcess extends StoreClient {
                 return;
             }
         }
-        over(operation);
+        over(operation, timedOut || left() <= 0 ? GroupEntry.End.TIMED_OUT : GroupEntry.End.FAILED);
         if (outcome == Outcome.OK || (outcome == Outcome.FAIL && clients.keyless != null)) {
             clients.next(this);
         } else {
@@ -260,10 +310,13 @@ final class ClientProcess extends StoreClient {
         }
     }
 
-    private void over(Operation operation) {
+    private void over(Operation operation, GroupEntry.End end) {
         action = null;
         trace.ended(operation, world().now());
         clients.ended(position, operation, attempts, delay);
+        if (isCalled()) {
+            caller.ended(end);
+        }
         trace.release();
     }
 

@@ -13,6 +13,8 @@ import dev.drydock.protocol.workload.WorkloadCommand;
 import dev.drydock.record.Operation;
 import dev.drydock.record.TraceEvent.What;
 import dev.drydock.record.WrittenValue;
+import dev.drydock.record.cause.Term;
+import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.Window;
 import dev.drydock.record.workload.WorkloadCheck;
@@ -27,12 +29,12 @@ import dev.drydock.sim.node.Surroundings;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.trace.Tracing;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.IntFunction;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 
@@ -42,7 +44,7 @@ import java.util.function.Supplier;
  * without an answer from the state machine is retired, because the state of its session is unknown. In the kinds other
  * than lin-kv, only an unknown outcome retires it.
  */
-public final class Clients extends Entity implements Network.Receiver, RequestObserver {
+public final class Clients extends Entity implements Network.Receiver, RequestObserver, GroupEntry {
     /** Identifies a request that sets a node up, and that belongs to no operation: their sequence numbers are never 0. */
     public static final RequestId SET_UP = new RequestId(0, 0);
 
@@ -85,9 +87,10 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
     private final InstantLoop loop;
 
     private final OperationSource shared;
-    private final List<ClientProcess> processes = new ArrayList<>();
+    private final ClientTable processes;
+    private final IntFunction<ClientProcess> ofCaller;
     private final IdleClients<ClientProcess> idle;
-    private final OperationLog log = new OperationLog(processes);
+    private final OperationLog log;
     private final BitSet answering = new BitSet();
     private int outstanding;
 
@@ -109,13 +112,21 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
      * Creates clients that have not started.
      *
      * @param window at its end they stop starting operations
+     * @param callerSites how many of the network's sites, the last ones, are those of calling servers
      */
     public Clients(
-            Surroundings around, WorkloadSpec spec, Window window, OperationObserver observer, Diagnosis diagnosis) {
+            Surroundings around,
+            WorkloadSpec spec,
+            Window window,
+            OperationObserver observer,
+            Diagnosis diagnosis,
+            int callerSites) {
         super(around.simulation());
         this.simulation = around.simulation().main();
         this.network = around.network();
         this.spec = spec;
+        this.processes = new ClientTable(network.sites(), callerSites);
+        this.log = new OperationLog(processes.all);
         this.search = new LeaderSearch(
                 new Neighbours(network, around.membership()), around.nodes().size(), spec.giveUpNanos());
         this.nearReads = spec.clients().reads().filter(Contact.NEAREST::equals).isPresent();
@@ -142,8 +153,12 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
                 && starts instanceof ArrivalSpec.Closed few
                 && few.clients() < around.nodes().size();
         this.shared = source(Streams.OF_ALL);
-        int round = search.round() * (stay ? around.nodes().size() : 1);
-        this.idle = new IdleClients<>(round, () -> newProcess(shared, processes.size()));
+        this.ofCaller = number -> new ClientProcess(this, number, shared, number);
+        int round = search.round()
+                / network.sites()
+                * processes.ownSites
+                * (stay ? around.nodes().size() : 1);
+        this.idle = new IdleClients<>(round, () -> newProcess(shared, processes.own()));
         boolean closed = starts instanceof ArrivalSpec.Closed;
         this.arrivals = closed ? null : Arrivals.of(starts, simulation.stream(Streams.ARRIVALS));
         this.think = starts instanceof ArrivalSpec.Closed each ? each.think().orElse(null) : null;
@@ -162,7 +177,7 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
         sessions = all;
         resets = closing;
         if (closing != null) {
-            closing.serve(processes);
+            closing.serve(processes.all);
         }
     }
 
@@ -265,8 +280,8 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
         } else if (kind == TURNED_AWAY) {
             receive((int) argument, payload);
         } else if (simulation.now() < until) {
-            loop.starts((int) argument, simulation.now());
-            begin(processes.get((int) argument));
+            loop.starts(processes.rank(processes.get(argument)), simulation.now());
+            begin(processes.get(argument));
         }
     }
 
@@ -274,12 +289,12 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
     public void receive(int from, Object message) {
         ClientReply answer = (ClientReply) message;
         if (answer.request().sequence() != SET_UP.sequence()) {
-            if (answer.request().session() >= processes.size()) {
+            if (processes.get(answer.request().session()) == null) {
                 throw new GuestFailure(
                         "n" + (from + 1) + " answered c" + answer.request().session()
                                 + ", but there is no such client; an answer must go to the source of its request");
             }
-            processes.get((int) answer.request().session()).hear(from, answer.request(), answer.reply());
+            processes.get(answer.request().session()).hear(from, answer.request(), answer.reply());
         }
     }
 
@@ -289,7 +304,7 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
         RequestId request = answer ? ((ClientReply) message).request() : ((ClientRequest) message).id();
         OperationTrace trace = traceOf(request);
         if (trace != null) {
-            processes.get((int) request.session()).lostMessage = true;
+            processes.get(request.session()).lostMessage = true;
             trace.lose(answer, network.site(request.session()));
         }
     }
@@ -332,8 +347,7 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
 
     /** Returns null for a request of the operator or a registry, for {@link #SET_UP}, and for one whose operation has ended. */
     private OperationTrace traceOf(RequestId request) {
-        boolean ofClient = request.session() >= 0 && request.session() < processes.size() && request.sequence() != 0;
-        ClientProcess process = ofClient ? processes.get((int) request.session()) : null;
+        ClientProcess process = request.sequence() != 0 ? processes.get(request.session()) : null;
         return process != null && process.isAt(request) ? process.trace : null;
     }
 
@@ -373,6 +387,23 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
             keyless.check.begun(process.number(), simulation.now(), command);
             process.begin(command);
         }
+        ask(process);
+    }
+
+    @Override
+    public Started start(int site, OperationKind kind, int key, Listener listener) {
+        ClientProcess process = processes.borrow(site, ofCaller);
+        process.begin(log.begin(), kind, key, listener);
+        ask(process);
+        return process;
+    }
+
+    @Override
+    public Term term(OperationCause cause) {
+        return diagnosis.causes.term(cause);
+    }
+
+    private void ask(ClientProcess process) {
         begun++;
         outstanding++;
         simulation.progressed();
@@ -416,18 +447,20 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
 
     /** Called when a process has an answer and can continue. */
     void next(ClientProcess process) {
-        if (arrivals == null) {
+        if (process.isCalled()) {
+            processes.release(process);
+        } else if (arrivals == null) {
             think(process);
         } else if (listed != null) {
             listed.release(process);
         } else {
-            idle.add(process.number(), process);
+            idle.add(processes.rank(process), process);
         }
     }
 
     /** Called when a process had no answer: in a closed loop another one takes its place. */
     void retired(ClientProcess process) {
-        if (arrivals == null) {
+        if (arrivals == null && !process.isCalled()) {
             think(newProcess(process.source, process.seat()));
         }
     }
@@ -438,9 +471,7 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
     }
 
     private ClientProcess newProcess(OperationSource source, int seat) {
-        ClientProcess process = new ClientProcess(this, processes.size(), source, seat);
-        processes.add(process);
-        return process;
+        return processes.add(new ClientProcess(this, processes.nextNumber(), source, seat));
     }
 
     private String nextValue(ClientProcess process) {

@@ -15,7 +15,7 @@ final class OperationDraws {
     private int key;
     private OperationKind kind;
 
-    private OperationDraws(OperationMix mix, KeyPicker keys, RandomStream kinds, RandomStream choices) {
+    OperationDraws(OperationMix mix, KeyPicker keys, RandomStream kinds, RandomStream choices) {
         this.mix = mix;
         this.keys = keys;
         this.kinds = kinds;

@@ -23,10 +23,15 @@ final class OperationSource {
     /** Draws the next operation of a process. */
     void draw(ClientProcess process) {
         draws.next();
-        int key = KeyPicker.resolve(draws.key(), process.number());
+        give(process, draws.kind(), draws.key());
+    }
+
+    /** Sets the next operation of a process. */
+    void give(ClientProcess process, OperationKind kind, int picked) {
+        int key = KeyPicker.resolve(picked, process.number());
         String name = keys.name(key);
         process.key = key;
-        process.action = switch (draws.kind()) {
+        process.action = switch (kind) {
             case READ -> new Action.Read(name, Optional.empty());
             case WRITE -> new Action.Write(name, uniqueValue.apply(process));
             case CAS -> {

@@ -9,6 +9,7 @@ import dev.drydock.record.course.GroupCondition;
 import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.Setbacks;
 import dev.drydock.sim.node.NodeWaits;
+import java.util.function.ObjLongConsumer;
 
 /** Follows the operations of one client process, one after the other, to find out what holds them up. */
 final class OperationTrace {
@@ -188,6 +189,31 @@ final class OperationTrace {
         condition.rules().quote(OperationCause.UNKNOWN_OUTCOME, reason);
         earlier = null;
         setbacks().turnedAway(OperationCause.UNKNOWN_OUTCOME, trouble, now);
+    }
+
+    /** Returns when the current attempt was sent. */
+    long sentAt() {
+        return current.sent;
+    }
+
+    /** Handles the crash or isolation of the client, which ends the operation. */
+    void dropped(long now) {
+        earlier = null;
+        setbacks().turnedAway(OperationCause.CLIENT_GONE, null, now);
+    }
+
+    /** Reports the time so far by cause. That of an attempt under way belongs to what a timeout would name now. */
+    void split(boolean awaiting, long now, ObjLongConsumer<OperationCause> into) {
+        OperationCause open = null;
+        if (awaiting) {
+            open = lost != null ? lost : condition.silence(current.node, current.sent, now);
+            open = open == null ? diagnosis.ofSilence(current, now) : open;
+        }
+        boolean untouched = setbacks == null;
+        account(now).report(open, now, into);
+        if (untouched) {
+            release();
+        }
     }
 
     void answeredBy(int node) {

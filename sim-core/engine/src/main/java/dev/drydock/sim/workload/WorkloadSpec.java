@@ -106,6 +106,16 @@ public record WorkloadSpec(
     public static final int WRITES_PER_KEY = 16;
     public static final int TRANSACTION_LENGTH = 4;
 
+    /** The defaults, without any arrivals: for a group whose only clients are the servers that call it. */
+    public static final WorkloadSpec ONLY_CALLS = new WorkloadSpec(
+            ClientSpec.EVERYWHERE,
+            new ArrivalSpec.Trace(List.of()),
+            new OperationMix(0.5, 0.45, 0.05),
+            new KeySpec.Zipf(1000, 0.99),
+            8,
+            2_000_000_000L,
+            10_000_000_000L);
+
     public WorkloadSpec {
         Bounds.check(
                 WorkloadSpec.class,
@@ -167,6 +177,11 @@ public record WorkloadSpec(
         return requests.<ArrivalSpec>map(listed -> new ArrivalSpec.Trace(
                         listed.stream().map(ListedRequest::atNanos).toList()))
                 .orElse(arrivals);
+    }
+
+    /** Returns false if it starts no operations itself. */
+    public boolean hasArrivals() {
+        return !(starts() instanceof ArrivalSpec.Trace trace && trace.atNanos().isEmpty());
     }
 
     /** Returns its kind, which is lin-kv unless it is given. */

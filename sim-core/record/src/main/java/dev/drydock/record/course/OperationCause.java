@@ -21,6 +21,7 @@ public enum OperationCause {
     NODE_CUT_OFF(GroupKind.NODE_CUT_OFF),
     NODE_STALLED(GroupKind.NODE_STALLED),
     NODE_DEPOSED(GroupKind.NODE_DEPOSED),
+    CLIENT_GONE(GroupKind.CLIENT_GONE),
     MESSAGE_LOST(GroupKind.MESSAGE_LOST),
     PEER_LOSS(GroupKind.PEER_LOSS),
     REDIRECT(GroupKind.REDIRECT),

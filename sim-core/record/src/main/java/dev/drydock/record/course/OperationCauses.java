@@ -143,6 +143,11 @@ public final class OperationCauses {
         return Cause.of(givenUp ? term(cause).keyed("workload.giveUp", Term.time(giveUpNanos)) : term(cause));
     }
 
+    /** Returns a cause with its details and its key, after the trial. */
+    public Term term(OperationCause cause) {
+        return term(cause.number());
+    }
+
     private Term term(int cause) {
         return condition.rules().detailed(OperationCause.ALL[cause], timeoutNanos);
     }

@@ -2,6 +2,7 @@ package dev.drydock.record.course;
 
 import dev.drydock.record.Operation;
 import java.util.Arrays;
+import java.util.function.ObjLongConsumer;
 
 /**
  * What has held up one operation: its time and its retries, by cause. Time in which the group could not answer belongs
@@ -152,6 +153,26 @@ public final class Setbacks {
     public void split() {
         for (int cause = 0; cause < nanos.length; cause++) {
             causes.times.add(cause, nanos[cause]);
+        }
+    }
+
+    /**
+     * Reports the times so far, and changes none.
+     *
+     * @param open what an attempt under way waits for; null if there is none
+     */
+    public void report(OperationCause open, long now, ObjLongConsumer<OperationCause> into) {
+        long[] all = nanos;
+        if (now > since) {
+            all = nanos.clone();
+            condition.settle(now);
+            long rest = now - since - condition.spend(since, now, all);
+            all[(open != null ? open : pause != null ? pause : OperationCause.ANSWER).number()] += rest;
+        }
+        for (int cause = 0; cause < all.length; cause++) {
+            if (all[cause] > 0) {
+                into.accept(OperationCause.ALL[cause], all[cause]);
+            }
         }
     }
 

@@ -31,4 +31,14 @@ public record CallsSpec(
             throw new IllegalArgumentException("callOrder and holdsCore need calls");
         }
     }
+
+    /** Returns true if one of them calls the consensus group. */
+    public boolean toGroup() {
+        return calls.stream().anyMatch(CallSpec::toGroup);
+    }
+
+    /** Returns those to services and queues. */
+    public List<CallSpec> toServices() {
+        return calls.stream().filter(call -> !call.toGroup()).toList();
+    }
 }

@@ -144,7 +144,7 @@ public record ServiceSpec(
 
     /** Returns the names of the services and queues that it sends requests or dead letters to. */
     public List<String> targets() {
-        return Stream.concat(calls.calls().stream().map(CallSpec::service), deadLetterTargets().stream())
+        return Stream.concat(calls.toServices().stream().map(CallSpec::service), deadLetterTargets().stream())
                 .toList();
     }
 

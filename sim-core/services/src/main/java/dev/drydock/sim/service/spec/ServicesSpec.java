@@ -17,7 +17,7 @@ public record ServicesSpec(List<ServiceSpec> services, MeasureSpec measure) {
 
     /** @throws IllegalArgumentException with a sentence for the user */
     public ServicesSpec {
-        services = List.copyOf(services);
+        services = GroupCallers.resolved(services);
         if (services.isEmpty()) {
             throw new IllegalArgumentException("there must be at least one service");
         }
@@ -64,6 +64,11 @@ public record ServicesSpec(List<ServiceSpec> services, MeasureSpec measure) {
                         + " elections; only those of servers and balancers may differ");
             }
         }
+    }
+
+    /** Returns true if a service or the consumers of a queue call the consensus group. */
+    public boolean callsGroup() {
+        return services.stream().anyMatch(service -> service.calls().toGroup());
     }
 
     /** Returns the services whose servers are discovered through a registry, with any containers on one machine. */
