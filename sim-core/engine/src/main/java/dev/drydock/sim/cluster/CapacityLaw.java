@@ -5,9 +5,11 @@ import dev.drydock.record.Checks;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.Verdict;
 import dev.drydock.sim.disk.Disk;
+import dev.drydock.sim.disk.DiskSpec;
 import dev.drydock.sim.network.Bandwidth;
 import dev.drydock.sim.network.Network;
 import dev.drydock.sim.node.LeastTime;
+import dev.drydock.sim.node.SharedMachine;
 import dev.drydock.sim.node.SimNode;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +18,7 @@ import java.util.Optional;
  * The law that no processor, card, link or disk does more than it can. The work that each has finished is priced by the scenario,
  * and must fit into the time that it counts as busy; that must fit into the time that has passed.
  */
-final class CapacityLaw {
+public final class CapacityLaw {
     /** Errors of rounding that are allowed: as a share, and in nanoseconds. */
     private static final double TOLERANCE = 1e-4;
 
@@ -54,14 +56,56 @@ final class CapacityLaw {
                 }
             }
         }
-        return law.checked == 0
+        return law.result();
+    }
+
+    /** Judges machines that were created this long ago, by the work of all their nodes; empty if all of their resources are free. */
+    public static Optional<Verdict> ofMachines(ClusterSpec spec, List<SharedMachine> machines, long nanos) {
+        CapacityLaw law = new CapacityLaw();
+        machines.forEach(machine -> law.checkMachine(spec, machine, (double) nanos));
+        return law.result();
+    }
+
+    private void checkMachine(ClusterSpec spec, SharedMachine machine, double nanos) {
+        double computed = 0;
+        long syncs = 0;
+        long bytes = 0;
+        double factor = 1;
+        for (SimNode<?, ?> node : machine.nodes()) {
+            Disk disk = node.disk();
+            computed += node.work().neededNanos(spec.cpu(), disk.syncs());
+            syncs += disk.syncs();
+            bytes += disk.writtenBytes();
+            factor = Math.min(factor, disk.leastFactor());
+        }
+        if (spec.cpu().takesTime()) {
+            double cores =
+                    machine.cores() > 0 ? machine.cores() : machine.nodes().size();
+            check("the cores of " + machine.name(), computed, machine.cpuNanos(), cores * nanos);
+        }
+        spec.network()
+                .bitsPerSecond()
+                .ifPresent(bits -> check(
+                        "the card of " + machine.name(), machine.sentBytes() * 8e9 / bits, machine.cardNanos(), nanos));
+        if (!spec.disk().instant()) {
+            long writes = spec.disk().groupCommit() ? machine.diskSyncs() : syncs;
+            check(
+                    "the disk of " + machine.name(),
+                    diskNanos(spec.disk(), writes, bytes, factor),
+                    machine.diskNanos(),
+                    nanos);
+        }
+    }
+
+    private Optional<Verdict> result() {
+        return checked == 0
                 ? Optional.empty()
                 : Optional.of(
-                        law.broken != null
-                                ? Verdict.broken(Checks.CAPACITY, law.broken)
+                        broken != null
+                                ? Verdict.broken(Checks.CAPACITY, broken)
                                 : Verdict.held(
                                         Checks.CAPACITY,
-                                        new Evidence(law.checked, "resource"),
+                                        new Evidence(checked, "resource"),
                                         "no processor, card, link or disk did more than it can (%s)"));
     }
 
@@ -82,13 +126,18 @@ final class CapacityLaw {
                         Bandwidth.of(network).cardBusyNanos(node.index()),
                         nanos));
         if (!spec.disk().instant()) {
-            double syncs = (double) disk.syncs();
-            double needed = LeastTime.of(spec.disk().write(), syncs, syncs)
-                    + LeastTime.of(spec.disk().sync(), syncs, syncs)
-                    + disk.writtenBytes() * 1e9 / spec.disk().bytesPerSecond().orElse(Long.MAX_VALUE);
-            // Each of the three times of a write is rounded down.
-            check("the disk of " + node.name(), needed * disk.leastFactor() - 3 * syncs, disk.busyNanos(), nanos);
+            double needed = diskNanos(spec.disk(), disk.syncs(), disk.writtenBytes(), disk.leastFactor());
+            check("the disk of " + node.name(), needed, disk.busyNanos(), nanos);
         }
+    }
+
+    private static double diskNanos(DiskSpec disk, long writes, long bytes, double factor) {
+        double syncs = (double) writes;
+        double needed = LeastTime.of(disk.write(), syncs, syncs)
+                + LeastTime.of(disk.sync(), syncs, syncs)
+                + bytes * 1e9 / disk.bytesPerSecond().orElse(Long.MAX_VALUE);
+        // Each of the three times of a write is rounded down.
+        return needed * factor - 3 * syncs;
     }
 
     private void check(String what, double needed, long busy, double passed) {

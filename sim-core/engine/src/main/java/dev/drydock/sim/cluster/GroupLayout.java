@@ -196,9 +196,11 @@ final class GroupLayout implements GroupCondition.Layout {
 
     /** Returns the key of what has taken the disks longer: the bytes, or the fixed time of each write. */
     private static String diskKey(DiskSpec disk, List<? extends SimNode<?, ?>> nodes) {
-        long bytes =
-                nodes.stream().mapToLong(node -> node.disk().writtenBytes()).sum();
-        long syncs = nodes.stream().mapToLong(node -> node.disk().syncs()).sum();
+        long bytes = nodes.stream()
+                .mapToLong(node -> node.disk().device().writtenBytes())
+                .sum();
+        long syncs =
+                nodes.stream().mapToLong(node -> node.disk().device().syncs()).sum();
         double fixed = disk.sync().map(Distribution::mean).orElse(0.0)
                 + disk.write().map(Distribution::mean).orElse(0.0);
         if (bytes > 0 && bytes * 1e9 / disk.bytesPerSecond().getAsLong() > syncs * fixed) {

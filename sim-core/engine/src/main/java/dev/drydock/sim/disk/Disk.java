@@ -19,7 +19,8 @@ import java.util.List;
  * A disk that holds one journal. Appended records are written and synced together; records that are appended during a
  * write go together into the next one (group commit), unless they are {@linkplain #keepApart kept apart}.
  * A crash loses records that waited in memory, and the disk may
- * have taken part of the current write: a prefix of random length survives.
+ * have taken part of the current write: a prefix of random length survives. Its {@link Device} times the writes, and may
+ * hold other journals too.
  */
 public final class Disk extends Entity {
 
@@ -30,16 +31,12 @@ public final class Disk extends Entity {
         void durable(int records);
     }
 
-    private static final int SYNCED = 0;
-
-    /** After the end of every run, and far from an overflow. */
-    private static final long NEVER = 1L << 61;
-
     private final Simulation simulation;
     private final DiskSpec spec;
-    private final RandomStream random;
+    final RandomStream random;
     private final long capacity;
     private final List<JournalRecord> journal = new ArrayList<>();
+    private Device device;
     private Owner owner;
     private boolean instant;
 
@@ -53,31 +50,22 @@ public final class Disk extends Entity {
     private int dropped;
 
     /** The numbers of the kept records that are checkpoints, in order. */
-    private final Deque<Integer> checkpoints = new ArrayDeque<>();
+    private final Deque<Integer> checkpoints = new ArrayDeque<>(0);
 
     private int durable;
+
+    /** The number of records that are durable after the write that it has asked for; 0 if there is none. */
     private int underWay;
 
-    /** When the current write began. */
+    /** When it asked for that write. */
     private long writingSince;
 
-    /** When the current write will be done. */
-    private long writtenAt;
-
-    private int epoch;
     private long bytes;
     private long syncs;
-    private long busyNanos;
-
-    /** The share of the current write that a larger batch would not save, and such time of all earlier writes. */
-    private double usedShare;
-
-    private long usedNanos;
     private long writtenBytes;
     private long journalBytes;
     private long checkpointBytes;
-    private double factor = 1;
-    private double leastFactor = 1;
+
     private boolean full;
     private int corruptAt = Integer.MAX_VALUE;
     private Condition condition = Condition.INTACT;
@@ -98,6 +86,19 @@ public final class Disk extends Entity {
         this.random = random;
         this.instant = spec.instant();
         this.capacity = spec.capacityBytes().orElse(Long.MAX_VALUE);
+        this.device = new Device(simulation, spec);
+    }
+
+    /** Moves the journal, before its first write, to a device with the same specification that it shares with others. */
+    public void moveTo(Device shared) {
+        device = shared;
+        shared.sharers++;
+        shared.storedBytes += bytes;
+    }
+
+    /** Returns the device that holds the journal. */
+    public Device device() {
+        return device;
     }
 
     /** Sets the listener that is notified when records are durable. */
@@ -123,7 +124,7 @@ public final class Disk extends Entity {
     public void preload(List<JournalRecord> records) {
         for (JournalRecord record : records) {
             journal.add(record);
-            bytes += record.bytes();
+            occupy(record.bytes());
         }
         durable = appended();
     }
@@ -137,7 +138,7 @@ public final class Disk extends Entity {
      */
     public boolean append(JournalRecord record) {
         int size = record.bytes();
-        if (full || bytes + size > capacity) {
+        if (full || device.storedBytes + size > capacity) {
             return false;
         }
         if (record instanceof CheckpointRecord) {
@@ -147,7 +148,7 @@ public final class Disk extends Entity {
             journalBytes += size;
         }
         journal.add(record);
-        bytes += size;
+        occupy(size);
         return true;
     }
 
@@ -163,14 +164,29 @@ public final class Disk extends Entity {
             mend();
             dropCheckpointed();
             syncs++;
+            device.syncs++;
             return;
         }
         while (!ends.isEmpty() && ends.getFirst() <= durable) {
             ends.removeFirst();
         }
-        underWay = ends.isEmpty() ? appended() : ends.getFirst();
+        underWay = endOfWrite();
         writingSince = simulation.now();
-        completeIn(batchNanos());
+        device.write(this);
+    }
+
+    private int endOfWrite() {
+        return keepsApart() ? ends.getFirst() : appended();
+    }
+
+    boolean keepsApart() {
+        return !ends.isEmpty();
+    }
+
+    /** Adds what was appended while it waited for the device, and returns the size of the write; 0 without a bandwidth. */
+    long beginWrite() {
+        underWay = endOfWrite();
+        return batchBytes();
     }
 
     /**
@@ -185,7 +201,7 @@ public final class Disk extends Entity {
     public long meanNanos() {
         double nanos = spec.write().map(Distribution::mean).orElse(0.0)
                 + spec.sync().map(Distribution::mean).orElse(0.0);
-        return (long) Math.min(nanos * factor, (double) NEVER);
+        return (long) Math.min(nanos * device.factor, (double) Device.NEVER);
     }
 
     /** True if appended records are durable at once. */
@@ -213,14 +229,14 @@ public final class Disk extends Entity {
         return checkpointBytes;
     }
 
-    /** Returns the number of completed syncs. */
+    /** Returns the number of completed syncs that covered this journal. */
     public long syncs() {
         return syncs;
     }
 
     /** Returns the part of {@link #busyNanos} that larger batches would not save. */
     public long usedNanos() {
-        return usedNanos + (long) (usedShare * (busyNanos() - busyNanos));
+        return device.usedNanos();
     }
 
     /** Returns the size of all completed writes; 0 without a bandwidth. */
@@ -230,27 +246,28 @@ public final class Disk extends Entity {
 
     /** Returns the smallest factor by which its times were ever multiplied. */
     public double leastFactor() {
-        return leastFactor;
+        return device.leastFactor;
     }
 
-    /** True while a write is in progress. */
+    /** True while a write is in progress, or waits for the device. */
     public boolean isWriting() {
         return underWay > 0;
     }
 
-    /** Returns for how long it has been writing so far. */
+    /** Returns for how long its device has been writing so far. */
     public long busyNanos() {
-        return busyNanos + (underWay > 0 ? simulation.now() - writingSince : 0);
+        return device.busyNanos();
     }
 
     @Override
     protected void handle(int kind, long argument, Object payload) {
-        if (argument != epoch) {
-            return;
-        }
-        writtenBytes += spec.bytesPerSecond().isPresent() ? batchBytes() : 0;
-        usedNanos = usedNanos();
-        busyNanos = busyNanos();
+        device.complete(argument);
+    }
+
+    void endWrite() {
+        long size = batchBytes();
+        writtenBytes += size;
+        device.writtenBytes += size;
         durable = underWay;
         mend();
         dropCheckpointed();
@@ -259,6 +276,9 @@ public final class Disk extends Entity {
         if (continues) {
             flush();
         }
+    }
+
+    void tellOwner() {
         owner.durable(durable);
     }
 
@@ -268,9 +288,7 @@ public final class Disk extends Entity {
      * @param torn whether half of the record after that prefix survives too, if there is one
      */
     public void crash(boolean torn) {
-        epoch++;
-        usedNanos = usedNanos();
-        busyNanos = busyNanos();
+        underWay = device.abandon(this) ? underWay : 0;
         ends.clear();
         int kept = underWay > durable ? (int) random.nextBetween(durable, underWay) : durable;
         boolean tears = torn && kept < underWay;
@@ -403,37 +421,20 @@ public final class Disk extends Entity {
         full = isFull;
     }
 
-    /** Slows writes by this factor, including the rest of the current one. */
+    /** Slows all writes of its device by this factor, including the rest of the current one. */
     public void slow(double slowness) {
-        if (underWay > 0) {
-            long left = (long) ((writtenAt - simulation.now()) * (slowness / factor));
-            epoch++;
-            completeIn(left);
-        }
-        factor = slowness;
-        leastFactor = Math.min(leastFactor, factor);
+        device.slow(slowness);
     }
 
-    private void completeIn(long nanos) {
-        long bounded = Math.min(nanos, NEVER);
-        writtenAt = simulation.now() + bounded;
-        simulation.schedule(this, bounded, SYNCED, epoch);
-    }
-
-    private long batchNanos() {
-        long nanos = spec.write().isPresent() ? spec.write().get().sample(random) : 0;
-        if (spec.sync().isPresent()) {
-            nanos += spec.sync().get().sample(random);
-        }
-        long fixed = nanos;
-        if (spec.bytesPerSecond().isPresent()) {
-            nanos += (long) (batchBytes() * 1e9 / spec.bytesPerSecond().getAsLong());
-        }
-        usedShare = !ends.isEmpty() ? 1 : nanos == fixed ? 0 : 1 - (double) fixed / nanos;
-        return factor == 1 ? nanos : (long) (nanos * factor);
+    private void occupy(long more) {
+        bytes += more;
+        device.storedBytes += more;
     }
 
     private long batchBytes() {
+        if (spec.bytesPerSecond().isEmpty()) {
+            return 0;
+        }
         long sum = 0;
         for (int i = durable; i < underWay; i++) {
             sum += journal.get(i - dropped).bytes();
@@ -444,7 +445,7 @@ public final class Disk extends Entity {
     private void truncate(int records) {
         for (int i = journal.size() - 1; i >= records - dropped; i--) {
             JournalRecord removed = journal.remove(i);
-            bytes -= removed.bytes();
+            occupy(-removed.bytes());
             if (removed instanceof CheckpointRecord) {
                 checkpoints.removeLast();
             }
@@ -459,7 +460,7 @@ public final class Disk extends Entity {
         }
         List<JournalRecord> old = journal.subList(0, last - dropped);
         for (JournalRecord record : old) {
-            bytes -= record.bytes();
+            occupy(-record.bytes());
         }
         old.clear();
         while (checkpoints.getFirst() < last) {

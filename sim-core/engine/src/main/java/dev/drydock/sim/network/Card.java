@@ -4,22 +4,29 @@ import dev.drydock.record.MessageLoss;
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.SimTimer;
 import dev.drydock.sim.Simulation;
+import java.util.Arrays;
 
 /**
- * The network card of a node. At every moment, the links that have something to send share its bandwidth equally, and
- * each sends its messages in order. The work for a message grows with the number of busy links, not with their queues.
+ * The network card of a node or a {@link Port}. At every moment, the {@linkplain Link#trunk trunks} that have something to send share
+ * its bandwidth equally, and each sends its messages in order. The work for a message grows with the number of busy trunks, not
+ * with their queues or the number of nodes.
  */
 final class Card extends Entity {
 
     /** A message in a queue; it is used again once it has left. */
-    private static final class Unsent {
+    static final class Unsent {
+        /** Null if its sender has gone down. */
         private Object message;
+
+        private Bandwidth sender;
+        private Link link;
+        private Unsent nextOfLink;
         private int size;
         private long delayNanos;
         private Unsent next;
     }
 
-    /** What waits for one link. */
+    /** What waits for one trunk. */
     static final class Queue {
         private Unsent first;
         private Unsent last;
@@ -31,10 +38,9 @@ final class Card extends Entity {
     }
 
     private final Simulation simulation;
-    private final Network network;
     private final long bitsPerSecond;
     private final SimTimer timer;
-    private final Link[] busy;
+    private Link[] busy;
     private int busyCount;
     private Unsent unused;
 
@@ -42,36 +48,46 @@ final class Card extends Entity {
     private long sharedUntil;
 
     private long busyNanos;
-    long sentBytes;
 
     /** The longest time that a message would have taken with the whole card. */
     long longestNanos;
 
-    Card(Simulation simulation, Network network, long bitsPerSecond, int links) {
+    Card(Simulation simulation, long bitsPerSecond, int links) {
         super(simulation);
         this.simulation = simulation;
-        this.network = network;
         this.bitsPerSecond = bitsPerSecond;
         this.timer = simulation.timer(this, 0, 0);
         this.busy = new Link[links];
     }
 
-    /** Queues a message, which goes to {@link Network#leave} with its last bit. */
-    void send(Link link, int size, Object message, long delayNanos) {
+    /** Queues a message, which goes to {@link Bandwidth#left} with its last bit. */
+    void send(Bandwidth sender, Link link, int size, Object message, long delayNanos) {
         Unsent added = unused == null ? new Unsent() : unused;
         unused = added.next;
         added.next = null;
         added.message = message;
         added.size = size;
         added.delayNanos = delayNanos;
-        if (link.unsent == null) {
-            link.unsent = new Queue();
+        added.sender = sender;
+        added.link = link;
+        added.nextOfLink = null;
+        if (link.firstUnsent == null) {
+            link.firstUnsent = added;
+        } else {
+            link.lastUnsent.nextOfLink = added;
         }
-        Queue queue = link.unsent;
+        link.lastUnsent = added;
+        if (link.trunk.unsent == null) {
+            link.trunk.unsent = new Queue();
+        }
+        Queue queue = link.trunk.unsent;
         queue.laterBytes += size;
         if (queue.first == null) {
             share();
-            busy[busyCount++] = link;
+            if (busyCount == busy.length) {
+                busy = Arrays.copyOf(busy, 2 * busyCount);
+            }
+            busy[busyCount++] = link.trunk;
             begin(queue, added);
             setTimer();
         } else {
@@ -89,8 +105,8 @@ final class Card extends Entity {
             if (link.unsent.firstNanos <= 0) {
                 Unsent done = link.unsent.first;
                 begin(link.unsent, done.next);
-                sentBytes += done.size;
-                network.leave(link, done.size, done.message, done.delayNanos);
+                done.link.firstUnsent = done.nextOfLink;
+                done.sender.left(done.link, done.size, done.message, done.delayNanos);
                 done.message = null;
                 done.next = unused;
                 unused = done;
@@ -103,18 +119,42 @@ final class Card extends Entity {
         setTimer();
     }
 
-    /** Loses all that has not left. */
-    void clear() {
+    /** Loses all that has not left for these links of a network, of which some may be null. */
+    @SuppressWarnings("ReferenceEquality") // Links have no other equality.
+    void clear(Network network, Link[] links) {
         share();
+        int kept = 0;
         for (int i = 0; i < busyCount; i++) {
-            for (Unsent each = busy[i].unsent.first; each != null; each = each.next) {
-                network.report(busy[i], each.message, MessageLoss.SENDER_DOWN);
+            for (Link link : links) {
+                if (link != null && link.trunk == busy[i]) {
+                    drop(network, link);
+                }
             }
-            busy[i].unsent = null;
+            if (busy[i].unsent.first != null) {
+                busy[kept++] = busy[i];
+            }
         }
-        busyNanos = busyNanos();
-        busyCount = 0;
-        timer.cancel();
+        if (kept == 0) {
+            busyNanos = busyNanos();
+            timer.cancel();
+        }
+        busyCount = kept;
+        setTimer();
+    }
+
+    /** Empties the messages of a link, which stay in the queue until it reaches them. */
+    @SuppressWarnings("ReferenceEquality") // Entries have no other equality.
+    private void drop(Network network, Link link) {
+        Queue queue = link.trunk.unsent;
+        for (Unsent each = link.firstUnsent; each != null; each = each.nextOfLink) {
+            network.report(link, each.message, MessageLoss.SENDER_DOWN);
+            each.message = null;
+            queue.laterBytes -= each == queue.first ? 0 : each.size;
+        }
+        link.firstUnsent = null;
+        if (queue.first != null && queue.first.message == null) {
+            begin(queue, queue.first.next);
+        }
     }
 
     long busyNanos() {
@@ -123,7 +163,7 @@ final class Card extends Entity {
 
     /** Returns the time until the queue of a link is empty if nothing more is sent; for null, until all are. */
     long backlog(Link link) {
-        double own = link == null ? Double.MAX_VALUE : work(link.unsent);
+        double own = link == null ? Double.MAX_VALUE : work(link.trunk.unsent);
         double nanos = 0;
         for (int i = 0; i < busyCount; i++) {
             nanos += Math.min(own, work(busy[i].unsent));
@@ -135,7 +175,11 @@ final class Card extends Entity {
         return queue == null || queue.first == null ? 0 : queue.firstNanos + queue.laterBytes * 8e9 / bitsPerSecond;
     }
 
-    private void begin(Queue queue, Unsent next) {
+    private void begin(Queue queue, Unsent from) {
+        Unsent next = from;
+        while (next != null && next.message == null) {
+            next = next.next;
+        }
         queue.first = next;
         if (next != null) {
             queue.laterBytes -= next.size;

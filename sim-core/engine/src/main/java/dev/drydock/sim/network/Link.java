@@ -32,8 +32,16 @@ final class Link {
     /** Number of messages in the other direction that overtook one and have not been rejected. */
     int early;
 
-    /** What waits at the sender's card; null until something does. */
+    /** The link whose queue and bottleneck it uses: itself, unless its sender or receiver shares a {@link Port}. */
+    Link trunk = this;
+
+    /** What waits at the sender's card for this trunk; null until something does. */
     Card.Queue unsent;
+
+    /** The first of its own messages there, or null, and the last. */
+    Card.Unsent firstUnsent;
+
+    Card.Unsent lastUnsent;
 
     /** Null until a message is sent over a connection. */
     ReliableLink<Object> connection;
@@ -59,11 +67,11 @@ final class Link {
     }
 
     long freeAt() {
-        return freeAt;
+        return trunk.freeAt;
     }
 
     long busyNanos(long now) {
-        return passages - Math.max(0, freeAt - now);
+        return trunk.passages - Math.max(0, trunk.freeAt - now);
     }
 
     double meanLatency() {
@@ -85,9 +93,9 @@ final class Link {
         }
         long passage = Network.transmissionNanos(bytes, bitsPerSecond);
         longestPassage = Math.max(longestPassage, passage);
-        passages += passage;
-        freeAt = Math.max(entersAt, freeAt) + passage;
-        return freeAt;
+        trunk.passages += passage;
+        trunk.freeAt = Math.max(entersAt, trunk.freeAt) + passage;
+        return trunk.freeAt;
     }
 
     /** Returns the earliest arrival, not before this one, at which the message overtakes no other. */

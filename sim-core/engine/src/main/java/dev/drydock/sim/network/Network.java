@@ -201,8 +201,8 @@ public final class Network extends Entity {
         int to = link.to;
         long left = link.leaves(simulation.now(), size) + delayNanos;
         if (link.bitsPerSecond > 0) {
-            link.neededNanos += Math.floor(size * 8e9 / link.bitsPerSecond);
-            link.lastLeft = Math.max(link.lastLeft, left);
+            link.trunk.neededNanos += Math.floor(size * 8e9 / link.bitsPerSecond);
+            link.trunk.lastLeft = Math.max(link.trunk.lastLeft, left);
         }
         if (connections && link.cuts == 0) {
             if (link.connection == null) {

@@ -67,6 +67,10 @@ final class NodeProcessor {
         this.perRequest = cpu.perRequest().orElse(null);
     }
 
+    boolean takesTime() {
+        return cpu.takesTime();
+    }
+
     /** Does all further work in a container. */
     void runIn(NodeHost host, NodeInbox inbox) {
         if (thread == null) {

@@ -11,13 +11,16 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /**
- * The one thread of a node in a container. Its {@linkplain #clock clock} shows the processor time that it has had.
+ * The one thread of a node in a container or on a {@link SharedMachine}.
+ * Its {@linkplain #clock clock} shows the processor time that it has had.
  *
  * <p>An event that follows from work is first scheduled as outside a container, so a node that is never short of processor time
  * has the same events in the same order. Only an event that finds the clock behind goes on waiting, in the control group.
  */
 final class NodeThread extends Entity implements Computation {
     private static final long UNARMED = -1;
+    private static final Comparator<Job> BY_MARK =
+            (a, b) -> a.mark == b.mark ? Long.compare(a.sequence, b.sequence) : Long.compare(a.mark, b.mark);
 
     /** An event of the node that is due when the clock has reached a mark. */
     private static final class Job {
@@ -45,8 +48,7 @@ final class NodeThread extends Entity implements Computation {
     private final Simulation simulation;
     private final SimNode<?, ?> node;
     private final NodeInbox inbox;
-    private final PriorityQueue<Job> late =
-            new PriorityQueue<>(Comparator.<Job>comparingLong(job -> job.mark).thenComparingLong(job -> job.sequence));
+    private final PriorityQueue<Job> late = new PriorityQueue<>(1, BY_MARK);
     private final List<Job> unused = new ArrayList<>();
     private long sequence;
 

@@ -147,7 +147,7 @@ public final class NodeWaits extends Wait {
 
     /** Returns the waits before the node sent a message; null if it had none, or did not send it within this time. */
     public Wait before(Object message, int to, long withinNanos) {
-        return sent == null ? null : sent.before(message, to, simulation.now() - withinNanos);
+        return sent == null ? null : sent.before(message, to, withinNanos, simulation.now());
     }
 
     /** Notes that a message enters the processor's queue, this long after its arrival. */
@@ -255,7 +255,7 @@ public final class NodeWaits extends Wait {
     /** Notes a message that has just been sent; see {@link Wait#unsent}. */
     void sends(Object message, int to, long leaving) {
         if (processor + disk + leaving > 0) {
-            sent = sent == null ? new SentWaits() : sent;
+            sent = sent == null ? new SentWaits(node.nodesOnMachine()) : sent;
             sent.add(message, to, this, leaving, simulation.now());
         }
     }

@@ -38,7 +38,7 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
     private final String name;
     private final Membership membership;
     private final NodeEvents<S> events;
-    private final Network network;
+    final Network network;
     private final Disk disk;
     private final NodeClock clock;
     private final double driftPpm;
@@ -58,6 +58,9 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
 
     /** Null unless it has halted although no disk had a fault. */
     private String ownHalt;
+
+    /** Null if it has a machine of its own. */
+    private SharedMachine machine;
 
     /** Null unless it runs a guest. */
     private NodeHosting hosting;
@@ -287,6 +290,18 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
     /** Lets the node compute in a container from now on. */
     public void runIn(NodeHost host) {
         processor.runIn(host, inbox);
+    }
+
+    void runOn(SharedMachine shared) {
+        machine = shared;
+        if (processor.takesTime()) {
+            runIn(shared.host);
+        }
+    }
+
+    /** Returns the number of nodes on its machine, including itself. */
+    int nodesOnMachine() {
+        return machine == null ? 1 : machine.nodes().size();
     }
 
     /** Slows the processor by this factor. */

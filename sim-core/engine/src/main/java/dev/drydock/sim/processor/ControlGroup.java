@@ -54,6 +54,10 @@ public final class ControlGroup {
     private long settled;
 
     private long clock;
+    /** The part of a nanosecond that the clock does not show; 0 unless it {@linkplain Processor#addCrowded keeps fractions}. */
+    private double fraction;
+
+    private final boolean keepsFractions;
     private double usedNanos;
     private double starvedNanos;
     private long throttledNanos;
@@ -64,7 +68,9 @@ public final class ControlGroup {
     /** When the quota runs out, or is renewed. */
     private long quotaDue = Processor.NEVER;
 
-    ControlGroup(Processor processor, Simulation simulation, long weight, Optional<CpuQuota> quota) {
+    ControlGroup(
+            Processor processor, Simulation simulation, long weight, Optional<CpuQuota> quota, boolean keepsFractions) {
+        this.keepsFractions = keepsFractions;
         this.processor = processor;
         this.simulation = simulation;
         this.weight = (double) weight;
@@ -93,7 +99,7 @@ public final class ControlGroup {
     }
 
     private long progress(long span) {
-        return pace == 1 ? span : (long) (span * pace);
+        return pace == 1 ? span : (long) (span * pace + fraction);
     }
 
     /** Returns true if each thread has a whole core for longer than this time, unless its use or its neighbours' changes. */
@@ -136,6 +142,11 @@ public final class ControlGroup {
     /** Returns true if it has never lost any time, and is not about to within this time unless its use or its neighbours' changes. */
     public boolean runsFreely(long nanos) {
         return throttledNanos == 0 && starvedNanos == 0 && keepsFullSpeed(nanos);
+    }
+
+    /** See {@link CpuUse#usedNanos}. */
+    public double usedNanos() {
+        return usedNanos + cores * (simulation.now() - settled);
     }
 
     /** See {@link CpuUse#throttledNanos}. */
@@ -181,7 +192,7 @@ public final class ControlGroup {
     public CpuUse use() {
         long now = simulation.now();
         return new CpuUse(
-                usedNanos + cores * (now - settled),
+                usedNanos(),
                 throttledNanos(),
                 starvedNanos(),
                 bandwidth == null ? 0 : bandwidth.periods(cores, now),
@@ -244,7 +255,11 @@ public final class ControlGroup {
     private void settle(long now) {
         long span = now - settled;
         if (span > 0) {
-            clock += progress(span);
+            long whole = progress(span);
+            clock += whole;
+            if (keepsFractions && pace < 1) {
+                fraction = span * pace + fraction - whole;
+            }
             usedNanos += cores * span;
             starvedNanos += pace > 0 ? span * (1 - pace) : 0;
             throttledNanos += throttled ? span : 0;
@@ -261,7 +276,7 @@ public final class ControlGroup {
             return quotaDue;
         }
         long left = Math.max(0, mark - clock);
-        long span = pace == 1 ? left : Math.min((long) (left / pace), Processor.NEVER);
+        long span = pace == 1 ? left : Math.min((long) (Math.max(0, left - fraction) / pace), Processor.NEVER);
         return Math.min(quotaDue, settled + span);
     }
 
@@ -270,7 +285,10 @@ public final class ControlGroup {
         long now = simulation.now();
         settle(now);
         if (quotaDue > now || (!throttled && mark - clock <= ROUNDING_NANOS)) {
-            clock = Math.max(clock, mark);
+            if (clock < mark) {
+                clock = mark;
+                fraction = 0;
+            }
             deliver(timers.first());
         } else {
             throttledPeriods += throttled ? 1 : 0;

@@ -58,7 +58,20 @@ public final class Processor extends Entity {
      * @param weight its shares; at least 1
      */
     public ControlGroup add(long weight, Optional<CpuQuota> quota) {
-        return new ControlGroup(this, simulation, weight, quota);
+        return new ControlGroup(this, simulation, weight, quota, false);
+    }
+
+    /**
+     * Adds a process without a limit that may have thousands of threads for each core. Its clock is then so slow that it has to keep
+     * fractions of a nanosecond.
+     */
+    public ControlGroup addCrowded(long weight) {
+        return new ControlGroup(this, simulation, weight, Optional.empty(), true);
+    }
+
+    /** Returns the number of cores; 0 if there are as many as are wanted. */
+    public double cores() {
+        return capacityMillis == Long.MAX_VALUE ? 0 : capacityMillis / 1e3;
     }
 
     /** Notes how many thousandths of a core a group could use from now on. */

@@ -83,7 +83,7 @@ final class AnswerPath {
             // What is sent later to others takes its share of the card, and any further delay is the latency's.
             long most = Bandwidth.of(network).isLimited(from, at)
                     ? before
-                    : step.unsent() * (nodes.size() + network.sites());
+                    : step.unsent() * Bandwidth.of(network).queues(from);
             hop.sending = Math.min(
                     Math.min(before, most), Math.max(step.unsent(), arrived - step.sent() - network.oneWay(from, at)));
             before = Math.max(0, Math.min(before, step.sent() - handled));

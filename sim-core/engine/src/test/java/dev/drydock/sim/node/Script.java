@@ -50,8 +50,9 @@ final class Script implements Protocol<Integer, Script.Text>, NodeObserver<Integ
 
     static final NodeId OTHER = new NodeId(2);
     static final int CLIENT = 2;
+    static final NetworkSpec FREE = NetworkSpec.of(new Topology.Anywhere(Distribution.constant(0)));
 
-    final Simulation simulation = new Simulation(1);
+    final Simulation simulation;
     final List<String> heard = new ArrayList<>();
     final List<String> inputs = new ArrayList<>();
     final List<Kind> became = new ArrayList<>();
@@ -61,13 +62,15 @@ final class Script implements Protocol<Integer, Script.Text>, NodeObserver<Integ
     BiConsumer<Start, Effects<Text>> onStart = (start, effects) -> {};
 
     Script(DiskSpec disk, CpuSpec cpu, ClockSpec clock) {
+        this(new Simulation(1), FREE, disk, cpu, clock);
+    }
+
+    Script(Simulation simulation, NetworkSpec links, DiskSpec disk, CpuSpec cpu, ClockSpec clock) {
+        this.simulation = simulation;
         Place here = Place.parse("here");
         Tracing tracing = new Tracing(simulation, null);
         Network network = new Network(
-                simulation,
-                NetworkSpec.of(new Topology.Anywhere(Distribution.constant(0))),
-                new Endpoints(List.of(here, here), List.of(here), Optional.empty()),
-                tracing);
+                simulation, links, new Endpoints(List.of(here, here), List.of(here), Optional.empty()), tracing);
         List<NodeId> members = List.of(new NodeId(1), OTHER);
         node = new SimNode<>(
                 1,
