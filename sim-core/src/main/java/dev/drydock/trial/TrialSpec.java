@@ -4,6 +4,7 @@ import dev.drydock.orchestrator.deployment.ContainerBindings;
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
 import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.cluster.GroupSpec;
+import dev.drydock.sim.cluster.ShardMistake;
 import dev.drydock.sim.measure.MeasureSpec;
 import dev.drydock.sim.orchestration.OrchestratorFactory;
 import dev.drydock.sim.service.spec.GroupCallers;
@@ -54,6 +55,13 @@ public record TrialSpec(
                 && cluster.filter(each -> each.group().hasGuests()).isPresent()) {
             throw new IllegalArgumentException("the group of a registry or an orchestrator must run a protocol such as"
                     + " raft, not a library or a program: change nodes.group.protocol");
+        }
+        if ((discovers || manages)
+                && cluster.flatMap(each -> each.group().shards()).isPresent()) {
+            throw new ShardMistake(
+                    "nodes.group.shards",
+                    (discovers ? "the registry of services" : "the managers of an orchestrator")
+                            + " must be one group; remove the key");
         }
         if (discovers && cluster.orElseThrow().group().protocol().provider().servesAnywhere()) {
             throw new IllegalArgumentException(

@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
  * @param learners nodes that receive the log but do not vote
  * @param containers in which the nodes run; empty for nodes that run from the start
  * @param leader the node, or the place of nodes, that is to lead; empty to leave it to chance
+ * @param shards if present, there is one such group for each shard
  */
 public record NodeGroup(
         List<String> protocols,
@@ -30,7 +31,8 @@ public record NodeGroup(
         List<NodeId> spares,
         List<NodeId> learners,
         Optional<ContainerNodes> containers,
-        Optional<String> leader) {
+        Optional<String> leader,
+        Optional<Shards> shards) {
     public NodeGroup {
         protocols = List.copyOf(protocols);
         places = List.copyOf(places);

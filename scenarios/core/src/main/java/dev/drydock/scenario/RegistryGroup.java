@@ -25,6 +25,7 @@ public final class RegistryGroup {
             List.of(),
             List.of(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
 
     private RegistryGroup() {}

@@ -34,7 +34,7 @@ import java.util.TreeMap;
  * @param about a paragraph: the question, the set-up, what to look for
  * @param seed from which all random numbers are derived
  * @param durationNanos simulated time of a trial
- * @param machines that run containers; empty without containers
+ * @param machines that run containers or shards; empty if the scenario describes none
  * @param nodes a consensus group, containers, or both; empty without nodes
  * @param services balanced services; empty without services
  * @param live resource limits of containers in live runs; the defaults when empty
@@ -282,10 +282,20 @@ public record Scenario(
                 group.down(),
                 group.spares(),
                 group.containers(),
-                group.leaders(),
+                group.shards().isPresent() ? List.of() : group.leaders(),
                 nodes.like().isPresent());
         return new ClusterSpec(
-                members, network, nodes.disk(), nodes.cpu(), nodes.clock(), workload, faults, operator, measures);
+                group.shards()
+                        .map(shards -> members.sharded(shards.on(machines, group, network.topology())))
+                        .orElse(members),
+                network,
+                nodes.disk(),
+                nodes.cpu(),
+                nodes.clock(),
+                workload,
+                faults,
+                operator,
+                measures);
     }
 
     @SuppressWarnings("unchecked") // The options were read into the provider's own record.

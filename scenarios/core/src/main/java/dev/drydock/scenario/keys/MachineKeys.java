@@ -62,7 +62,7 @@ final class MachineKeys {
             @About("Price per hour, in any currency.") @Range(min = 0)
             double cost) {
 
-        public static final Machine DEFAULTS = of(MachineSpec.of("m", new Resources(4_000, 16L << 30, 100L << 30)));
+        public static final Machine DEFAULTS = of(MachineSpec.of("m", MachinesSpec.USUAL_CAPACITY));
 
         private MachineSpec named(String name) {
             return new MachineSpec(
@@ -105,16 +105,39 @@ final class MachineKeys {
             @About(value = "Number of machines in the group. Default: 1.", example = "3") @Range(min = 1, max = MOST)
             Optional<Integer> count,
 
-            Machine machine) {
+            Machine machine,
+
+            @About(
+                    value = "Instead of zone: zones that the machines take in turn. Default: none.",
+                    example = "[a, b, c]")
+            Optional<List<String>> zones) {
+        Group {
+            if (zones.isPresent() && !machine.zone().isEmpty()) {
+                throw new IllegalArgumentException("machines must have either zone or zones, not both");
+            }
+            if (zones.isPresent() && (zones.get().isEmpty() || zones.get().size() > count.orElse(1))) {
+                throw new IllegalArgumentException(
+                        "zones must list at least one zone, and at most one for each machine, but it lists "
+                                + zones.get().size() + " and count is " + count.orElse(1));
+            }
+        }
+
+        private MachineSpec numbered(int number, String named) {
+            return machine.named(named)
+                    .in(
+                            machine.region(),
+                            zones.map(all -> all.get((number - 1) % all.size())).orElse(machine.zone()),
+                            machine.rack());
+        }
 
         private void addTo(List<MachineSpec> machines) {
             if (name.isPresent() && count.isEmpty()) {
-                machines.add(machine.named(name.get()));
+                machines.add(numbered(1, name.get()));
                 return;
             }
             int before = name.isPresent() ? 0 : machines.size();
             for (int number = 1; number <= count.orElse(1); number++) {
-                machines.add(machine.named(name.orElse("m") + (before + number)));
+                machines.add(numbered(number, name.orElse("m") + (before + number)));
             }
         }
     }
@@ -129,6 +152,11 @@ final class MachineKeys {
 
             Machine machine,
 
+            @About(
+                    value = "Instead of zone: zones that the machines take in turn. Default: none.",
+                    example = "[a, b, c]")
+            Optional<List<String>> zones,
+
             @About(value = "Instead of count: groups of machines that differ.", byDefault = "[]")
             List<Group> groups,
 
@@ -139,30 +167,44 @@ final class MachineKeys {
             List<MachineFault> faults) {
 
         Machines {
-            if (!groups.isEmpty() && (count.isPresent() || !machine.equals(Machine.DEFAULTS))) {
+            if (!groups.isEmpty() && (count.isPresent() || zones.isPresent() || !machine.equals(Machine.DEFAULTS))) {
                 throw new IllegalArgumentException("with groups, describe the machines in each group, not beside them");
             }
         }
 
         private MachinesSpec spec() {
             List<MachineSpec> machines = new ArrayList<>();
-            (groups.isEmpty() ? List.of(new Group(Optional.empty(), count, machine)) : groups)
+            (groups.isEmpty() ? List.of(new Group(Optional.empty(), count, machine, zones)) : groups)
                     .forEach(group -> group.addTo(machines));
             return new MachinesSpec(machines, registry, faults);
         }
 
         private static Machines of(MachinesSpec spec) {
-            Machine first = Machine.of(spec.machines().getFirst());
-            Machines equal =
-                    new Machines(Optional.of(spec.machines().size()), first, List.of(), spec.registry(), spec.faults());
+            MachineSpec first = spec.machines().getFirst();
+            Optional<List<String>> zones = Optional.of(spec.machines().stream()
+                            .map(MachineSpec::zone)
+                            .distinct()
+                            .toList())
+                    .filter(all -> all.size() > 1);
+            Machines equal = new Machines(
+                    Optional.of(spec.machines().size()),
+                    Machine.of(zones.isPresent() ? first.in(first.region(), "", first.rack()) : first),
+                    zones,
+                    List.of(),
+                    spec.registry(),
+                    spec.faults());
             return equal.spec().equals(spec)
                     ? equal
                     : new Machines(
                             Optional.empty(),
                             Machine.DEFAULTS,
+                            Optional.empty(),
                             spec.machines().stream()
-                                    .map(each ->
-                                            new Group(Optional.of(each.name()), Optional.empty(), Machine.of(each)))
+                                    .map(each -> new Group(
+                                            Optional.of(each.name()),
+                                            Optional.empty(),
+                                            Machine.of(each),
+                                            Optional.empty()))
                                     .toList(),
                             spec.registry(),
                             spec.faults());

@@ -10,6 +10,7 @@ import dev.drydock.scenario.NodeGroup;
 import dev.drydock.scenario.Nodes;
 import dev.drydock.scenario.Preset;
 import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.form.DeferredForm;
 import dev.drydock.scenario.form.Forms;
 import dev.drydock.scenario.form.ListForm;
 import dev.drydock.scenario.form.MapOf;
@@ -200,6 +201,12 @@ final class NodeKeys {
                         "Where the disk of a node in a container is: local, on the machine, where it stays; or network,"
                                 + " where it moves with the container.",
                         group -> group.containers().map(ContainerNodes::volume).orElse(ContainerNodes.Volume.LOCAL))
+                .optional(
+                        "shards",
+                        DeferredForm.deferred(() -> ShardKeys.form(protocols)),
+                        "Divides the keys among this many groups of count replicas each, which share the machines. Faults, links and leader then name machines. Default: one group.",
+                        "100",
+                        NodeGroup::shards)
                 .build(NodeKeys::group)
                 .recognising(NodeKeys::otherMembers);
     }
@@ -258,7 +265,8 @@ final class NodeKeys {
                 spares,
                 learners,
                 workload.map(name -> new ContainerNodes(name, volume)),
-                map.maybe("leader"));
+                map.maybe("leader"),
+                map.maybe("shards"));
     }
 
     private static final RecordForm<ClockSpec> CLOCK = RecordForm.<ClockSpec>of("a clock such as { offset: -5ms..5ms }")

@@ -49,9 +49,23 @@ final class OrchestratorKeys {
                 options -> new Chosen(provider.name(), Optional.empty(), options, provider.create((O) options)));
     }
 
-    /** Returns the form of placement policies. */
+    /** Returns the form of placement policies as orchestrators. */
     static Form<Chosen> policy(SortedMap<String, PlacementPolicyProvider<?>> providers) {
-        List<PlugIn<Chosen>> plugIns =
+        return placements(providers)
+                .as(
+                        spec -> new Chosen(
+                                PLACEMENT,
+                                Optional.of(spec.name()),
+                                spec.options(),
+                                PlacementOrchestrator.factory(spec, PlacementTerms.DEFAULT)),
+                        chosen -> placement(providers.get(chosen.policy().orElseThrow()))
+                                .build()
+                                .apply(chosen.options()));
+    }
+
+    /** Returns the form of placement policies. */
+    static Form<PlacementSpec<?>> placements(SortedMap<String, PlacementPolicyProvider<?>> providers) {
+        List<PlugIn<PlacementSpec<?>>> plugIns =
                 providers.values().stream().map(OrchestratorKeys::placement).toList();
         return new NamedForm<>(
                 "placement policy",
@@ -59,21 +73,14 @@ final class OrchestratorKeys {
                         "a placement policy",
                         "best-fit",
                         PlugIn.alternatives(
-                                "a placement policy",
-                                plugIns,
-                                chosen -> chosen.policy().orElseThrow(),
-                                Chosen::options)));
+                                "a placement policy", plugIns, PlacementSpec::name, PlacementSpec::options)));
     }
 
     @SuppressWarnings("unchecked") // The options are read in the form of the provider's own record.
-    private static <O extends Record> PlugIn<Chosen> placement(PlacementPolicyProvider<O> provider) {
+    private static <O extends Record> PlugIn<PlacementSpec<?>> placement(PlacementPolicyProvider<O> provider) {
         return new PlugIn<>(provider.name(), provider.summary(), provider.defaults(), options -> {
             provider.create((O) options);
-            return new Chosen(
-                    PLACEMENT,
-                    Optional.of(provider.name()),
-                    options,
-                    PlacementOrchestrator.factory(new PlacementSpec<>(provider, (O) options), PlacementTerms.DEFAULT));
+            return new PlacementSpec<>(provider, (O) options);
         });
     }
 }

@@ -19,6 +19,7 @@ final class LeaderCheck {
     static void check(Scenario scenario, Document document) {
         scenario.nodes()
                 .flatMap(Nodes::group)
+                .filter(group -> group.shards().isEmpty())
                 .filter(group -> group.leader().isPresent() && !document.isWrongAt("nodes.group", List.of("leader")))
                 .flatMap(group -> problem(scenario, group))
                 .ifPresent(problem -> document.at("nodes.group.leader").mistake(problem));

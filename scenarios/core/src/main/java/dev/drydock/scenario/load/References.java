@@ -59,7 +59,15 @@ final class References {
     /** Notes an error for every name that does not exist. */
     static void check(Document document) {
         References references = new References(document);
-        document.references().forEach(references::check);
+        // With shards, faults and links name machines, which only the whole scenario knows.
+        boolean sharded = document.root()
+                .under("nodes")
+                .flatMap(nodes -> nodes.under("group"))
+                .flatMap(group -> group.under("shards"))
+                .isPresent();
+        document.references().stream()
+                .filter(reference -> !sharded || reference.kind() == Reference.Kind.PLACE)
+                .forEach(references::check);
         references.checkPlaced();
     }
 

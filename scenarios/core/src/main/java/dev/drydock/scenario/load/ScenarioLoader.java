@@ -30,6 +30,7 @@ import dev.drydock.scenario.text.YamlPrinter;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.cluster.GroupSpec;
 import dev.drydock.sim.cluster.ProtocolSpec;
+import dev.drydock.sim.cluster.ShardMistake;
 import dev.drydock.sim.service.spec.ServiceMistake;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.ServicesSpec;
@@ -245,6 +246,8 @@ public final class ScenarioLoader {
                 trial.deployment().ifPresent(ScenarioLoader::checkRunnable);
                 trial.cluster().ifPresent(cluster -> checkInitialLog(cluster.group(), document));
                 trial.services().ifPresent(services -> checkLoads(services, document));
+            } catch (ShardMistake e) {
+                document.at(e.key()).mistake(String.valueOf(e.getMessage()));
             } catch (ServiceMistake e) {
                 note(e, document);
             } catch (IllegalArgumentException e) {

@@ -1,6 +1,7 @@
 package dev.drydock.sim.machine;
 
 import dev.drydock.protocol.placement.MachineSpec;
+import dev.drydock.protocol.placement.Resources;
 import java.util.List;
 import java.util.TreeSet;
 
@@ -11,6 +12,8 @@ import java.util.TreeSet;
  * @param registry from which they pull images
  */
 public record MachinesSpec(List<MachineSpec> machines, RegistrySpec registry, List<MachineFault> faults) {
+    /** What a machine has unless a scenario says otherwise. */
+    public static final Resources USUAL_CAPACITY = new Resources(4_000, 16L << 30, 100L << 30);
 
     /** @throws IllegalArgumentException with a sentence for the user */
     public MachinesSpec {

@@ -15,6 +15,7 @@ import dev.drydock.sim.operator.OperatorSpec;
 import dev.drydock.sim.operator.Task;
 import dev.drydock.sim.workload.ListedRequest;
 import dev.drydock.sim.workload.WorkloadSpec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -50,7 +51,15 @@ public record ClusterSpec(
         callers = List.copyOf(callers);
         faults = List.copyOf(faults);
         operator = List.copyOf(operator);
-        group.places().forEach(network.topology()::requirePlace);
+        if (group.shards().isPresent()) {
+            ShardRules rules = new ShardRules(group);
+            rules.checkGroup();
+            rules.checkUse(cpu, workload, operator, measure);
+            rules.checkNetwork(network);
+            rules.checkFaults(faults);
+        } else {
+            requireNames(group, network, faults);
+        }
         if (workload.isPresent()) {
             workload.get().clients().places().forEach(network.topology()::requirePlace);
             workload.get()
@@ -61,20 +70,24 @@ public record ClusterSpec(
                 throw new IllegalArgumentException("workload.kind " + why);
             });
         }
-        for (LinkSpec link : network.links()) {
-            requireEndpoint(link.from(), group, network);
-            requireEndpoint(link.to(), group, network);
-        }
         if (group.containers().isPresent() && faults.stream().anyMatch(ClusterSpec::takesDown)) {
             throw new IllegalArgumentException(
                     "nodes in containers go down and come up with them: use faults of machines,"
                             + " under machines, instead");
         }
+        operator.forEach(task -> requireNodes(task, group));
+        requireAdministrable(group, operator);
+    }
+
+    private static void requireNames(GroupSpec group, NetworkSpec network, List<FaultSpec> faults) {
+        group.places().forEach(network.topology()::requirePlace);
+        for (LinkSpec link : network.links()) {
+            requireEndpoint(link.from(), group, network);
+            requireEndpoint(link.to(), group, network);
+        }
         for (FaultSpec fault : faults) {
             selectors(fault).forEach(selector -> requireNamed(selector, group));
         }
-        operator.forEach(task -> requireNodes(task, group));
-        requireAdministrable(group, operator);
     }
 
     /** Creates a cluster that no service calls. */
@@ -148,6 +161,42 @@ public record ClusterSpec(
     public ClusterSpec calledFrom(List<Place> places) {
         Optional<WorkloadSpec> clients = workload.or(() -> Optional.of(WorkloadSpec.ONLY_CALLS));
         return new ClusterSpec(group, network, disk, cpu, clock, clients, faults, operator, measure, places);
+    }
+
+    /**
+     * Returns one shard as a single group, without faults: those hit machines.
+     *
+     * @param machines of its replicas, as a row of {@link ShardsSpec#layout}
+     */
+    public ClusterSpec ofShard(int[] machines) {
+        List<LinkSpec> links = new ArrayList<>();
+        for (LinkSpec link : network.links()) {
+            for (String from : ends(link.from(), machines)) {
+                for (String to : ends(link.to(), machines)) {
+                    links.add(new LinkSpec(from, to, link.oneWay(), link.loss(), link.bitsPerSecond()));
+                }
+            }
+        }
+        NetworkSpec own = links.equals(network.links())
+                ? network
+                : new NetworkSpec(
+                        network.topology(),
+                        links,
+                        network.jitter(),
+                        network.bitsPerSecond(),
+                        network.loss(),
+                        network.duplicate(),
+                        network.reorder(),
+                        network.ordered(),
+                        network.connections());
+        return new ClusterSpec(group.ofShard(machines), own, disk, cpu, clock, workload, List.of(), List.of(), measure, callers);
+    }
+
+    private List<String> ends(String name, int[] machines) {
+        ShardsSpec shards = group.shards().orElseThrow();
+        return shards.meansMachines(name)
+                ? shards.nodesAt(name, machines).stream().map(NodeId::toString).toList()
+                : List.of(name);
     }
 
     /** Returns the smallest number of members that the operator's tasks can leave, whichever of them succeed. */
@@ -236,7 +285,7 @@ public record ClusterSpec(
                 || FaultTraits.of(spec).stream().anyMatch(traits -> traits.has(FaultTraits.Effect.STOPS_NODES));
     }
 
-    private static List<NodeSelector> selectors(FaultSpec spec) {
+    static List<NodeSelector> selectors(FaultSpec spec) {
         return switch (spec) {
             case FaultSpec.Once once -> once.fault().selectors();
             case FaultSpec.Repeated repeated -> repeated.fault().selectors();
@@ -267,7 +316,7 @@ public record ClusterSpec(
     public List<Place> usualSites() {
         return workload.map(load -> load.clients().places())
                 .filter(own -> !own.isEmpty())
-                .orElse(group.places());
+                .orElse(group.sites());
     }
 
     /** Returns the sites of all clients: those of the workload, and then the {@link #callers}. */

@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
  *     leave it to chance
  * @param resetsConnections true if clients notice at once that a node's process has ended, as over TCP; otherwise they wait
  *     for their timeout
+ * @param shards if present, there is one such group for each shard, whose machines decide its places and its first leader
  */
 public record GroupSpec(
         ProtocolSpec<?, ?, ?> protocol,
@@ -29,7 +30,8 @@ public record GroupSpec(
         List<NodeId> spares,
         Optional<ContainerNodes> containers,
         List<NodeId> leaders,
-        boolean resetsConnections) {
+        boolean resetsConnections,
+        Optional<ShardsSpec> shards) {
     private static final int MOST_NODES = 101;
 
     public GroupSpec {
@@ -84,6 +86,19 @@ public record GroupSpec(
         }
     }
 
+    /** Creates a single group. */
+    public GroupSpec(
+            ProtocolSpec<?, ?, ?> protocol,
+            List<Place> places,
+            List<Integer> initialLog,
+            List<NodeId> down,
+            List<NodeId> spares,
+            Optional<ContainerNodes> containers,
+            List<NodeId> leaders,
+            boolean resetsConnections) {
+        this(protocol, places, initialLog, down, spares, containers, leaders, resetsConnections, Optional.empty());
+    }
+
     /** Creates nodes whose crashes are silent for clients. */
     public GroupSpec(
             ProtocolSpec<?, ?, ?> protocol,
@@ -124,13 +139,54 @@ public record GroupSpec(
 
     /** Returns the same group with these spares. */
     public GroupSpec withSpares(List<NodeId> others) {
-        return new GroupSpec(protocol, places, initialLog, down, others, containers, leaders, resetsConnections);
+        return new GroupSpec(
+                protocol, places, initialLog, down, others, containers, leaders, resetsConnections, shards);
     }
 
     /** Returns the same group in these containers. */
     public GroupSpec in(ContainerNodes these) {
         return new GroupSpec(
-                protocol, places, initialLog, down, spares, Optional.of(these), leaders, resetsConnections);
+                protocol, places, initialLog, down, spares, Optional.of(these), leaders, resetsConnections, shards);
+    }
+
+    /** Returns one such group for each of these shards. */
+    public GroupSpec sharded(ShardsSpec these) {
+        List<Place> first = IntStream.range(0, count())
+                .mapToObj(i -> these.machines().get(i % these.machines().size()).place())
+                .toList();
+        return new GroupSpec(
+                protocol,
+                first,
+                initialLog,
+                down,
+                spares,
+                containers,
+                List.of(),
+                resetsConnections,
+                Optional.of(these));
+    }
+
+    /** Returns the single group of the shard whose replicas are on these machines. */
+    GroupSpec ofShard(int[] machines) {
+        ShardsSpec all = shards.orElseThrow();
+        return new GroupSpec(
+                protocol,
+                IntStream.of(machines)
+                        .mapToObj(machine -> all.machines().get(machine).place())
+                        .toList(),
+                initialLog,
+                down,
+                spares,
+                containers,
+                all.firstLeaders().map(word -> all.nodesAt(word, machines)).orElse(List.of()),
+                resetsConnections);
+    }
+
+    /** Returns the place of each node or, with shards, of each machine. Clients take them in turn by default. */
+    public List<Place> sites() {
+        return shards.map(all ->
+                        all.machines().stream().map(ShardsSpec.Machine::place).toList())
+                .orElse(places);
     }
 
     /** Returns a group of nodes at one place, all up, with empty logs. */
@@ -171,11 +227,15 @@ public record GroupSpec(
     }
 
     /**
-     * Returns the numbers, from 1, of the nodes with a name: that of a node, or of a place for all nodes there.
+     * Returns the numbers, from 1, of the nodes with a name: that of a node, or of a place for all nodes there. With
+     * shards, these are {@linkplain ShardsSpec#named machines}.
      *
      * @throws IllegalArgumentException if no node and no place of a node has this name
      */
     public SortedSet<Integer> named(String name) {
+        if (shards.isPresent()) {
+            return shards.get().named(name);
+        }
         SortedSet<Integer> found = new TreeSet<>();
         for (int i = 1; i <= count(); i++) {
             if (name.equals("n" + i) || places.get(i - 1).isIn(Place.parse(name))) {

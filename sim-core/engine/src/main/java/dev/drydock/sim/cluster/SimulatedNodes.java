@@ -3,7 +3,7 @@ package dev.drydock.sim.cluster;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.sim.fault.Damage;
 import dev.drydock.sim.fault.Fault;
-import dev.drydock.sim.fault.NodeMeans;
+import dev.drydock.sim.fault.MachineMeans;
 import dev.drydock.sim.network.Impairment;
 import dev.drydock.sim.network.Network;
 import dev.drydock.sim.node.Membership;
@@ -19,7 +19,7 @@ import java.util.function.Function;
 import java.util.function.IntSupplier;
 
 /** Applies faults to the nodes of a simulated group. */
-public final class SimulatedNodes implements NodeMeans {
+public final class SimulatedNodes implements MachineMeans.Group {
     private final List<SimNode<?, ?>> nodes;
     private final List<NodeId> ids;
     private final Network network;
@@ -171,6 +171,11 @@ public final class SimulatedNodes implements NodeMeans {
             now.forEach(to -> network.cut(from.number() - 1, to.number() - 1));
             cut.put(from, now);
         });
+    }
+
+    @Override
+    public void disconnect(NodeId node, boolean off) {
+        network.isolate(node.number() - 1, off);
     }
 
     @Override

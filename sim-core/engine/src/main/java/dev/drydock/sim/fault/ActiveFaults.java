@@ -109,7 +109,7 @@ public final class ActiveFaults {
 
     /** Reports the start of a fault. Returns what undoes the fault and reports its end. */
     Runnable began(String kind, List<NodeId> nodes, Runnable undo) {
-        return began(kind + " " + names(nodes), Disruption.ofNodes(kind, List.of(nodes)), false, undo);
+        return began(kind + " " + names(nodes), disruption(kind, List.of(nodes)), false, undo);
     }
 
     /** Like the other method, for a fault with a description of its own. */
@@ -141,7 +141,7 @@ public final class ActiveFaults {
     Runnable slow(String what, List<NodeId> nodes, Damage damage, double factor) {
         return began(
                 String.format(Locale.ROOT, "%s %s (%.3g times)", what, names(nodes), factor),
-                Disruption.ofNodes(what, List.of(nodes)),
+                disruption(what, List.of(nodes)),
                 false,
                 damage(nodes, damage, factor));
     }
@@ -163,7 +163,7 @@ public final class ActiveFaults {
     Runnable cut(String kind, String where, List<List<NodeId>> sides, BiPredicate<NodeId, NodeId> links) {
         cuts.add(links);
         applyCuts();
-        return began(kind + " " + where, Disruption.ofNodes(kind, sides), true, () -> {
+        return began(kind + " " + where, disruption(kind, sides), true, () -> {
             cuts.remove(links);
             applyCuts();
         });
@@ -206,8 +206,16 @@ public final class ActiveFaults {
         group.impair(new Fault.Network(1 - passes, 1 - single, 1 - inOrder, Math.min(slower, Fault.SLOWEST)));
     }
 
+    private Disruption disruption(String kind, List<List<NodeId>> sides) {
+        return Disruption.ofNodes(
+                kind,
+                sides.stream()
+                        .map(side -> side.stream().map(group::name).toList())
+                        .toList());
+    }
+
     /** Returns the names of nodes, such as {@code n1 n3}. */
-    static String names(List<NodeId> nodes) {
-        return nodes.stream().map(NodeId::toString).collect(Collectors.joining(" "));
+    String names(List<NodeId> nodes) {
+        return nodes.stream().map(group::name).collect(Collectors.joining(" "));
     }
 }

@@ -1,7 +1,5 @@
 package dev.drydock.sim.fault;
 
-import static dev.drydock.sim.fault.ActiveFaults.names;
-
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.balance.Randomness;
 import dev.drydock.record.Disruption;
@@ -25,7 +23,7 @@ final class Cuts {
         apart.removeIf(List::isEmpty);
         return faults.cut(
                 Disruption.PARTITION,
-                apart.stream().map(ActiveFaults::names).collect(Collectors.joining(" | ")),
+                apart.stream().map(faults::names).collect(Collectors.joining(" | ")),
                 apart,
                 (from, to) -> apart.stream().noneMatch(group -> group.contains(from) && group.contains(to)));
     }
@@ -34,7 +32,7 @@ final class Cuts {
     static Runnable isolate(List<NodeId> nodes, ActiveFaults faults) {
         return faults.cut(
                 Disruption.ISOLATE,
-                names(nodes),
+                faults.names(nodes),
                 List.of(nodes),
                 (from, to) -> nodes.contains(from) || nodes.contains(to));
     }
@@ -52,7 +50,7 @@ final class Cuts {
         List<NodeId> receivers = others ? first : second;
         return faults.cut(
                 "cut",
-                names(senders) + " > " + names(receivers),
+                faults.names(senders) + " > " + faults.names(receivers),
                 List.of(senders, receivers),
                 (sender, receiver) -> senders.contains(sender) && receivers.contains(receiver));
     }

@@ -46,7 +46,7 @@ public final class FaultDraw {
         return ofOne(chosen, fault);
     }
 
-    private static Fault ofOne(List<NodeId> chosen, Function<NodeSelector, Fault> fault) {
+    private Fault ofOne(List<NodeId> chosen, Function<NodeSelector, Fault> fault) {
         return chosen.isEmpty() ? null : fault.apply(named(chosen));
     }
 
@@ -77,7 +77,7 @@ public final class FaultDraw {
         return random.nextBetween(-most, most);
     }
 
-    private static NodeSelector named(List<NodeId> nodes) {
-        return new NodeSelector.Named(nodes.stream().map(NodeId::toString).toList());
+    private NodeSelector named(List<NodeId> nodes) {
+        return new NodeSelector.Named(nodes.stream().map(group::name).toList());
     }
 }

@@ -178,8 +178,7 @@ public final class FaultPlan implements FaultSchedule<NodeMeans> {
             if (!left.isEmpty()) {
                 lastNanos = world.now();
                 coverage.rolled(number, left.size() - 1);
-                NodeSelector next =
-                        new NodeSelector.Named(List.of(left.getFirst().toString()));
+                NodeSelector next = new NodeSelector.Named(List.of(group.name(left.getFirst())));
                 left = left.subList(1, left.size());
                 Fault crash = new Fault.Crash(next, false);
                 report(crash, endAfter(Optional.of(rolling.down()), Long.MAX_VALUE, crash.begin(faults, random)));

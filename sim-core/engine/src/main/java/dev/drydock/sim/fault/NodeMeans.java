@@ -1,6 +1,7 @@
 package dev.drydock.sim.fault;
 
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.balance.Randomness;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -34,6 +35,16 @@ public interface NodeMeans {
 
     /** Returns the number of the node with this name, or of all nodes at the place with this name. */
     SortedSet<Integer> named(String name);
+
+    /** Returns the nodes that a name in a fault means. Some means accept texts that choose at random. */
+    default List<NodeId> select(String text, Randomness random) {
+        return named(text).stream().map(NodeId::new).toList();
+    }
+
+    /** Returns the name of a node in faults and their reports. */
+    default String name(NodeId node) {
+        return node.toString();
+    }
 
     State state(NodeId node);
 

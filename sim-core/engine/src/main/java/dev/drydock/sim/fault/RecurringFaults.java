@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  */
 public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> implements FaultSchedule<M> {
     /** With more victims than this, texts give their number instead of their names. */
-    private static final int MOST_NAMED = 5;
+    static final int MOST_NAMED = 5;
     /** The number of faults, and of events, that are reported; later ones are not. */
     private static final int MOST_REPORTED = 1_000;
 

@@ -27,9 +27,8 @@ public final class Selection {
             case NodeSelector.Others others -> group.nodes();
             case NodeSelector.Named(List<String> names) ->
                 names.stream()
-                        .flatMap(name -> group.named(name).stream())
+                        .flatMap(name -> group.select(name, random).stream())
                         .distinct()
-                        .map(NodeId::new)
                         .toList();
         };
         return chosen.stream().filter(node -> !taken.contains(node)).toList();

@@ -1,5 +1,6 @@
 package dev.drydock.sim.random;
 
+import dev.drydock.protocol.balance.Randomness;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,7 @@ public record NamedSelection(String kind, int size, Function<String, List<Intege
     }
 
     /** Returns the numbers that the texts select, ascending and without duplicates. */
-    public List<Integer> select(List<String> texts, RandomStream random) {
+    public List<Integer> select(List<String> texts, Randomness random) {
         boolean[] meant = new boolean[size];
         for (String text : texts) {
             Matcher some = SOME.matcher(text);
