@@ -8,6 +8,7 @@ import dev.drydock.report.figure.LineChart;
 import dev.drydock.report.figure.Look;
 import dev.drydock.report.figure.Mark;
 import dev.drydock.report.figure.Scale;
+import dev.drydock.report.figure.TimeMap;
 import dev.drydock.report.figure.Value;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -28,6 +29,8 @@ final class FigureData {
     static String of(Chart chart) {
         FigureData data = new FigureData();
         if (chart instanceof HeatMap map) {
+            data.add(map);
+        } else if (chart instanceof TimeMap map) {
             data.add(map);
         } else {
             data.add((LineChart) chart);
@@ -89,6 +92,51 @@ final class FigureData {
                     note(cell), map.x().title(), map.y().title(), map.colour().title()));
             row(cells);
         }
+    }
+
+    private void add(TimeMap map) {
+        csv.append("series,kind,x.low,x.high,value,x.axis,value.axis\n");
+        for (TimeMap.Row row : map.rows()) {
+            row.cells()
+                    .forEach(cell -> add(
+                            map,
+                            row.name(),
+                            cell.down() ? "down" : "up",
+                            cell.from(),
+                            cell.until(),
+                            cell.value(),
+                            map.colour()));
+        }
+        map.faults()
+                .forEach(fault ->
+                        add(map, fault.what(), "fault", fault.from(), fault.until(), Double.NaN, map.colour()));
+        for (LineChart.Plot plot : map.below()) {
+            for (Line line : plot.lines()) {
+                for (Line.Point point : line.points()) {
+                    double at = point.x().orElseThrow().value();
+                    add(
+                            map,
+                            line.name(),
+                            "curve",
+                            at,
+                            at,
+                            point.y().mean().orElseThrow().value(),
+                            plot.y());
+                }
+            }
+        }
+    }
+
+    private void add(TimeMap map, String series, String kind, double from, double until, double value, Scale scale) {
+        double unit = map.time().divisor();
+        row(List.of(
+                series,
+                kind,
+                number(from / unit),
+                number(until / unit),
+                number(value / scale.divisor()),
+                map.time().title(),
+                scale.title()));
     }
 
     /** Returns a value and the ends of its interval, which are empty if it has none. */

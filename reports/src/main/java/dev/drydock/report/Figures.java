@@ -19,6 +19,7 @@ import dev.drydock.report.live.LiveFigure;
 import dev.drydock.report.print.Outlines;
 import dev.drydock.report.print.Pdf;
 import dev.drydock.report.print.Png;
+import dev.drydock.report.servers.MachineFigures;
 import dev.drydock.report.servers.PlaceFigures;
 import dev.drydock.report.sweep.SweepFigures;
 import dev.drydock.report.wording.Places;
@@ -148,6 +149,7 @@ final class Figures {
             latency.ofAll("latency-all").ifPresent(figures::add);
         }
         figures.addAll(PlaceFigures.of(run));
+        figures.addAll(MachineFigures.of(run));
         DISTRIBUTIONS.forEach(measure -> DistributionFigure.of(run, measure).ifPresent(figures::add));
         beside.flatMap(comparison -> LiveFigure.of(run, comparison)).ifPresent(figures::add);
         return figures;

@@ -20,6 +20,7 @@ import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
@@ -72,6 +73,7 @@ final class MeasureSection {
     /** Returns false if the title of a measure says everything. */
     private static boolean isExplained(Measure measure) {
         return PlaceMeasures.placeOf(measure.name()).isEmpty()
+                && ShardMeasures.ofMachine(measure.name()).isEmpty()
                 && !measure.is(Traits.Kind.LATENCY)
                 && !measure.is(Traits.Kind.MESSAGES);
     }

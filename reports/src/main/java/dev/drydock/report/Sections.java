@@ -12,6 +12,7 @@ import dev.drydock.report.servers.ClientPlacesSection;
 import dev.drydock.report.servers.LoadSection;
 import dev.drydock.report.servers.MachinesSection;
 import dev.drydock.report.servers.ServicesSection;
+import dev.drydock.report.servers.ShardsSection;
 import dev.drydock.report.servers.UtilisationSection;
 import dev.drydock.report.servers.WorkloadsSection;
 import dev.drydock.report.sweep.PeakSection;
@@ -36,6 +37,7 @@ final class Sections {
             new ServicesSection(),
             new ClientPlacesSection(),
             new WorkloadsSection(),
+            new ShardsSection(),
             new MachinesSection(),
             new LoadSection(),
             new TheorySection());

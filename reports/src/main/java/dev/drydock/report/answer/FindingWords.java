@@ -18,6 +18,7 @@ import dev.drydock.report.comparison.RankingAnswer;
 import dev.drydock.report.live.LiveAnswer;
 import dev.drydock.report.matrix.LivenessAnswer;
 import dev.drydock.report.sweep.LoadCurves;
+import dev.drydock.report.wording.HotMachineWords;
 import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.LimitNotes;
 import dev.drydock.report.wording.Means;
@@ -27,6 +28,7 @@ import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.Bottlenecks;
 import dev.drydock.verdict.Finding;
 import dev.drydock.verdict.ForgetfulDisks;
+import dev.drydock.verdict.HotMachine;
 import dev.drydock.verdict.LeftOut;
 import dev.drydock.verdict.PooledPercentile;
 import dev.drydock.verdict.Question;
@@ -62,6 +64,12 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
             case CAUSE -> cause(finding).sentences();
             case BOTTLENECK -> bottleneck(finding);
             case GROUP_LIMIT -> BottleneckAnswer.of(run, finding.variants());
+            case HOT_MACHINE ->
+                said(
+                        finding,
+                        new HotMachineWords(HotMachine.of(run, finding.variant(), subject)
+                                        .orElseThrow())
+                                .clause());
             case DISK_LOSS ->
                 said(
                         finding,

@@ -4,6 +4,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Track;
+import dev.drydock.record.course.MachineLoads;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,6 +33,7 @@ public record TrackChart(String title, Measure.Unit unit, List<List<double[]>> c
                     .flatMap(trial -> trial.tracks().stream())
                     .filter(track -> !track.name().equals(Measures.OPERATIONS_REFUSED)
                             && !track.name().equals(Measures.CPU_PERIODS)
+                            && !MachineLoads.owns(track)
                             && !track.values().isEmpty())
                     .forEach(track -> byTitle.computeIfAbsent(
                                     (track.owner().isEmpty() ? "" : track.owner() + ": ") + track.title(),

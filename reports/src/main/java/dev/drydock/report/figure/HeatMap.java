@@ -17,12 +17,8 @@ import java.util.stream.Stream;
  * @param cells row by row, from the bottom
  */
 public record HeatMap(Side x, Side y, Scale colour, Measure.Unit unit, List<Value> cells) implements Chart {
-    private static final int SHADES = 32;
-    private static final double BAR = 10;
-    private static final double HATCHING = 8;
 
-    /** From light to dark, so that the order is kept in black and white. */
-    private static final int[][] RAMP = {{252, 246, 200}, {160, 214, 170}, {62, 166, 186}, {34, 96, 164}, {22, 34, 88}};
+    private static final double HATCHING = 8;
 
     /** The values of a key, ascending, in their stored unit. */
     public record Side(Axis axis, Quantities.Scale unit, List<Double> values) {
@@ -59,7 +55,7 @@ public record HeatMap(Side x, Side y, Scale colour, Measure.Unit unit, List<Valu
         double length = Math.rint(Math.clamp(0.55 * picture.width(), 160, 320));
         double top = picture.extend(8 + length) + 8;
         double left = Picture.MARGIN + Axes.titleWidth(y.title(), length) + y.widestLabel() + 6;
-        double right = Math.max(left + 40, picture.width() - Axes.width(picture, colour, length) - BAR - 8);
+        double right = new Shades(colour).right(picture, left, length);
         int columns = x.values.size();
         Grid grid = new Grid(left, top + length, (right - left) / columns, length / y.values.size(), columns);
         cells(picture, grid);
@@ -72,7 +68,7 @@ public record HeatMap(Side x, Side y, Scale colour, Measure.Unit unit, List<Valu
         }
         picture.stroke(Paths.box(left, top, right - left, length), Picture.INK, 1);
         Axes.upright(picture, y.title(), Picture.MARGIN, top, grid.bottom);
-        bar(picture, right + 8, top, length);
+        new Shades(colour).bar(picture, right, top, length);
         Axes.below(picture, x.title(), left, right);
         Legend notes = new Legend(Picture.SMALL);
         Mark.explain(picture, notes, cells);
@@ -94,14 +90,11 @@ public record HeatMap(Side x, Side y, Scale colour, Measure.Unit unit, List<Valu
             }
             byShade.computeIfAbsent(shade(cell), some -> new StringBuilder())
                     .append(Paths.box(left, top, grid.width, grid.height));
-            for (double at = HATCHING / 2; !cell.isSound() && at < grid.width + grid.height; at += HATCHING) {
-                double across = Math.min(at, grid.width);
-                double down = Math.min(at, grid.height);
-                (isDark(cell) ? onDark : onLight)
-                        .append(Paths.segment(left + across, top + at - across, left + at - down, top + down));
+            if (!cell.isSound()) {
+                (isDark(cell) ? onDark : onLight).append(Paths.hatching(left, top, grid.width, grid.height, HATCHING));
             }
         }
-        byShade.forEach((shade, boxes) -> fill(picture, boxes, shade));
+        byShade.forEach((shade, boxes) -> Shades.fill(picture, boxes, shade));
         picture.stroke(onLight, "#000000", 0.6);
         picture.stroke(onDark, Picture.PAPER, 0.6);
         picture.stroke(crosses, Picture.INK, 1.5);
@@ -125,7 +118,7 @@ public record HeatMap(Side x, Side y, Scale colour, Measure.Unit unit, List<Valu
             double level = grid.top(i) + grid.height / 2;
             if (!cell.isSound()) {
                 double backing = Math.min(grid.width - 1, Lettering.width(shown.get(i), Picture.SMALL) + 6);
-                fill(picture, Paths.box(middle - backing / 2, level - 8, backing, 16), shade(cell));
+                Shades.fill(picture, Paths.box(middle - backing / 2, level - 8, backing, 16), shade(cell));
             }
             String ink = isDark(cell) ? "#fefefe" : "#000000";
             picture.text(new Picture.Text(middle, level + 4, shown.get(i), Picture.SMALL, 0.5, ink, false, false));
@@ -145,41 +138,12 @@ public record HeatMap(Side x, Side y, Scale colour, Measure.Unit unit, List<Valu
                 && texts.stream().allMatch(text -> Lettering.width(text, Picture.SMALL) + 3 <= grid.width);
     }
 
-    private void bar(Picture picture, double left, double top, double length) {
-        for (int shade = 0; shade < SHADES; shade++) {
-            fill(picture, Paths.box(left, top + length - (shade + 1) * length / SHADES, BAR, length / SHADES), shade);
-        }
-        StringBuilder frame = new StringBuilder(Paths.box(left, top, BAR, length));
-        List<Double> ticks = Ticks.of(colour, length, false);
-        List<String> labels = Ticks.labels(colour, ticks);
-        for (int i = 0; i < ticks.size(); i++) {
-            double at = top + length - length * colour.ofTick(ticks.get(i));
-            frame.append(Paths.segment(left + BAR, at, left + BAR + 4, at));
-            picture.text(left + BAR + 6, at + 4.5, labels.get(i), Picture.NORMAL, 0);
-        }
-        picture.stroke(frame, Picture.INK, 1);
-        Axes.upright(
-                picture, colour.title(), picture.width() - Axes.titleWidth(colour.title(), length), top, top + length);
-    }
-
-    /** The outline closes the hairlines that viewers leave between neighbours. */
-    private static void fill(Picture picture, CharSequence boxes, int shade) {
-        double place = shade * (RAMP.length - 1.0) / (SHADES - 1);
-        int below = Math.min(RAMP.length - 2, (int) place);
-        StringBuilder hex = new StringBuilder("#");
-        for (int i = 0; i < 3; i++) {
-            long level = Math.round(RAMP[below][i] + (place - below) * (RAMP[below + 1][i] - RAMP[below][i]));
-            hex.append(Long.toHexString(0x100 + level).substring(1));
-        }
-        picture.shape(boxes, hex.toString(), 1, hex.toString(), 0.5, "");
-    }
-
     private int shade(Value cell) {
-        return Math.clamp((long) (SHADES * colour.of(cell.mean().orElseThrow().value())), 0, SHADES - 1);
+        return new Shades(colour).of(cell.mean().orElseThrow().value());
     }
 
     private boolean isDark(Value cell) {
-        return shade(cell) >= 0.6 * SHADES;
+        return shade(cell) >= 0.6 * Shades.COUNT;
     }
 
     @Override

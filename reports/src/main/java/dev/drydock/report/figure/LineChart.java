@@ -150,7 +150,7 @@ public record LineChart(Scale x, List<Plot> plots, List<Estimate> spans) impleme
     }
 
     /** Names that begin alike, such as {@code Cores: 1} and {@code Cores: 2}, get that beginning as a heading. */
-    private static void legend(Picture picture, Plot plot, List<String> explained, double left) {
+    static void legend(Picture picture, Plot plot, List<String> explained, double left) {
         Map<String, List<Line>> byName = plot.legend(explained);
         List<String> names = byName.keySet().stream()
                 .filter(name -> byName.get(name).getFirst().look().legend().isEmpty())

@@ -22,6 +22,17 @@ final class Paths {
         return "M" + point(x, y) + "H" + number(x + width) + "V" + number(y + height) + "H" + number(x) + "z";
     }
 
+    /** Returns diagonal lines that fill a box. */
+    static String hatching(double x, double y, double width, double height, double gap) {
+        StringBuilder lines = new StringBuilder();
+        for (double at = gap / 2; at < width + height; at += gap) {
+            double across = Math.min(at, width);
+            double down = Math.min(at, height);
+            lines.append(segment(x + across, y + at - across, x + at - down, y + down));
+        }
+        return lines.toString();
+    }
+
     static String cross(double x, double y) {
         return "M" + point(x - 4, y - 4) + "l8 8m0-8l-8 8";
     }

@@ -5,6 +5,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.course.QueueMeasures;
@@ -132,6 +133,9 @@ public final class ShownMeasures {
                 Variants.keylessChecks(run).isEmpty();
             case WorkloadMeasures.SERVER_MESSAGES,
                     WorkloadMeasures.LOST_VALUES,
+                    ShardMeasures.LEADERLESS_MAX,
+                    ShardMeasures.NO_MAJORITY_MAX,
+                    ShardMeasures.TRANSFERS,
                     Measures.OPERATIONS_UNKNOWN,
                     Measures.OVERLOADED -> everPositive(run, measure);
             default -> !measure.is(Traits.Kind.LOSS) || everPositive(run, measure);

@@ -95,6 +95,7 @@ public final class MeasureCatalogue {
         return Optional.ofNullable(declared.get(name))
                 .or(() -> ofPlace(name))
                 .or(() -> NodeResource.ofNode(name))
+                .or(() -> ShardMeasures.ofMachine(name))
                 .or(() -> owned(name))
                 .or(() -> ofType(name))
                 .map(wording);

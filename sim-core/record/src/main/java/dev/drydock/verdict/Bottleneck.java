@@ -244,6 +244,11 @@ public record Bottleneck(Kind kind, String who, double utilisation, Optional<Cau
         };
     }
 
+    /** Returns true for a wait for a processor, a network card or a disk. */
+    static boolean isWaitForMachine(Cause cause) {
+        return Stream.of(Kind.PROCESSOR, Kind.CARD, Kind.DISK).anyMatch(kind -> isWaitFor(kind, cause));
+    }
+
     private static boolean isOrdinary(Cause cause) {
         return Stream.of(Kind.values()).anyMatch(kind -> isWaitFor(kind, cause));
     }

@@ -6,6 +6,7 @@ import dev.drydock.record.Expectation;
 import dev.drydock.record.Grounds;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
+import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
@@ -44,6 +45,7 @@ record CauseRules(Question question) {
         boolean overloaded = delay.map(found -> Overload.isAnywhere(found.variant()) && !found.explainsOverload())
                 .orElse(false);
         return Stream.of(
+                        hotMachine(measure, delay),
                         limits(measure, delay),
                         isLag(measure) ? snapshotLoops() : Stream.<Finding>empty(),
                         Blame.of(measure, variants).map(this::finding).stream(),
@@ -57,6 +59,35 @@ record CauseRules(Question question) {
                                 && !measure.traits().ownable()
                                 && Bottleneck.isReached(variant)))
                 .flatMap(each -> each);
+    }
+
+    /** A hot machine explains how uneven the machines are, and if it is saturated, what a lack of capacity causes. */
+    private Stream<Finding> hotMachine(Measure measure, Optional<Delay> delay) {
+        boolean asked = ShardMeasures.spreadOf(measure.name()).isPresent();
+        String subject = asked ? measure.name() : "";
+        Optional<VariantRecord> variant;
+        if (asked || isThroughput(measure)) {
+            variant = HotMachine.hottest(question.explained(), asked ? subject : ShardMeasures.Quantity.BUSY.max());
+        } else if (delay.filter(found -> !measure.traits().ownable()
+                        && Bottleneck.isWaitForMachine(found.part().cause()))
+                .isPresent()) {
+            variant = delay.map(Delay::variant);
+        } else {
+            // Under faults, losses and long waits may have other causes.
+            variant = HotMachine.hottest(question.explained(), measure.name())
+                    .filter(worst ->
+                            (Overload.raises(measure) || Overload.isMeasure(measure) || measure.is(Traits.Kind.LOSS))
+                                    && (Overload.isOfGroup(worst)
+                                            || !measure.traits().ownable())
+                                    && (Overload.isAnywhere(worst) || isLosing(worst))
+                                    && Variants.faults(worst).isEmpty());
+        }
+        return variant
+                .filter(some -> HotMachine.of(question.run(), some, subject)
+                        .filter(hot -> asked || hot.isSaturated())
+                        .isPresent())
+                .map(some -> Finding.of(Kind.HOT_MACHINE, subject, List.of(some)))
+                .stream();
     }
 
     /** The limit of a group explains its throughput, and whatever its overload raises. */

@@ -53,6 +53,8 @@ public record Finding(
         BOTTLENECK(Role.CAUSE),
         /** The {@link Bottleneck} of a group in each of its variants. */
         GROUP_LIMIT(Role.CAUSE),
+        /** The {@link HotMachine} of a sharded group; the subject is the measure that compares machines, if one does. */
+        HOT_MACHINE(Role.CAUSE),
         /** A check broke only after a disk had lost confirmed writes. */
         DISK_LOSS(Role.OVERTURNS),
         NO_STEADY_STATE(Role.OVERTURNS),

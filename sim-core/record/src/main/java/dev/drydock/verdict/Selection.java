@@ -87,6 +87,7 @@ public record Selection(List<Finding> results, Optional<Finding> cause, List<Fin
         if (alike.size() == 1
                 || first.kind() == Kind.CAUSE
                 || first.kind() == Kind.GROUP_LIMIT
+                || first.kind() == Kind.HOT_MACHINE
                 || first.kind().role() == Role.RESULT) {
             return first;
         }

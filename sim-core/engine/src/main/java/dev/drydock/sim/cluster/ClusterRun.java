@@ -9,6 +9,7 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.NodeResource;
 import dev.drydock.record.Operation;
 import dev.drydock.record.SeriesPoint;
+import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.Cost;
@@ -452,7 +453,8 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
                         Leadership.measures(),
                         Cost.measures(),
                         Replicas.measures(),
-                        NodeResource.measures())
+                        NodeResource.measures(),
+                        ShardMeasures.all())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -19,8 +19,9 @@ public enum RunFile {
     REPORT("", RunFolder.REPORT, RunFolder.MEASURES, RunFolder.CAUSES, RunFolder.TIMES),
     FIGURE(
             RunFolder.FIGURES,
-            Pattern.compile("((course|latency|comparison)(-\\d+)?|latency-all|distribution-.+|simulated-measured"
-                    + "|latency-by-place(-\\d+)?|sweep-.+-(over-.+|heat-map(-\\d+)?))\\.(png|svg|pdf|csv|txt)")),
+            Pattern.compile(
+                    "((course|latency|comparison|machines)(-\\d+)?|latency-all|distribution-.+|simulated-measured"
+                            + "|latency-by-place(-\\d+)?|sweep-.+-(over-.+|heat-map(-\\d+)?))\\.(png|svg|pdf|csv|txt)")),
     SCRIPT("", RunFolder.FAILURE, RunFolder.FAILURE_SCENARIO, RunFolder.EXCEPTION),
     NODE_LOG(NodeLogFolder.ALL, Pattern.compile("(stopped|(variant-\\d+-)?trial-\\d+)/n\\d+\\.log")),
     TRACE("", RunFolder.TRACE, RunFolder.COMPRESSED_TRACE),

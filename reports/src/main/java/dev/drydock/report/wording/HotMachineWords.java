@@ -1,0 +1,97 @@
+package dev.drydock.report.wording;
+
+import dev.drydock.protocol.text.CountText;
+import dev.drydock.record.ShardMeasures;
+import dev.drydock.record.ShardMeasures.Quantity;
+import dev.drydock.verdict.HotMachine;
+
+/** Says why a machine of a sharded group is busier than the others. */
+public record HotMachineWords(HotMachine found) {
+
+    /** Returns a sentence without its capital and its full stop. */
+    public String clause() {
+        String some = found.trials().size() < found.judged()
+                ? "in " + found.trials().size() + " of " + found.judged() + " trials, "
+                : "";
+        return some
+                + switch (found.reason()) {
+                    case EVEN ->
+                        "the machines were about even: the busiest " + did(found.heat()) + average(found.heat());
+                    case ALL_FULL ->
+                        "all machines were about full" + when() + ", " + percent(found.usual(Quantity.BUSY))
+                                + " busy on average";
+                    case SMALLER ->
+                        hot() + ": it has " + percent(found.hot(Quantity.SIZE) / found.usual(Quantity.SIZE))
+                                + " of the average processing power";
+                    case OTHER_WORK ->
+                        hot() + average(found.heat()) + ", which neither its leaders nor its size explain";
+                    case HOT_SHARD ->
+                        hot() + ": "
+                                + found.shard().map(number -> "shard " + number).orElse("one shard")
+                                + " alone got " + percent(found.mean(ShardMeasures.HOTTEST)) + " of all operations"
+                                + oneCore();
+                    case FEW_SHARDS -> hot() + ": there were fewer leaders than machines" + oneCore();
+                    case MOVING ->
+                        "leaders kept moving ("
+                                + CountText.grouped(Math.round(found.mean(ShardMeasures.LEADER_CHANGES)), "change")
+                                + "), so machines took turns at being hot: the busiest " + did(found.heat())
+                                + average(found.heat());
+                    case MANY_LEADERS ->
+                        because(Quantity.LEADERS)
+                                + (found.leadersStayedAway()
+                                        ? "; leaders did not return to a machine that had been down"
+                                        : "");
+                    case MORE_OPERATIONS ->
+                        because(Quantity.LOAD)
+                                + (found.usual(Quantity.LEADERS) > 0 ? ", since its shards were busier" : "");
+                };
+    }
+
+    private String hot() {
+        return found.machine().map(name -> "machine " + name).orElse("the busiest machine (not always the same)") + " "
+                + did(found.heat()) + when();
+    }
+
+    private String because(Quantity cause) {
+        return hot() + (cause == found.heat() ? "" : ": it " + did(cause)) + average(cause);
+    }
+
+    private String when() {
+        return found.shareOfTime() < 0.9 ? " for " + percent(found.shareOfTime()) + " of the time" : "";
+    }
+
+    private String oneCore() {
+        return found.isOneCoreFull() && found.hot(Quantity.BUSY) < found.mean(ShardMeasures.BUSIEST_REPLICA)
+                ? ", and a replica filled the one core that it can use"
+                : "";
+    }
+
+    private String did(Quantity quantity) {
+        String value = number(quantity, found.hot(quantity));
+        return switch (quantity) {
+            case BUSY -> "was " + value + " busy";
+            case LOAD -> "answered " + value + " operations a second";
+            default -> "led " + value + (value.equals("1") ? " shard" : " shards");
+        };
+    }
+
+    private String average(Quantity quantity) {
+        return ", against " + number(quantity, found.usual(quantity)) + " on average";
+    }
+
+    /** Returns a value of a machine in few digits; only shares have a unit. */
+    public static String number(Quantity quantity, double value) {
+        long tenths = Math.round(10 * value);
+        return switch (quantity.unit()) {
+            case SHARE -> percent(value);
+            default ->
+                tenths >= 100 || tenths % 10 == 0
+                        ? CountText.grouped(Math.round(value))
+                        : tenths / 10 + "." + tenths % 10;
+        };
+    }
+
+    private static String percent(double share) {
+        return number(Quantity.LOAD, 100 * share) + " %";
+    }
+}
