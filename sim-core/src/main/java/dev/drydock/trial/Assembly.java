@@ -74,6 +74,10 @@ public final class Assembly {
         return parts.stream().filter(type::isInstance).map(type::cast).findFirst();
     }
 
+    TrialSpec spec() {
+        return spec;
+    }
+
     Tracing tracing() {
         return tracing;
     }

@@ -1,8 +1,11 @@
 package dev.drydock.trial;
 
 import dev.drydock.record.Measure;
+import dev.drydock.sim.cluster.ClusterRun;
 import dev.drydock.sim.measure.Part;
 import dev.drydock.sim.service.Services;
+import dev.drydock.sim.service.call.CalledGroup;
+import dev.drydock.sim.service.spec.GroupCallers;
 import dev.drydock.sim.service.spec.ServicesSpec;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +26,12 @@ enum ServicesKind implements PartKind<ServicesSpec> {
 
     @Override
     public Part create(ServicesSpec spec, Assembly trial) {
-        Services services = new Services(trial.simulation(), spec, trial.directory());
+        CalledGroup group = spec.callsGroup()
+                ? new CalledGroup(
+                        trial.part(ClusterRun.class).orElseThrow().entry(),
+                        new GroupCallers(spec, trial.spec().cluster().orElseThrow()))
+                : null;
+        Services services = new Services(trial.simulation(), spec, trial.directory(), group);
         services.trace(trial.tracing());
         return services;
     }

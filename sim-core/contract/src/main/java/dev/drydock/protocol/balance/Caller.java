@@ -14,7 +14,7 @@ public interface Caller {
     /** Starts a new request. */
     void begin(int request, long now, Steps steps);
 
-    /** Handles the answer to an attempt: OK, FAILED, REJECTED or UNROUTED. */
+    /** Handles the answer to an attempt: OK, FAILED, REJECTED or UNROUTED; TIMED_OUT if a client of a group gave up. */
     void answered(int request, int attempt, Ended ended, long now, Steps steps);
 
     /**

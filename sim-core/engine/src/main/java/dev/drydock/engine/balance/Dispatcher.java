@@ -1,7 +1,6 @@
 package dev.drydock.engine.balance;
 
 import dev.drydock.engine.World;
-import dev.drydock.protocol.balance.Caller;
 import dev.drydock.protocol.balance.CallerFactory;
 import dev.drydock.protocol.balance.Context;
 import dev.drydock.protocol.balance.Ended;
@@ -21,18 +20,13 @@ import java.util.function.Function;
  * @param <R> requests
  * @param <A> attempts
  */
-public abstract class Dispatcher<R extends PendingRequest, A extends Attempt> implements Context, Roster.Owner {
+public abstract class Dispatcher<R extends PendingRequest, A extends Attempt> extends CallerDriver<R, A>
+        implements Context, Roster.Owner {
     /** Instead of a server: the attempt waits for a connection, and goes wherever that leads. See {@link #assign}. */
     public static final int LATER = -2;
 
-    private final World world;
     private final Setup setup;
     private final Policy policy;
-    /** Null if each request is sent once, without a time-out. */
-    private final Caller caller;
-
-    private final Steps steps;
-    private final boolean hearsBegun;
     /** Servers that reported being idle before the policy knew of them. */
     private final BitSet idleEarly = new BitSet();
 
@@ -40,12 +34,7 @@ public abstract class Dispatcher<R extends PendingRequest, A extends Attempt> im
     private long inFlight;
     private long probes;
     /**
-     * Number of calls of the caller that have not returned. While it is above 0, no answer may be passed to the caller.
-     */
-    private int calls;
-
-    /**
-     * Creates the policy, then the caller.
+     * Creates the caller and the policy.
      *
      * @param callerRandom the caller's random stream
      */
@@ -55,17 +44,9 @@ public abstract class Dispatcher<R extends PendingRequest, A extends Attempt> im
             Function<Setup, Policy> policy,
             Optional<? extends CallerFactory> caller,
             Randomness callerRandom) {
-        this.world = world;
+        super(world, setup, caller, callerRandom);
         this.setup = setup;
         this.policy = policy.apply(setup);
-        this.caller = caller.map(each -> each.create(setup)).orElse(null);
-        this.hearsBegun = this.caller != null && this.caller.hearsBegun();
-        this.steps = new Steps(callerRandom);
-    }
-
-    /** Returns the environment in which it runs. */
-    protected final World world() {
-        return world;
     }
 
     /** Returns its position among the service's balancers. */
@@ -96,9 +77,6 @@ public abstract class Dispatcher<R extends PendingRequest, A extends Attempt> im
         return this;
     }
 
-    /** Returns the request of this number. */
-    protected abstract R request(int number);
-
     /**
      * Creates the next attempt of a request without sending it. The server is {@link Policy#NOBODY} if there is none.
      */
@@ -116,38 +94,20 @@ public abstract class Dispatcher<R extends PendingRequest, A extends Attempt> im
     /** Drops an attempt whose answer is no longer needed, and tells its server to stop if {@code notifyServer}. */
     protected abstract void withdraw(A attempt, Ended as, boolean notifyServer);
 
-    /** Ends a request; its number can be reused. */
-    protected abstract void finish(R request, Ended ended);
-
     /** Sends a probe to a server. Its answer must be passed to {@link #probed}. */
     protected abstract void sendProbe(int server);
 
-    /** Handles the caller's reason for not going on with a request. */
-    protected void explained(R request, Caller.Reason reason) {}
-
-    /** Starts a new request. */
-    public final void begin(R request) {
-        if (caller == null) {
-            request.reset();
-            send(request, Policy.NOBODY, Long.MAX_VALUE);
-        } else {
-            request.reset(this);
-            calls++;
-            caller.begin(request.number(), world.now(), steps);
-            calls--;
-        }
-    }
-
-    private void send(R request, int avoid, long deadline) {
-        request.avoid(avoid, servers);
+    @Override
+    protected final void attempt(R request, boolean elsewhere, long deadline) {
+        request.avoid(elsewhere ? request.lastTried() : Policy.NOBODY, servers);
         int server = pick(request);
-        if (server == Policy.NOBODY && caller == null) {
+        if (server == Policy.NOBODY && !hasCaller()) {
             request.unsent();
             finish(request, Ended.UNROUTED);
             return;
         }
         A attempt = open(request, server, deadline);
-        request.add(attempt);
+        sent(request, attempt);
         if (server == Policy.NOBODY) {
             answerUnrouted(request, attempt);
             return;
@@ -159,12 +119,12 @@ public abstract class Dispatcher<R extends PendingRequest, A extends Attempt> im
     }
 
     private void start(R request, int server) {
-        if (caller != null) {
+        if (hasCaller()) {
             request.tried(server);
         }
         inFlight++;
         if (choosesPerAttempt()) {
-            policy.started(server, world.now());
+            policy.started(server, now());
         }
     }
 
@@ -201,20 +161,20 @@ public abstract class Dispatcher<R extends PendingRequest, A extends Attempt> im
      * @param load the server's load report that came with the answer; null if there was none
      */
     protected final void answered(R request, A attempt, Ended ended, Load load) {
-        long now = world.now();
+        long now = now();
         int number = attempt.number();
         request.remove(attempt);
         settle(attempt, ended, now);
         if (load != null) {
             policy.reported(attempt.server(), load, now);
         }
-        if (caller == null) {
-            finish(request, ended);
-        } else {
-            calls++;
-            caller.answered(request.number(), number, ended, now, steps);
-            calls--;
-        }
+        proceed(request, number, ended, now);
+    }
+
+    @Override
+    protected final void givenUp(A attempt, Ended as, boolean notifyServer) {
+        settle(attempt, as, now());
+        withdraw(attempt, as, notifyServer);
     }
 
     private void settle(Attempt attempt, Ended ended, long now) {
@@ -228,62 +188,16 @@ public abstract class Dispatcher<R extends PendingRequest, A extends Attempt> im
         }
     }
 
-    @SuppressWarnings("unchecked") // A request has such attempts only.
-    private void giveUp(R request, Attempt attempt, Ended as, boolean notifyServer) {
-        request.remove(attempt);
-        settle(attempt, as, world.now());
-        withdraw((A) attempt, as, notifyServer);
-    }
-
-    /** Cancels a request whose answer is no longer needed, with all its attempts. */
-    public final void cancel(R request) {
-        end(request, Ended.CANCELLED);
-    }
-
-    private void end(R request, Ended ended) {
-        while (request.latest() != null) {
-            giveUp(request, request.latest(), Ended.CANCELLED, true);
-        }
-        request.clearTimers();
-        finish(request, ended);
-    }
-
-    /** Handles the start of service of an attempt that is still under way. */
-    public final void begun(R request, A attempt) {
-        if (hearsBegun) {
-            calls++;
-            caller.begun(request.number(), attempt.number(), world.now(), steps);
-            calls--;
-        }
-    }
-
-    /** Handles a timer of a request that fired. */
-    final void fired(int request, int timer) {
-        calls++;
-        caller.timer(request, timer, world.now(), steps);
-        calls--;
-    }
-
-    /** Returns true while the caller is executing a call, so that answers must be delivered later. */
-    protected final boolean isBusy() {
-        return calls > 0;
-    }
-
-    /** Returns true if {@link #begun} must be called. */
-    protected final boolean hearsBegun() {
-        return hearsBegun;
-    }
-
     @Override
     public void servers(Servers among) {
         servers = among;
         if (equals(policyOwner())) {
-            policy.servers(among, world.now());
+            policy.servers(among, now());
             for (int server = idleEarly.nextSetBit(0);
                     server >= 0 && server < among.limit();
                     server = idleEarly.nextSetBit(server + 1)) {
                 idleEarly.clear(server);
-                policy.idle(server, world.now());
+                policy.idle(server, now());
             }
         }
     }
@@ -299,7 +213,7 @@ public abstract class Dispatcher<R extends PendingRequest, A extends Attempt> im
         if (owner.servers != null && server >= owner.servers.limit()) {
             owner.idleEarly.set(server);
         } else {
-            policy.idle(server, world.now());
+            policy.idle(server, now());
         }
     }
 
@@ -321,7 +235,7 @@ public abstract class Dispatcher<R extends PendingRequest, A extends Attempt> im
 
     /** Handles the answer to a probe. */
     public final void probed(int server, Load load) {
-        policy.probed(server, load, world.now());
+        policy.probed(server, load, now());
     }
 
     /** Returns the number of attempts under way. */
@@ -329,64 +243,13 @@ public abstract class Dispatcher<R extends PendingRequest, A extends Attempt> im
         return inFlight;
     }
 
-    /** Returns how often circuit breakers have opened. */
-    public final long breakerOpenings() {
-        return caller == null ? 0 : caller.breakerOpenings();
-    }
-
     @Override
     public final long now() {
-        return world.now();
+        return world().now();
     }
 
     @Override
     public Randomness random() {
         return setup.random();
-    }
-
-    /** Carries out the caller's actions. */
-    private final class Steps implements Caller.Steps {
-        private final Randomness draws;
-
-        Steps(Randomness draws) {
-            this.draws = draws;
-        }
-
-        @Override
-        public Randomness random() {
-            return draws;
-        }
-
-        @Override
-        public void send(int request, boolean elsewhere, long deadline) {
-            R of = request(request);
-            Dispatcher.this.send(of, elsewhere ? of.lastTried() : Policy.NOBODY, deadline);
-        }
-
-        @Override
-        public void giveUp(int request, int attempt, Ended as, boolean notifyServer) {
-            R of = request(request);
-            Dispatcher.this.giveUp(of, of.awaited(attempt), as, notifyServer);
-        }
-
-        @Override
-        public void set(int request, int timer, long delayNanos) {
-            request(request).set(timer, delayNanos);
-        }
-
-        @Override
-        public void clear(int request, int timer) {
-            request(request).clear(timer);
-        }
-
-        @Override
-        public void end(int request, Ended ended) {
-            Dispatcher.this.end(request(request), ended);
-        }
-
-        @Override
-        public void explain(int request, Caller.Reason reason) {
-            explained(request(request), reason);
-        }
     }
 }

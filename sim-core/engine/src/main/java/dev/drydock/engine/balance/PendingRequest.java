@@ -32,7 +32,7 @@ public abstract class PendingRequest implements Request {
     /** One bit for each running timer. */
     private int armed;
 
-    private Dispatcher<?, ?> balancer;
+    private CallerDriver<?, ?> driver;
 
     /**
      * @param number unique among the requests under way
@@ -102,8 +102,8 @@ public abstract class PendingRequest implements Request {
     }
 
     /** Starts a request at a balancer with a caller. */
-    void reset(Dispatcher<?, ?> at) {
-        balancer = at;
+    void reset(CallerDriver<?, ?> at) {
+        driver = at;
         attempts = 0;
         if (tried == null) {
             tried = new TriedServers();
@@ -197,7 +197,7 @@ public abstract class PendingRequest implements Request {
             timers = new Timer[TIMERS];
         }
         if (timers[timer] == null) {
-            timers[timer] = balancer.world().timer(() -> fired(timer));
+            timers[timer] = driver.world().timer(() -> fired(timer));
         }
         timers[timer].arm(delayNanos);
         armed |= 1 << timer;
@@ -205,7 +205,7 @@ public abstract class PendingRequest implements Request {
 
     private void fired(int timer) {
         armed &= ~(1 << timer);
-        balancer.fired(number, timer);
+        driver.fired(number, timer);
     }
 
     void clear(int timer) {

@@ -11,6 +11,7 @@ import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.ServiceStats;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
+import dev.drydock.sim.service.call.CalledGroup;
 import dev.drydock.sim.service.cause.CalleeFault;
 import dev.drydock.sim.service.cause.OverloadedCallee;
 import dev.drydock.sim.service.measure.InProgress;
@@ -127,8 +128,8 @@ final class QueuedService extends Service implements InProgress {
     }
 
     @Override
-    void connect(Function<String, Service> named) {
-        super.connect(named);
+    void connect(Function<String, Service> named, CalledGroup group) {
+        super.connect(named, group);
         for (Service callee : ServiceEnding.needed(this, named)) {
             parts.ledger()
                     .causes()

@@ -8,8 +8,10 @@ import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.ServiceStats;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
+import dev.drydock.sim.service.call.CalledGroup;
 import dev.drydock.sim.service.call.Calls;
 import dev.drydock.sim.service.call.Calls.Callee;
+import dev.drydock.sim.service.call.GroupCall;
 import dev.drydock.sim.service.cause.CalleeFault;
 import dev.drydock.sim.service.cause.Inquiry;
 import dev.drydock.sim.service.cause.OverloadedCallee;
@@ -19,12 +21,14 @@ import dev.drydock.sim.service.measure.ServiceLaws;
 import dev.drydock.sim.service.server.CpuSupply;
 import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.server.SimServers;
+import dev.drydock.sim.service.spec.CallSpec;
 import dev.drydock.sim.service.spec.ContainerServers;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.TrafficSpec;
 import dev.drydock.sim.service.traffic.RequestTarget;
 import dev.drydock.sim.trace.Tracing;
 import dev.drydock.sim.workload.ArrivalSpec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -147,14 +151,23 @@ abstract class Service {
         return speedsAtEnd.isEmpty() ? server.spec().speed() : speedsAtEnd.get(server.number());
     }
 
-    /** Finds the other services to which it sends requests. */
-    void connect(Function<String, Service> named) {
-        List<Callee> callees = spec.calls().calls().stream()
-                .map(call -> named.apply(call.service()))
-                .map(other -> new Callee(other.spec, other.entry(), other.inquiry()))
-                .toList();
+    /**
+     * Finds the other services to which it sends requests.
+     *
+     * @param group null if no service calls it
+     */
+    void connect(Function<String, Service> named, CalledGroup group) {
+        List<Callee> callees = new ArrayList<>();
+        for (CallSpec call : spec.calls().calls()) {
+            if (call.toGroup()) {
+                callees.add(new GroupCall(simulation, spec, callees.size(), servers, group));
+            } else {
+                Service other = named.apply(call.service());
+                callees.add(new Calls.OtherService(other.spec, other.entry(), other.inquiry()));
+            }
+        }
         if (!callees.isEmpty()) {
-            downstream = new Calls(spec.calls(), servers, callees);
+            downstream = new Calls(spec, servers, callees);
             servers.downstream(downstream);
             calls(downstream);
         }

@@ -42,7 +42,7 @@ final class ServiceEnding {
     static List<Service> needed(Service service, Function<String, Service> named) {
         List<Service> all = new ArrayList<>(List.of(service));
         for (int at = 0; at < all.size(); at++) {
-            for (CallSpec call : all.get(at).spec.calls().calls()) {
+            for (CallSpec call : all.get(at).spec.calls().toServices()) {
                 Service callee = named.apply(call.service());
                 // A broker takes messages even while none of its consumers works.
                 if (call.needed() > 0 && callee.spec.broker().isEmpty() && !all.contains(callee)) {

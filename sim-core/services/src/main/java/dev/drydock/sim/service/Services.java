@@ -22,6 +22,7 @@ import dev.drydock.sim.measure.EndState;
 import dev.drydock.sim.measure.Part;
 import dev.drydock.sim.registry.Directory;
 import dev.drydock.sim.service.balancer.KeyMoves;
+import dev.drydock.sim.service.call.CalledGroup;
 import dev.drydock.sim.service.fault.ServerFaults;
 import dev.drydock.sim.service.measure.BalancerMeter;
 import dev.drydock.sim.service.measure.ServerMeter;
@@ -67,15 +68,16 @@ public final class Services implements Part, EndState {
 
     /** Creates services whose balancers know all servers. */
     public Services(Simulation simulation, ServicesSpec spec) {
-        this(simulation, spec, null);
+        this(simulation, spec, null, null);
     }
 
     /**
      * Creates services.
      *
      * @param directory in which the servers of services with discovery are listed; null if there are none
+     * @param group null if no service calls it
      */
-    public Services(Simulation simulation, ServicesSpec spec, Directory directory) {
+    public Services(Simulation simulation, ServicesSpec spec, Directory directory, CalledGroup group) {
         this.simulation = simulation;
         this.spec = spec;
         long end = spec.measure().durationNanos();
@@ -99,7 +101,7 @@ public final class Services implements Part, EndState {
             ServiceSpec each = services.get(i).spec;
             faults.add(new ServerFaults(each, prefix(i), end, simulation::stream));
         }
-        services.forEach(service -> service.connect(this::named));
+        services.forEach(service -> service.connect(this::named, group));
         this.delaying = queues().filter(queue -> queue.delay > 0 && queue.delay <= LONGEST_DELAYS)
                 .toList();
         this.allDelays = (long) Math.min(LONGEST_DELAYS, routes.allDelaysNanos());

@@ -61,7 +61,7 @@ final class CallTrails implements CallInquiry {
         for (int call = 0; call < callees.size(); call++) {
             offsets[call + 1] = offsets[call] + spec.calls().get(call).count();
             if (callees.get(call).inquiry() == null) {
-                causes.publishesTo(callees.get(call).spec().name());
+                causes.publishesTo(spec.calls().get(call).service());
             }
         }
     }

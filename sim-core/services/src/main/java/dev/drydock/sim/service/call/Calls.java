@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.call;
 
+import dev.drydock.engine.server.Condition;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.random.RandomStream;
@@ -13,6 +14,7 @@ import dev.drydock.sim.service.server.SimServers;
 import dev.drydock.sim.service.spec.CallSpec;
 import dev.drydock.sim.service.spec.CallsSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
+import dev.drydock.sim.service.traffic.AttemptWork;
 import dev.drydock.sim.service.traffic.RequestDraw;
 import dev.drydock.sim.service.traffic.RequestOrigin;
 import dev.drydock.sim.service.traffic.RequestTarget;
@@ -20,12 +22,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Jobs of one service that have finished their work and wait for the answers of other services. */
+/** Jobs of one service that have finished their work and wait for the answers of other services, or of the group. */
 public final class Calls implements Downstream, RequestOrigin {
     private final SimServers servers;
     private final CallsSpec spec;
     private final boolean inTurn;
     private final List<Callee> callees;
+    private final List<GroupCall> toGroup;
+    private final boolean drawsAttempts;
     private final RandomStream works = new RandomStream(0);
     private final RequestDraw demand = new RequestDraw();
     private final Rows<Waiting> waiting;
@@ -35,12 +39,14 @@ public final class Calls implements Downstream, RequestOrigin {
     /** Null if the service does not ask where the time of its calls went. */
     private CallTrails trails;
 
-    /**
-     * Another service.
-     *
-     * @param inquiry null if a broker takes its requests
-     */
-    public record Callee(ServiceSpec spec, RequestTarget service, Inquiry inquiry) {}
+    /** What a call goes to. */
+    public sealed interface Callee permits OtherService, GroupCall {
+        /** Returns what tells what became of its requests; null if a broker takes them. */
+        Inquiry inquiry();
+    }
+
+    /** Another service, or a queue. */
+    public record OtherService(ServiceSpec spec, RequestTarget service, Inquiry inquiry) implements Callee {}
 
     /** A job waiting for the answers of its calls. */
     private static final class Waiting {
@@ -49,6 +55,11 @@ public final class Calls implements Downstream, RequestOrigin {
         private Job job;
 
         private long seed;
+
+        /** That of the request's first attempt, so that a write is still a write when it is retried. */
+        private long firstSeed;
+
+        private int server;
         private long key;
         private int priority;
         /** Number of requests in progress, plus one while some are still to be sent. */
@@ -73,8 +84,13 @@ public final class Calls implements Downstream, RequestOrigin {
      * @param servers whose jobs call other services
      * @param callees in the order of the calls
      */
-    public Calls(CallsSpec spec, SimServers servers, List<Callee> callees) {
-        this.spec = spec;
+    public Calls(ServiceSpec service, SimServers servers, List<Callee> callees) {
+        this.spec = service.calls();
+        this.toGroup = callees.stream()
+                .filter(GroupCall.class::isInstance)
+                .map(GroupCall.class::cast)
+                .toList();
+        this.drawsAttempts = service.drawsAttempts();
         this.inTurn = spec.callOrder() == CallsSpec.Order.IN_TURN;
         this.servers = servers;
         this.callees = List.copyOf(callees);
@@ -84,6 +100,7 @@ public final class Calls implements Downstream, RequestOrigin {
 
     /** Starts to note where the time of calls goes and why they fail, and returns what tells that. */
     public CallInquiry follow(Simulation simulation, ServiceCauses causes) {
+        toGroup.forEach(call -> call.explainTo(causes));
         trails = new CallTrails(simulation, spec, callees, causes, this);
         return trails;
     }
@@ -91,7 +108,7 @@ public final class Calls implements Downstream, RequestOrigin {
     /** Returns the number of requests to a service since the start of the trial. */
     public long sentTo(String service) {
         return IntStream.range(0, sent.length)
-                .filter(call -> callees.get(call).spec.name().equals(service))
+                .filter(call -> spec.calls().get(call).service().equals(service))
                 .mapToLong(call -> sent[call])
                 .sum();
     }
@@ -102,6 +119,8 @@ public final class Calls implements Downstream, RequestOrigin {
         job.calls = row.row;
         row.job = job;
         row.seed = job.seed;
+        row.firstSeed = drawsAttempts ? AttemptWork.ofRequest(job.seed, job.number()) : job.seed;
+        row.server = job.server();
         row.key = job.key;
         row.priority = job.priority;
         row.open = callees.size();
@@ -122,17 +141,22 @@ public final class Calls implements Downstream, RequestOrigin {
         int count = spec.calls().get(call).count();
         row.out += count;
         sent[call] += count;
-        long root = RequestDraw.part(row.seed, call);
+        long root = RequestDraw.part(callee instanceof GroupCall ? row.firstSeed : row.seed, call);
         for (int part = 0; part < count; part++) {
             demand.seed = RequestDraw.part(root, part);
-            works.reset(demand.seed);
-            demand.work = callee.spec.work().sample(works);
             demand.key = RequestDraw.keyOfPart(row.key, part);
             demand.priority = row.priority;
             if (trails != null) {
                 trails.sends(row.job, call, part);
             }
-            callee.service.begin(demand, this, row.row * callees.size() + call);
+            int tag = row.row * callees.size() + call;
+            if (callee instanceof OtherService other) {
+                works.reset(demand.seed);
+                demand.work = other.spec.work().sample(works);
+                other.service.begin(demand, this, tag);
+            } else {
+                ((GroupCall) callee).begin(demand, row.server, this, tag);
+            }
         }
     }
 
@@ -170,7 +194,11 @@ public final class Calls implements Downstream, RequestOrigin {
         Job decided = row.job;
         if (decided != null) {
             row.job = null;
-            servers.called(decided, ended);
+            if (!toGroup.isEmpty() && servers.at(row.server).condition().down()) {
+                servers.dropped(decided);
+            } else {
+                servers.called(decided, ended);
+            }
         }
     }
 
@@ -188,6 +216,13 @@ public final class Calls implements Downstream, RequestOrigin {
     @Override
     public void abandon(Job job) {
         waiting.at(job.calls).job = null;
+    }
+
+    @Override
+    public void became(int server, Condition condition) {
+        for (int call = 0; call < toGroup.size(); call++) {
+            toGroup.get(call).became(server, condition);
+        }
     }
 
     private void release(Waiting row) {

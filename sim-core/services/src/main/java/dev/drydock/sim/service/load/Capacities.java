@@ -48,7 +48,7 @@ final class Capacities {
         this.disturbances = new Disturbances(service, end);
         this.room = findings.room(service).orElse(null);
         this.work = service.work().mean();
-        DoubleStream calls = service.calls().calls().stream()
+        DoubleStream calls = service.calls().toServices().stream()
                 .mapToDouble(call -> call.needed() < call.count()
                         ? 0
                         : callees.get(call.service()).answerNanos());

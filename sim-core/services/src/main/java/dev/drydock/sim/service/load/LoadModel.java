@@ -167,7 +167,7 @@ public final class LoadModel {
 
     /** Returns the services whose answers a service waits for. A publisher waits only for the broker of a queue. */
     public List<ServiceSpec> awaitedBy(ServiceSpec service) {
-        return service.calls().calls().stream()
+        return service.calls().toServices().stream()
                 .map(call -> byName.get(call.service()))
                 .filter(callee -> callee.queue().isEmpty())
                 .toList();
@@ -215,7 +215,7 @@ public final class LoadModel {
             Tier tier = new Tier(service, flows, capacities.get(service.name()).of(flows));
             tiers.put(service.name(), tier);
             boolean heldUp = isGate(service) && piling.contains(service.name());
-            for (CallSpec call : service.calls().calls()) {
+            for (CallSpec call : service.calls().toServices()) {
                 for (Flow flow : flows) {
                     arriving.get(call.service()).add(heldUp ? Flow.unknown(service.name()) : onward(tier, flow, call));
                 }

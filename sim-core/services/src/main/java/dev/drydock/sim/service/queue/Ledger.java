@@ -95,7 +95,7 @@ public final class Ledger {
         return Stream.of(Extra.values())
                 .filter(extra -> switch (extra) {
                     case ORIGIN -> awaited;
-                    case KEY -> !spec.targets().isEmpty();
+                    case KEY -> !spec.targets().isEmpty() || spec.calls().toGroup();
                     case SEED -> spec.drawsParts();
                     case EXPIRY -> broker.expiresIndividually();
                 })

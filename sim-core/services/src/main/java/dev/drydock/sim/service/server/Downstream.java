@@ -1,5 +1,7 @@
 package dev.drydock.sim.service.server;
 
+import dev.drydock.engine.server.Condition;
+
 /** Other services that a server calls before it answers. */
 public interface Downstream {
 
@@ -11,4 +13,7 @@ public interface Downstream {
 
     /** Notes that the job's server no longer waits for the answers. */
     void abandon(Job job);
+
+    /** Notes that the faults of a server have changed, after they have affected its jobs. */
+    void became(int server, Condition condition);
 }

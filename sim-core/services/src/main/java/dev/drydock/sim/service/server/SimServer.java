@@ -445,6 +445,9 @@ public abstract class SimServer extends Entity {
             faultEffects = new FaultEffects(this);
         }
         faultEffects.condition(next);
+        if (all.downstream != null) {
+            all.downstream.became(number, next);
+        }
         all.observer.changed(this);
     }
 

@@ -188,6 +188,17 @@ public final class SimServers {
         }
     }
 
+    /** Ends a job that waited for its calls without a core, and whose server is down. */
+    public void dropped(Job job) {
+        SimServer server = at(job.server());
+        SimServer.met(job, Mishap.DROPPED);
+        if (server.condition().silent()) {
+            server.lose(job);
+        } else {
+            answer(job, Ended.FAILED);
+        }
+    }
+
     private void answer(Job job, Ended ended) {
         observer.answers(at(job.server()), job, ended);
         job.sender.left(job, ended);

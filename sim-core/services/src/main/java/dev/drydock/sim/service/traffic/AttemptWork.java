@@ -26,6 +26,11 @@ public final class AttemptWork {
         return attempt == 0 ? request : SplitMix.mix(~request + attempt * SplitMix.GOLDEN_GAMMA);
     }
 
+    /** Returns the seed of a request from that of one of its attempts. */
+    public static long ofRequest(long seed, int attempt) {
+        return attempt == 0 ? seed : ~(RandomStream.unmix(seed) - attempt * SplitMix.GOLDEN_GAMMA);
+    }
+
     /** Returns the work of an attempt after the first, in nanoseconds of a core of speed 1. */
     public long of(long request, int attempt) {
         draws.reset(seed(request, attempt));
