@@ -13,6 +13,7 @@ import java.util.SortedMap;
  * An unmodifiable map of the policies that place replicas, which also carries those that place leaders. The components of
  * {@link Protocols} are public API, so it cannot get another one; this way, a copy made from them keeps its leader policies.
  */
+@SuppressWarnings("JdkObsolete") // The component is a SortedMap.
 final class PlacementProviders extends AbstractMap<String, PlacementPolicyProvider<?>>
         implements SortedMap<String, PlacementPolicyProvider<?>> {
     private final SortedMap<String, PlacementPolicyProvider<?>> ofReplicas;
