@@ -24,7 +24,7 @@ final class Levelling {
     /**
      * @param weight of each shard
      * @param capacity of each machine
-     * @param tolerance the share of the mean level by which one of two machines must differ from it
+     * @param tolerance the share of the mean level by which one of two machines must differ from it, and from the other
      * @param deviations if weights count random arrivals, by how many standard deviations two levels must differ; otherwise 0
      */
     Levelling(
@@ -65,15 +65,25 @@ final class Levelling {
      * machines. The others pass load on between machines that have no shard in common.
      */
     void transfer(int[] shards) {
+        double[] reported = loads.clone();
         boolean[] moved = new boolean[round.shards()];
-        for (boolean acrossMean : new boolean[] {true, false}) {
-            for (int shard : shards) {
-                moved[shard] = moved[shard] || move(shard, acrossMean);
+        // Machines that differed go all the way to the mean: at the edge of the tolerance, noise would soon move more.
+        for (int shard : shards) {
+            moved[shard] = move(
+                    shard, (from, to) -> level(from, 0) > mean && level(to, 0) < mean && differ(reported, from, to));
+        }
+        for (int shard : shards) {
+            if (!moved[shard]) {
+                move(shard, (from, to) -> differ(loads, from, to));
             }
         }
     }
 
-    private boolean move(int shard, boolean acrossMean) {
+    private interface Allowed {
+        boolean between(int from, int to);
+    }
+
+    private boolean move(int shard, Allowed allowed) {
         int from = round.leader(shard);
         double load = weight.applyAsDouble(shard);
         if (from == LeaderRound.UNKNOWN || load == 0) {
@@ -86,9 +96,7 @@ final class Levelling {
                 to = machine;
             }
         }
-        if ((acrossMean && (level(from, 0) <= mean || level(to, 0) >= mean))
-                || level(to, load) > level(from, -LEAST_GAIN * load)
-                || !differ(from, to)) {
+        if (level(to, load) > level(from, -LEAST_GAIN * load) || !allowed.between(from, to)) {
             return false;
         }
         loads[from] -= load;
@@ -97,12 +105,12 @@ final class Levelling {
         return true;
     }
 
-    private boolean differ(int fuller, int emptier) {
-        double high = level(fuller, 0);
-        double low = level(emptier, 0);
+    private boolean differ(double[] weights, int fuller, int emptier) {
+        double high = weights[fuller] / capacities[fuller];
+        double low = weights[emptier] / capacities[emptier];
         double variance = high / capacities[fuller] + low / capacities[emptier];
         return (high > mean * (1 + tolerance) || low < mean * (1 - tolerance))
-                && high - low > deviations * Math.sqrt(variance);
+                && high - low > Math.max(tolerance * mean, deviations * Math.sqrt(variance));
     }
 
     private double level(int machine, double added) {

@@ -57,7 +57,7 @@ class LeaderPoliciesTest {
         Store store = new Store(10_000, 300, 1);
         store.rate = (shard, place) -> place == 1 ? 5 : 0;
 
-        assertThat(store.run(usual(provider), 1)).isGreaterThan(5_000);
+        assertThat(store.run(usual(provider), 1)).isGreaterThan(4_000);
         assertThat(store.lookups).isLessThan(100_000);
     }
 

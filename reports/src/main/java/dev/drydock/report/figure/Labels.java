@@ -124,7 +124,7 @@ public final class Labels {
         String with = brace < 0
                 ? ""
                 : " (" + shown.substring(brace + 2, shown.length() - 1).replace(": ", " = ") + ")";
-        boolean alone = key.equals(VariantNames.POINT) || key.endsWith(POLICY);
+        boolean alone = key.equals(VariantNames.POINT) || VariantNames.isPolicy(key);
         return Optional.ofNullable(names.getOrDefault(value, names.get(shown)))
                 .or(() -> Optional.ofNullable(names.get(name))
                         .or(() -> declared(key + "=" + name))

@@ -4,6 +4,7 @@ import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShortStory;
+import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.files.RunFolder;
 import java.nio.file.Path;
@@ -28,8 +29,6 @@ public record PlayerCommand(String start, List<Option> options) {
     private static final Pattern WORD = Pattern.compile("(?:'[^']*'|\\\\'|[^\\s'])+");
     private static final Set<String> KEPT = Set.of("--seed", "--set", "--model", "--plugin");
     private static final String CONSENT = "--allow-programs";
-
-    private static final String POLICY = ".balancer.policy";
 
     /** An option with its value, which is quoted for a shell if necessary, and empty for a switch. */
     public record Option(String name, String value) {
@@ -128,7 +127,7 @@ public record PlayerCommand(String start, List<Option> options) {
             text.append(run.search().options(variant));
         } else if (run.comparing() != null
                 && run.comparing().keys().size() == 1
-                && run.comparing().key().endsWith(POLICY)) {
+                && VariantNames.isPolicy(run.comparing().key())) {
             // The command to compare adds policies that the scenario does not name, so the number would mean another
             // one.
             String key = run.comparing().key();

@@ -9,6 +9,7 @@ import dev.drydock.sim.cluster.ShardsSpec;
 import dev.drydock.sim.machine.MachinesSpec;
 import dev.drydock.sim.network.Place;
 import dev.drydock.sim.network.Topology;
+import dev.drydock.sim.operator.LeadersSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -19,10 +20,15 @@ import java.util.stream.IntStream;
  * @param placement empty to place replicas evenly
  * @param acrossZones true if the replicas of a shard keep as far apart as regions, zones and racks allow
  */
-public record Shards(int count, ShardsSpec.Division by, Optional<PlacementSpec<?>> placement, boolean acrossZones) {
+public record Shards(
+        int count,
+        ShardsSpec.Division by,
+        Optional<PlacementSpec<?>> placement,
+        boolean acrossZones,
+        LeadersSpec leaders) {
     /** Returns this many shards with the defaults. */
     public static Shards of(int count) {
-        return new Shards(count, ShardsSpec.Division.HASH, Optional.empty(), true);
+        return new Shards(count, ShardsSpec.Division.HASH, Optional.empty(), true, LeadersSpec.NONE);
     }
 
     /** Returns the shards of a scenario; empty if it has one group or none. */
@@ -52,7 +58,8 @@ public record Shards(int count, ShardsSpec.Division by, Optional<PlacementSpec<?
                                 each.speed()))
                         .toList(),
                 new ReplicaPlacement(placement.map(policy -> new ShardPolicy(policy, machines)), acrossZones),
-                group.leader());
+                group.leader(),
+                leaders);
     }
 
     private static MachineSpec usual(int number, NodeGroup group) {

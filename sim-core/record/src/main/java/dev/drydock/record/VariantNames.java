@@ -10,6 +10,9 @@ import java.util.stream.Collectors;
 
 /** Short names of a run's variants, for reports and messages. */
 public final class VariantNames {
+    /** The key of the policy that balances the leaders of shards. */
+    public static final String LEADER_POLICY = "nodes.group.shards.leaders.policy";
+
     /** The setting with the name of a variant's point, if the points of the sweep have names. */
     public static final String POINT = "point";
 
@@ -76,9 +79,13 @@ public final class VariantNames {
         return beginning(keys(run), run.comparing() != null, key) + shown(value);
     }
 
+    /** Returns true if the values of a key are policies that balance requests or leaders. */
+    public static boolean isPolicy(String key) {
+        return key.endsWith(".balancer.policy") || key.equals(LEADER_POLICY);
+    }
+
     private static String beginning(List<String> keys, boolean compared, String key) {
-        boolean plain = (key.endsWith(".balancer.policy") && shortKey(keys, key).equals("policy"))
-                || (compared && keys.size() == 1);
+        boolean plain = (isPolicy(key) && shortKey(keys, key).equals("policy")) || (compared && keys.size() == 1);
         return plain ? "" : shortKey(keys, key) + " = ";
     }
 

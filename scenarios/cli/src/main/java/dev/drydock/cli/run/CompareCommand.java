@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
             "Every policy gets the same requests in each trial. The ranking shows which differences are"
                     + " statistically significant, and how many more trials would separate the rest. The policies"
                     + " random and clairvoyant are added as references: the gap between them shows how much a"
-                    + " good policy can gain.",
+                    + " good policy can gain. Policies for the leaders of shards are ranked together with none.",
             "",
             "Given the folders of two runs, it simulates nothing: it pairs their trials by seed, and says in which"
                     + " checks and measures the second is better or worse."
@@ -107,7 +107,9 @@ public final class CompareCommand implements Callable<Integer> {
             description = "Key whose values are compared. Default: the policy, otherwise the protocol.")
     private String key;
 
-    @Option(names = "--no-references", description = "Leave out the reference policies random and clairvoyant.")
+    @Option(
+            names = "--no-references",
+            description = "Leave out the reference policies: random and clairvoyant, or none for leaders.")
     private boolean withoutReferences;
 
     @Mixin

@@ -53,8 +53,18 @@ final class ShardKeys {
                         usual.acrossZones(),
                         "Whether the replicas of a shard are in different regions, zones and racks as far as possible. They are always on different machines.",
                         Shards::acrossZones)
-                .build(map ->
-                        new Shards(map.the("count"), map.the("by"), map.maybe("placement"), map.the("acrossZones")))
+                .key(
+                        "leaders",
+                        LeaderKeys.form(protocols),
+                        usual.leaders(),
+                        "How the leaders are balanced among the machines.",
+                        Shards::leaders)
+                .build(map -> new Shards(
+                        map.the("count"),
+                        map.the("by"),
+                        map.maybe("placement"),
+                        map.the("acrossZones"),
+                        map.the("leaders")))
                 .recognising(ShardKeys::misnomer);
     }
 

@@ -191,6 +191,7 @@ public final class ScenarioLoader {
                         name -> KeyLabels.about(form, name).isPresent() || resweeps,
                         value -> resweeps
                                 || protocols.policies().containsKey(value)
+                                || protocols.leaderPolicies().containsKey(value)
                                 || protocols.inScenarios().containsKey(value));
         document.complain();
     }

@@ -75,6 +75,14 @@ record SweptValue(Map<String, String> labels, List<Setting> settings) {
                 .filter(orchestrator -> orchestrator.elements().size() > 1)
                 .ifPresent(several -> swept.put("nodes.orchestrator", several));
         document.root()
+                .under("nodes")
+                .flatMap(nodes -> nodes.under("group"))
+                .flatMap(group -> group.under("shards"))
+                .flatMap(shards -> shards.under("leaders"))
+                .flatMap(leaders -> leaders.under("policy"))
+                .filter(policy -> policy.elements().size() > 1)
+                .ifPresent(several -> swept.put(several.path(), several));
+        document.root()
                 .under("services")
                 .ifPresent(services -> services.entries()
                         .values()

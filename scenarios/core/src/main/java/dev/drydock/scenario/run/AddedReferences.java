@@ -2,10 +2,12 @@ package dev.drydock.scenario.run;
 
 import dev.drydock.record.Comparing;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.scenario.Expect;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
+import dev.drydock.sim.operator.LeaderPolicySpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,9 +40,12 @@ record AddedReferences(String key, List<String> names) {
         if (terms == null) {
             return NONE;
         }
+        List<String> possible = terms.key().equals(VariantNames.LEADER_POLICY)
+                ? List.of(LeaderPolicySpec.NONE.name())
+                : terms.references();
         return new AddedReferences(
                 terms.key(),
-                terms.references().stream()
+                possible.stream()
                         .filter(name -> earlier.variants().stream()
                                 .filter(variant ->
                                         name.equals(variant.settings().get(terms.key())))

@@ -9,6 +9,7 @@ import dev.drydock.scenario.EntryMeasures;
 import dev.drydock.scenario.MeasuredPlaces;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
+import dev.drydock.scenario.Shards;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.keys.SweepForm;
 import dev.drydock.scenario.load.ScenarioLoader;
@@ -18,6 +19,7 @@ import dev.drydock.scenario.text.Nearest;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.Setting;
 import dev.drydock.scenario.text.YamlValue;
+import dev.drydock.sim.operator.LeaderPolicySpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +31,7 @@ final class ComparisonSetup {
     private static final String WORST = "random";
     private static final String BEST = "clairvoyant";
     private static final String TAIL = "sojourn.p99";
+    private static final String LEADERS = VariantNames.LEADER_POLICY;
     private static final String PROTOCOL = "nodes.group.protocol";
 
     private final ScenarioText text;
@@ -101,7 +104,9 @@ final class ComparisonSetup {
      * or a group beside it, a measure that the scenario names as its answer comes first.
      */
     private String usualMeasure(Scenario scenario) {
-        String ofGroup = scenario.workload().isPresent() ? "all.p99" : Measures.FIRST_LEADER;
+        String ofGroup = scenario.workload().isPresent()
+                ? "all.p99"
+                : Shards.of(scenario).isPresent() ? "shards.leaders.imbalance" : Measures.FIRST_LEADER;
         List<String> entries = scenario.services().stream()
                 .filter(service -> service.traffic().isPresent())
                 .map(ServiceSpec::name)
@@ -175,13 +180,15 @@ final class ComparisonSetup {
      */
     private void choose(String by, String policies, boolean withReferences) {
         Optional<ServiceSpec> service = balanced();
-        if (policies != null && service.isEmpty()) {
-            throw new InputException("--policies: this scenario must have a service with a balancer");
+        boolean leaders = meansLeaders(service, policies);
+        if (policies != null && service.isEmpty() && !leaders) {
+            throw new InputException(
+                    "--policies: this scenario must have a service with a balancer, or a group with shards");
         }
         if (by != null) {
             key = swept(by);
-        } else if (service.isPresent() && (policies != null || hasPolicy(service.get()))) {
-            key = "services." + service.get().name() + ".balancer.policy";
+        } else if (leaders || (service.isPresent() && (policies != null || hasPolicy(service.get())))) {
+            key = leaders ? LEADERS : "services." + service.get().name() + ".balancer.policy";
             if (policies != null && ofPoints.contains(key)) {
                 throw new InputException("--policies: the points of the sweep set the policy; leave the option out to"
                         + " compare them, or remove " + key + " from the points");
@@ -193,15 +200,33 @@ final class ComparisonSetup {
             } else if (enclosing.isPresent()) {
                 key = enclosing.get();
             } else if (policies != null || !(isInSweep() || ofPoints.contains(key))) {
-                policies(service.get().name(), policies, withReferences);
+                List<String> all = leaders
+                        ? leaderPolicies(policies, withReferences)
+                        : policies(service.get().name(), policies, withReferences);
+                set("--policies ", (isInSweep() ? "sweep." : "") + key, "[" + String.join(", ", all) + "]");
             }
         } else {
             key = onlyKey();
         }
         if (names().size() < 2) {
             throw new InputException(key + " has only one value, so there is nothing to compare; name several"
-                    + (service.isPresent() ? ", such as --policies random,two-choices" : " in a list"));
+                    + (leaders
+                            ? ", such as --policies equal-counts,by-load"
+                            : service.isPresent() ? ", such as --policies random,two-choices" : " in a list"));
         }
+    }
+
+    /** True if the leader policies of shards are compared, rather than the policies of a service or another key. */
+    private boolean meansLeaders(Optional<ServiceSpec> service, String policies) {
+        if (Shards.of(loaded.scenario()).isEmpty()) {
+            return false;
+        } else if (policies == null) {
+            return keys().contains(LEADERS) || (service.isEmpty() && keys().isEmpty());
+        }
+        return service.isEmpty()
+                || PolicyList.names(policies).stream()
+                        .anyMatch(name -> protocols.leaderPolicies().containsKey(name)
+                                && !protocols.policies().containsKey(name));
     }
 
     /** Returns the swept key whose values replace the policy, such as the whole balancer; empty if the sweep sets it by itself. */
@@ -274,10 +299,10 @@ final class ComparisonSetup {
                 .toList();
     }
 
-    private void policies(String service, String wanted, boolean withReferences) {
+    private List<String> policies(String service, String wanted, boolean withReferences) {
         List<String> all = new ArrayList<>(
                 wanted == null
-                        ? written(service)
+                        ? written("services", service, "balancer", "policy")
                         : PolicyList.of(wanted, protocols.policiesAndBrokers().keySet()));
         boolean oracle = all.contains(BEST);
         if (withReferences && all.size() + (all.contains(WORST) ? 0 : 1) > 1) {
@@ -292,7 +317,23 @@ final class ComparisonSetup {
         if (oracle && all.size() > 2) {
             references.add(BEST);
         }
-        set("--policies ", (isInSweep() ? "sweep." : "") + key, "[" + String.join(", ", all) + "]");
+        return all;
+    }
+
+    /** The reference is ranked like the others: a policy that is no better than doing nothing must not win. */
+    private List<String> leaderPolicies(String wanted, boolean withReference) {
+        List<String> all = new ArrayList<>(
+                wanted == null
+                        ? written(LEADERS.split("\\.", -1))
+                        : PolicyList.ofLeaders(
+                                wanted, protocols.leaderPolicies().keySet()));
+        String none = LeaderPolicySpec.NONE.name();
+        if (all.isEmpty()
+                || (withReference && all.stream().map(PolicyList::nameOf).noneMatch(none::equals))) {
+            all.add(none);
+            added.add(none);
+        }
+        return all;
     }
 
     private boolean isInSweep() {
@@ -303,16 +344,15 @@ final class ComparisonSetup {
     }
 
     /** Policies as written in the file and the settings. */
-    private List<String> written(String service) {
-        YamlValue policy = document.root()
-                .under("services")
-                .flatMap(all -> all.under(service))
-                .flatMap(one -> one.under("balancer"))
-                .flatMap(balancer -> balancer.under("policy"))
-                .orElseThrow();
-        return policy.isList()
-                ? policy.elements().stream().map(YamlValue::inline).toList()
-                : List.of(policy.inline());
+    private List<String> written(String... path) {
+        Optional<YamlValue> value = Optional.of(document.root());
+        for (String name : path) {
+            value = value.flatMap(outer -> outer.under(name));
+        }
+        return value.stream()
+                .flatMap(policy -> policy.isList() ? policy.elements().stream() : Stream.of(policy))
+                .map(YamlValue::inline)
+                .toList();
     }
 
     /** Names of what is compared, in the order of the variants. */

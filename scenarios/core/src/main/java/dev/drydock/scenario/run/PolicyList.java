@@ -6,6 +6,7 @@ import dev.drydock.scenario.text.Unknown;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,6 +19,20 @@ public final class PolicyList {
 
     /** Converts a list of policies to the syntax of scenario files, one element each. */
     public static List<String> of(String words, Collection<String> known) {
+        return of(words, known, name -> ProxyPolicies.question(name).orElse(Unknown.question(name, known, "policies")));
+    }
+
+    /** Converts a list of leader policies. */
+    static List<String> ofLeaders(String words, Collection<String> known) {
+        return of(words, known, name -> Unknown.question(name, known, "leader-policies"));
+    }
+
+    /** Returns the names in a list, without options. */
+    static List<String> names(String words) {
+        return split(words).stream().map(PolicyList::nameOf).toList();
+    }
+
+    private static List<String> of(String words, Collection<String> known, UnaryOperator<String> hint) {
         List<String> policies = new ArrayList<>();
         for (String word : split(words)) {
             Matcher yaml = YAML.matcher(word);
@@ -28,8 +43,7 @@ public final class PolicyList {
             }
             String name = choice.group(1);
             if (!known.contains(name)) {
-                throw new InputException("--policies: unknown policy '" + name + "'"
-                        + ProxyPolicies.question(name).orElse(Unknown.question(name, known, "policies")));
+                throw new InputException("--policies: unknown policy '" + name + "'" + hint.apply(name));
             }
             String options = choice.group(2);
             // YAML needs a blank after the colon, the command line does not.

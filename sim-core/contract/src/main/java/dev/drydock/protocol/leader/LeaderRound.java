@@ -34,10 +34,10 @@ public interface LeaderRound {
     /** Returns the number of shards. */
     int shards();
 
-    /** Returns the number of voting replicas of each shard. */
+    /** Returns the number of replicas of each shard. */
     int replicas();
 
-    /** Returns the machine of a voting replica. */
+    /** Returns the machine of a replica. */
     int machine(int shard, int replica);
 
     /** Returns the machine that led a shard when the interval ended, or {@link #UNKNOWN}. */
@@ -46,7 +46,7 @@ public interface LeaderRound {
     /** Returns the number of places that have clients. */
     int places();
 
-    /** Returns the mean round trip between the clients at a place and a machine, without faults. */
+    /** Returns the mean round trip between the clients at a place and a machine, without faults; infinite if it has no replica. */
     double roundTripNanos(int place, int machine);
 
     /** Returns the operations on a shard that the clients at a place started in the interval; 0 if its leader is unknown. */
@@ -66,7 +66,7 @@ public interface LeaderRound {
      * show the outcome. The request is dropped if that replica leads by now, a transfer of the shard is under way, or the round
      * has reached its limit of transfers.
      *
-     * @throws IllegalArgumentException if the shard does not exist, or has no voting replica on the machine
+     * @throws IllegalArgumentException if the shard does not exist, or has no replica on the machine
      */
     void transfer(int shard, int machine);
 }

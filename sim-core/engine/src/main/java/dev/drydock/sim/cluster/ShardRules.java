@@ -71,6 +71,12 @@ final class ShardRules {
                 GROUP + "down",
                 "each shard has its own nodes; take a machine down instead, as in faults: [{ at: 0s, crash: "
                         + shards.names().getFirst() + " }]");
+        refuse(
+                shards.leaders().moves() && !group.protocol().provider().administrable(),
+                GROUP + "shards.leaders.policy",
+                "must be none, because the protocol "
+                        + group.protocol().provider().name()
+                        + " cannot transfer leadership; remove the policy, or use raft or multi-paxos");
         at(GROUP + "leader", () -> shards.firstLeaders().ifPresent(shards::named));
     }
 

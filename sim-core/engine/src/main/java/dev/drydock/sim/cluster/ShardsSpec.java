@@ -2,6 +2,7 @@ package dev.drydock.sim.cluster;
 
 import dev.drydock.protocol.NodeId;
 import dev.drydock.sim.network.Place;
+import dev.drydock.sim.operator.LeadersSpec;
 import dev.drydock.sim.random.RandomStream;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,12 @@ import java.util.stream.IntStream;
  * @param firstLeaders {@linkplain #named names} the machines whose replicas win the first election; empty to leave it to chance
  */
 public record ShardsSpec(
-        int count, Division by, List<Machine> machines, ReplicaPlacement placement, Optional<String> firstLeaders) {
+        int count,
+        Division by,
+        List<Machine> machines,
+        ReplicaPlacement placement,
+        Optional<String> firstLeaders,
+        LeadersSpec leaders) {
     public static final int MOST_SHARDS = 10_000;
 
     /** The limit on the replicas of all shards together. */
@@ -75,7 +81,8 @@ public record ShardsSpec(
 
     /** Returns shards by hash, placed evenly on these machines. */
     public static ShardsSpec of(int count, List<Machine> machines) {
-        return new ShardsSpec(count, Division.HASH, machines, ReplicaPlacement.EVEN, Optional.empty());
+        return new ShardsSpec(
+                count, Division.HASH, machines, ReplicaPlacement.EVEN, Optional.empty(), LeadersSpec.NONE);
     }
 
     /** Places the replicas, and returns the machine of each by shard and replica; all three are numbered from 0. */
