@@ -29,7 +29,8 @@ enum ServicesKind implements PartKind<ServicesSpec> {
         CalledGroup group = spec.callsGroup()
                 ? new CalledGroup(
                         trial.part(ClusterRun.class).orElseThrow().entry(),
-                        new GroupCallers(spec, trial.spec().cluster().orElseThrow()))
+                        new GroupCallers(spec, trial.spec().cluster().orElseThrow()),
+                        trial.spec().cluster().orElseThrow().group().usualKeys())
                 : null;
         Services services = new Services(trial.simulation(), spec, trial.directory(), group);
         services.trace(trial.tracing());

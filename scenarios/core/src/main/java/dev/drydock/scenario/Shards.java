@@ -77,7 +77,8 @@ public record Shards(
             throw new ShardMistake(
                     "machines",
                     "the topology has regions, so each machine needs one, but " + machine.name()
-                            + " has none; write groups: [{ count: 3, region: " + regions.getFirst() + " }, ...]");
+                            + " has none; write machines: { groups: [{ count: 3, region: " + regions.getFirst()
+                            + " }, ...] }");
         }
         return new Place(
                 machine.region().isEmpty() ? regions.getFirst() : machine.region(), machine.zone(), machine.rack());

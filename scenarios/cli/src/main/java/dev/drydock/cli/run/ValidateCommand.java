@@ -136,7 +136,12 @@ public final class ValidateCommand implements Callable<Integer> {
 
     private static String parts(Scenario scenario) {
         List<String> parts = new ArrayList<>();
-        scenario.nodes().flatMap(Nodes::group).ifPresent(group -> parts.add(group.count() + " nodes"));
+        scenario.nodes()
+                .flatMap(Nodes::group)
+                .ifPresent(group -> parts.add(group.shards()
+                        .map(shards -> CountText.grouped(shards.count(), "shard") + " of "
+                                + CountText.of(group.count(), "replica"))
+                        .orElse(group.count() + " nodes")));
         scenario.machines().ifPresent(machines -> parts.add(machines.machines().size() + " machines"));
         scenario.nodes()
                 .flatMap(Nodes::deployed)

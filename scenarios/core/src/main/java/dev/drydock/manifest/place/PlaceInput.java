@@ -11,6 +11,7 @@ import dev.drydock.record.CommandLineText;
 import dev.drydock.scenario.Deployed;
 import dev.drydock.scenario.Deployed.Chosen;
 import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.Shards;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.text.RememberingFiles;
@@ -150,6 +151,10 @@ public record PlaceInput(
         Set<Omission> omissions = new LinkedHashSet<>();
         for (Variant variant :
                 new ScenarioLoader(protocols).load(text, settings).variants()) {
+            if (Shards.of(variant.scenario()).isPresent()) {
+                throw new InputException(
+                        "drydock place places containers, not shards; remove nodes.group.shards, or compare their placements with drydock run --set 'sweep.nodes.group.shards.placement=[random, spread]'");
+            }
             DeploymentSpec deployment = variant.scenario()
                     .trial(protocols)
                     .deployment()

@@ -95,7 +95,8 @@ final class DefinedNames {
     }
 
     private List<String> nodesAndPlaces() {
-        List<String> names = new ArrayList<>(nodes());
+        List<String> names =
+                new ArrayList<>(root.under("nodes", "group").at("shards").isPresent() ? machines() : nodes());
         names.addAll(places());
         return names;
     }
@@ -149,11 +150,13 @@ final class DefinedNames {
             } else {
                 names.add(own.get(0));
             }
+            group.under("zones").words().forEach(name -> names.add("zone/" + name));
             for (String place : List.of("region", "zone", "rack")) {
                 group.under(place).words().forEach(name -> names.add(place + "/" + name));
             }
         }
         names.addAll(numbered("m", count(machines, before == 0 && names.size() == 1 ? 1 : before)));
+        machines.under("zones").words().forEach(name -> names.add("zone/" + name));
         return List.copyOf(names);
     }
 

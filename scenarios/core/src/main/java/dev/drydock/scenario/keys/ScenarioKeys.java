@@ -30,6 +30,7 @@ import dev.drydock.scenario.form.Quantity;
 import dev.drydock.scenario.form.RecordForm;
 import dev.drydock.scenario.form.ScalarForm;
 import dev.drydock.scenario.form.SchemaDefinitions;
+import dev.drydock.scenario.text.YamlValue;
 import dev.drydock.sim.network.NetworkSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.LinkedHashMap;
@@ -282,7 +283,7 @@ public final class ScenarioKeys {
                         provider.summary() + " Default: none.",
                         "{}",
                         scenario -> Optional.ofNullable(scenario.parts().get(key))));
-        RecordForm<Scenario> form = keys.build(map -> scenario(map, protocols)).presetting(NetworkKeys::preset);
+        RecordForm<Scenario> form = keys.build(map -> scenario(map, protocols)).presetting(ScenarioKeys::presets);
         protocols.parts().keySet().forEach(key -> {
             if (form.keys().stream().filter(each -> each.name().equals(key)).count() > 1
                     || List.of(SweepForm.POINTS, VariantNames.POINT).contains(key)) {
@@ -290,6 +291,12 @@ public final class ScenarioKeys {
             }
         });
         return form;
+    }
+
+    private static Map<String, ?> presets(YamlValue scenario) {
+        Map<String, Object> all = new LinkedHashMap<>(NetworkKeys.preset(scenario));
+        all.putAll(ShardKeys.preset(scenario));
+        return all;
     }
 
     private static Scenario scenario(MapOf map, Protocols protocols) {

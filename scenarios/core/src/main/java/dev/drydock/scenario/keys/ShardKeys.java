@@ -7,12 +7,14 @@ import dev.drydock.scenario.form.ChoiceForm.Alternative;
 import dev.drydock.scenario.form.Form;
 import dev.drydock.scenario.form.Forms;
 import dev.drydock.scenario.form.RecordForm;
+import dev.drydock.scenario.text.YamlValue;
 import dev.drydock.sim.cluster.ShardsSpec;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The keys under {@code nodes.group.shards}. A number stands for a map with that {@code count}. */
-final class ShardKeys {
+public final class ShardKeys {
     private static final Form<Integer> COUNT = Forms.count(1).as(ShardKeys::limited, count -> count);
 
     private ShardKeys() {}
@@ -66,6 +68,22 @@ final class ShardKeys {
                         map.the("acrossZones"),
                         map.the("leaders")))
                 .recognising(ShardKeys::misnomer);
+    }
+
+    /** Returns the shards of a scenario as they are written. */
+    public static Optional<YamlValue> written(YamlValue scenario) {
+        return scenario.under("nodes").flatMap(nodes -> nodes.under("group")).flatMap(group -> group.under("shards"));
+    }
+
+    /** Returns the defaults of a scenario that follow from its shards: the keys of its workload. */
+    static Map<String, ?> preset(YamlValue scenario) {
+        return written(scenario)
+                .filter(any -> scenario.under("workload").isPresent())
+                .map(shards -> shards.under("count").orElse(shards))
+                .filter(YamlValue::isScalar)
+                .flatMap(COUNT::read)
+                .map(count -> Map.of("workload", Map.of("keys", ShardsSpec.usualKeys(count))))
+                .orElse(Map.of());
     }
 
     private static int limited(int count) {

@@ -209,6 +209,26 @@ public enum Limit {
             "Messages have no frames here. The small ones of an election came to 2.8 times as many bytes in live runs.",
             GroupConditions::countsSmallMessages),
 
+    @ShownIf(
+            "more shards than machines have under 5 operations a second each, and all machines are half busy, or the answer is about messages or utilisation")
+    SHARDS_SEND_OWN_HEARTBEATS(
+            GROUPS,
+            "Every shard sends its own heartbeats here. A store that merges them, or lets idle shards sleep, does far less work.",
+            ShardConditions::paysForHeartbeats),
+
+    @ShownIf(
+            "one shard has more than a machine's share of the operations, and a replica is half busy or the answer is about the load")
+    SHARDS_NEVER_SPLIT(
+            GROUPS,
+            "A hot shard is never split here. A store that splits by load spreads it better, unless a single key is hot.",
+            ShardConditions::hasHotShard),
+
+    @ShownIf("a machine with shards is away for 5 minutes or more, and others could take its replicas")
+    REPLICAS_NEVER_MOVE(
+            GROUPS,
+            "A lost machine's replicas are never rebuilt here. A store that rebuilds them has more work, and survives the next failure.",
+            ShardConditions::lacksMachineForLong),
+
     @ShownIf("under Kubernetes, a group with `volume: local` ends without a member although all its pods are placed")
     LOCAL_VOLUME_DOES_NOT_TIE(
             ORCHESTRATORS,

@@ -165,6 +165,9 @@ public record ListedLimit(Topic topic, String text) {
                     GROUPS,
                     "A group like ZooKeeper replicates with Raft, not Zab. The sessions of its workload never expire, and end only when a node closes them."),
             new ListedLimit(
+                    GROUPS,
+                    "Shards never split or merge, and their replicas never move. Every operation has one key, so there are no transactions or scans across shards."),
+            new ListedLimit(
                     ORCHESTRATORS,
                     "Swarm has no plugin filter, CSI volumes, jobs, paused nodes or labels that change. What a deposed manager had proposed is always lost; in reality it may survive."),
             new ListedLimit(

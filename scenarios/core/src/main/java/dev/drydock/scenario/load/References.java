@@ -1,5 +1,6 @@
 package dev.drydock.scenario.load;
 
+import dev.drydock.scenario.keys.ShardKeys;
 import dev.drydock.scenario.text.Document;
 import dev.drydock.scenario.text.Nearest;
 import dev.drydock.scenario.text.Reference;
@@ -60,11 +61,7 @@ final class References {
     static void check(Document document) {
         References references = new References(document);
         // With shards, faults and links name machines, which only the whole scenario knows.
-        boolean sharded = document.root()
-                .under("nodes")
-                .flatMap(nodes -> nodes.under("group"))
-                .flatMap(group -> group.under("shards"))
-                .isPresent();
+        boolean sharded = ShardKeys.written(document.root()).isPresent();
         document.references().stream()
                 .filter(reference -> !sharded || reference.kind() == Reference.Kind.PLACE)
                 .forEach(references::check);

@@ -13,6 +13,7 @@ import dev.drydock.scenario.Preset;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.SeriesInterval;
+import dev.drydock.scenario.Shards;
 import dev.drydock.scenario.TrialStart;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.form.KeyLabels;
@@ -31,10 +32,13 @@ import dev.drydock.sim.Simulation;
 import dev.drydock.sim.cluster.GroupSpec;
 import dev.drydock.sim.cluster.ProtocolSpec;
 import dev.drydock.sim.cluster.ShardMistake;
+import dev.drydock.sim.cluster.ShardsSpec;
 import dev.drydock.sim.service.spec.ServiceMistake;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.ServicesSpec;
 import dev.drydock.sim.service.traffic.RequestDraws;
+import dev.drydock.sim.workload.KeySpec;
+import dev.drydock.sim.workload.WorkloadSpec;
 import dev.drydock.trial.TrialSpec;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -206,6 +210,10 @@ public final class ScenarioLoader {
         return settings.stream()
                 .flatMap(setting -> Stream.concat(swept.stream(), together.stream())
                         .filter(key -> SweptValue.isAtOrBelow(setting.path(), key))
+                        .filter(key -> SweptValue.combinations(document).stream()
+                                .flatMap(List::stream)
+                                .flatMap(value -> value.settings().stream())
+                                .anyMatch(each -> each.path().equals(key) && !each.keeps(setting.path())))
                         .map(key -> new Remark(
                                 setting.path(),
                                 "has no effect: the sweep replaces the value that was set",
@@ -383,7 +391,7 @@ public final class ScenarioLoader {
     }
 
     /**
-     * Like {@link #print(Scenario)}, but leaves out the keys that a swept preset sets: if they were written, they would win
+     * Like {@link #print(Scenario)}, but leaves out the keys that a swept preset or number of shards sets: if they were written, they would win
      * over it when the text is read back. It also leaves out a default to which a swept key is an alternative.
      */
     public String print(Loaded loaded) {
@@ -395,6 +403,13 @@ public final class ScenarioLoader {
                         && variant.settings().keySet().stream().noneMatch(above -> key.startsWith(above + "."))) {
                     removeAlternative(tree, form.print(variant.scenario()), key);
                 }
+            }
+            if (Stream.of(loaded.scenario(), variant.scenario())
+                            .flatMap(each -> usualKeys(each).stream())
+                            .distinct()
+                            .count()
+                    > 1) {
+                under(tree, "workload").remove("keys");
             }
             if (!like(variant.scenario()).equals(like(loaded.scenario()))) {
                 if (variant.scenario().network().connections()
@@ -434,6 +449,14 @@ public final class ScenarioLoader {
                 removeAlternative(own, swept, rest);
             }
         }
+    }
+
+    /** Returns the keys of the workload if they are the default for the scenario's shards. */
+    private static Optional<KeySpec> usualKeys(Scenario scenario) {
+        return scenario.workload()
+                .map(WorkloadSpec::keys)
+                .filter(ShardsSpec.usualKeys(
+                        Shards.of(scenario).map(Shards::count).orElse(1))::equals);
     }
 
     private static Optional<Preset> like(Scenario scenario) {

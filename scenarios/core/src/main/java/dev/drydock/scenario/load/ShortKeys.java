@@ -2,6 +2,7 @@ package dev.drydock.scenario.load;
 
 import dev.drydock.scenario.form.KeyLabels;
 import dev.drydock.scenario.form.RecordForm;
+import dev.drydock.scenario.keys.ShardKeys;
 import dev.drydock.scenario.text.KeyPath;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.Nearest;
@@ -83,7 +84,11 @@ final class ShortKeys {
                     .map(YamlValue::path)
                     .toList();
             if (places.isEmpty()) {
-                places = Stream.concat(used.stream(), partsOfServices(root))
+                places = Stream.of(
+                                used.stream(),
+                                partsOfServices(root),
+                                ShardKeys.written(root).map(YamlValue::path).stream())
+                        .flatMap(paths -> paths)
                         .filter(path -> knows(form, root, path, beginning))
                         .toList();
             }

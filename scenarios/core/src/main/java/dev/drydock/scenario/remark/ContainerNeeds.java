@@ -194,6 +194,7 @@ final class ContainerNeeds implements RemarkRule {
             Need.of(
                     "machines.count machines.groups[].count",
                     all -> !all.isUnder(COMPOSE)
+                            || all.hasShards()
                             || all.spec().machines().machines().size() == 1,
                     "under Compose everything runs on the first machine",
                     "change nodes.orchestrator"),
@@ -205,17 +206,18 @@ final class ContainerNeeds implements RemarkRule {
             Need.of(ofMachines("speed"), all -> all.anyServes() || all.nodesCompute(), NO_WORK, ADD_SERVICE),
             Need.of(
                     ofMachines("taints"),
-                    all -> all.isUnder(KUBERNETES) || all.isPlacedBy(KUBERNETES),
+                    all -> all.placesShards() || all.isUnder(KUBERNETES) || all.isPlacedBy(KUBERNETES),
                     "only the scheduler of Kubernetes uses taints",
                     "change nodes.orchestrator"),
             Need.of(
                     ofMachines("cost"),
-                    all -> all.isPlacedBy("min-cost-flow"),
+                    all -> all.placesShards() || all.isPlacedBy("min-cost-flow"),
                     "only the placement policy min-cost-flow uses prices",
                     "change nodes.orchestrator"),
             Need.of(
                     ofMachines("disk"),
-                    all -> all.anyWorkload(each -> each.requests().diskBytes() > 0),
+                    all -> all.placesShards()
+                            || all.anyWorkload(each -> each.requests().diskBytes() > 0),
                     "no workload requests disk space, and images take none",
                     "request ephemeral-storage in a Kubernetes manifest"));
 
@@ -230,7 +232,7 @@ final class ContainerNeeds implements RemarkRule {
      *
      * @param served the workloads in which servers or consumers run
      * @param balanced those of them that get requests from balancers
-     * @param group empty unless its nodes run in containers
+     * @param group empty unless its nodes run on the machines: in containers, or as shards
      */
     private record Deployment(
             Deployed written,
@@ -252,6 +254,14 @@ final class ContainerNeeds implements RemarkRule {
 
         boolean isFrom(Imported.Origin origin) {
             return written.files().filter(files -> files.origin() == origin).isPresent();
+        }
+
+        boolean hasShards() {
+            return group.flatMap(cluster -> cluster.group().shards()).isPresent();
+        }
+
+        boolean placesShards() {
+            return group.filter(ShardNeeds::hasPolicy).isPresent();
         }
 
         boolean anyServes() {
@@ -356,7 +366,7 @@ final class ContainerNeeds implements RemarkRule {
         return !workload.containers().getFirst().behaviour().needs().isEmpty();
     }
 
-    private static String ofMachines(String key) {
+    static String ofMachines(String key) {
         return "machines." + key + " machines.groups[]." + key;
     }
 
@@ -371,7 +381,8 @@ final class ContainerNeeds implements RemarkRule {
                     workloads(view, service -> service.broker().isEmpty()),
                     view.trial()
                             .cluster()
-                            .filter(cluster -> cluster.group().containers().isPresent()));
+                            .filter(cluster -> cluster.group().containers().isPresent()
+                                    || cluster.group().shards().isPresent()));
             OF_DEPLOYMENT.forEach(need -> need.check(all, "", view));
             all.spec().workloads().forEach(workload -> check(view, workload, all));
             ConsumersInContainers.check(view, all.spec());

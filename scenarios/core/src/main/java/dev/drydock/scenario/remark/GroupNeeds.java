@@ -4,6 +4,7 @@ import dev.drydock.engine.node.HeadStart;
 import dev.drydock.paxos.multi.MultiPaxosOptions;
 import dev.drydock.raft.RaftOptions;
 import dev.drydock.sim.cluster.ClusterSpec;
+import dev.drydock.sim.cluster.ShardsSpec;
 import dev.drydock.sim.fault.Fault;
 import dev.drydock.sim.workload.Contact;
 import java.util.List;
@@ -182,7 +183,8 @@ final class GroupNeeds implements RemarkRule {
         var placed = views.stream()
                 .flatMap(view -> view.trial().cluster().stream())
                 .map(ClusterSpec::group)
-                .filter(group -> !group.leaders().isEmpty())
+                .filter(group -> !group.leaders().isEmpty()
+                        || group.shards().flatMap(ShardsSpec::firstLeaders).isPresent())
                 .toList();
         var idle = placed.stream()
                 .filter(group -> !HeadStart.hasLeader(group.protocol().create(), group.members()))

@@ -15,6 +15,7 @@ import dev.drydock.sim.fault.RandomFault;
 import dev.drydock.sim.machine.MachineFault;
 import dev.drydock.sim.machine.MachineSelector;
 import dev.drydock.sim.random.Distribution;
+import dev.drydock.sim.random.NamedSelection;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.service.spec.ServerFault;
 import dev.drydock.sim.service.spec.ServiceSpec;
@@ -36,7 +37,10 @@ final class IdleFaults implements RemarkRule {
                 }
             }
         });
-        view.trial().deployment().ifPresent(deployment -> ofMachines(view, deployment));
+        view.trial()
+                .deployment()
+                .filter(any -> ShardNeeds.sharded(view).isEmpty())
+                .ifPresent(deployment -> ofMachines(view, deployment));
         for (ServiceSpec service : view.scenario().services()) {
             List<ServerFault> faults = service.servers().faults();
             for (int i = 0; i < faults.size(); i++) {
@@ -50,7 +54,7 @@ final class IdleFaults implements RemarkRule {
         // A key keeps its first remark.
         FaultTraits traits = fault.traits();
         for (FaultTraits.Need need : traits.needs()) {
-            unmet(key, need, fault, cluster).ifPresent(view::remark);
+            unmet(view, key, need, fault, cluster).ifPresent(view::remark);
         }
         traits.idle().ifPresent(why -> remark(view, key, why));
         if (fault instanceof Fault.OfNodes of
@@ -64,7 +68,8 @@ final class IdleFaults implements RemarkRule {
     }
 
     /** Returns the remark for a need that the scenario does not meet. */
-    private static Optional<Remark> unmet(String key, FaultTraits.Need need, Fault fault, ClusterSpec cluster) {
+    private static Optional<Remark> unmet(
+            VariantView view, String key, FaultTraits.Need need, Fault fault, ClusterSpec cluster) {
         return switch (need) {
             case TIMED_PROCESSOR -> unless(cluster.cpu().takesTime(), instantProcessor(key));
             case TIMED_DISK -> unless(diskTakesTime(cluster.disk()), instantDisk(key));
@@ -77,14 +82,14 @@ final class IdleFaults implements RemarkRule {
                                 "set nodes.disk.sync, or remove the key"));
             case LATER_START ->
                 unless(
-                        restarts(cluster),
+                        restarts(view, cluster),
                         Remark.withoutEffect(
                                 key,
                                 "a node only reads its journal when it starts, and no fault restarts a node",
                                 "add a later fault that restarts the node"));
             case LATER_CRASH ->
                 unless(
-                        restarts(cluster),
+                        restarts(view, cluster),
                         Remark.withoutEffect(
                                 key,
                                 "only a crash shows that a disk lied, and no fault stops a node",
@@ -123,7 +128,7 @@ final class IdleFaults implements RemarkRule {
         for (int i = 0; i < faults.size(); i++) {
             String key = "machines.faults[" + i + "]";
             MachineSelector selector = faults.get(i).machines();
-            boolean drawn = selector.texts().stream().anyMatch(text -> text.contains(" of "));
+            boolean drawn = selector.texts().stream().anyMatch(NamedSelection::isDrawn);
             if (deployment.orchestrator().name().equals("compose")
                     && !drawn
                     && !selector.select(deployment.machines().machines(), new RandomStream(1))
@@ -185,7 +190,9 @@ final class IdleFaults implements RemarkRule {
     private static boolean namesAll(NodeSelector selector, ClusterSpec cluster) {
         return selector instanceof NodeSelector.All
                 || (selector instanceof NodeSelector.Named named
-                        && numbers(named, cluster).size() == cluster.group().count());
+                        && named.names().stream().noneMatch(NamedSelection::isDrawn)
+                        && numbers(named, cluster).size()
+                                == cluster.group().hosts().size());
     }
 
     private static List<Integer> numbers(NodeSelector.Named named, ClusterSpec cluster) {
@@ -196,14 +203,22 @@ final class IdleFaults implements RemarkRule {
     }
 
     private static boolean neverRun(NodeSelector.Named named, ClusterSpec cluster) {
-        return !any(cluster, Effect.STARTS_DOWN_NODES)
+        return !cluster.group().down().isEmpty()
+                && !any(cluster, Effect.STARTS_DOWN_NODES)
                 && numbers(named, cluster).stream()
                         .allMatch(number -> cluster.group().down().contains(new NodeId(number)));
     }
 
     /** True if a node may start after the beginning of the run. */
-    private static boolean restarts(ClusterSpec cluster) {
-        return cluster.group().containers().isPresent() || any(cluster, Effect.RESTARTS_NODES);
+    private static boolean restarts(VariantView view, ClusterSpec cluster) {
+        boolean machinesFail = view.trial().deployment().isPresent()
+                || view.scenario()
+                        .machines()
+                        .filter(all -> !all.faults().isEmpty())
+                        .isPresent();
+        return (cluster.group().shards().isPresent() && machinesFail)
+                || cluster.group().containers().isPresent()
+                || any(cluster, Effect.RESTARTS_NODES);
     }
 
     /** True if a fault has this effect, or might because it is random or a rolling restart. */

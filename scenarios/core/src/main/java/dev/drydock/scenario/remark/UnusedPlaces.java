@@ -13,18 +13,24 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /** Finds links and latencies between places at which nothing is, and places that change no latency. */
 final class UnusedPlaces implements RemarkRule {
 
     /**
-     * A node or a client.
+     * A node, a machine with shards, or a client.
      *
      * @param node its name; empty for a client
+     * @param named accepts further names that mean it
      */
-    private record End(String node, Place place) {
+    private record End(String node, Place place, Predicate<String> named) {
+        End(String node, Place place) {
+            this(node, place, name -> false);
+        }
+
         boolean isAt(String name) {
-            return node.equals(name) || place.isIn(Place.parse(name));
+            return node.equals(name) || named.test(name) || place.isIn(Place.parse(name));
         }
     }
 
@@ -46,8 +52,13 @@ final class UnusedPlaces implements RemarkRule {
 
     private static List<End> ends(VariantView view, ClusterSpec cluster) {
         List<End> ends = new ArrayList<>();
-        List<Place> places = cluster.group().places();
-        places.forEach(place -> ends.add(new End("n" + (ends.size() + 1), place)));
+        List<Place> places = cluster.group().sites();
+        cluster.group()
+                .shards()
+                .ifPresentOrElse(
+                        shards -> shards.machines()
+                                .forEach(each -> ends.add(new End(each.name(), each.place(), each::answersTo))),
+                        () -> places.forEach(place -> ends.add(new End("n" + (ends.size() + 1), place))));
         List<Place> clients = new ArrayList<>();
         cluster.workload()
                 .map(workload -> workload.clients().places())
@@ -92,14 +103,18 @@ final class UnusedPlaces implements RemarkRule {
             return;
         }
         Set<String> known = new TreeSet<>();
+        boolean sharded = ShardNeeds.sharded(view).isPresent();
         for (End end : ends) {
+            if (sharded && !end.node().isEmpty()) {
+                known.add(end.node());
+            }
             known.add(end.place().region());
             known.add(end.place().toString());
         }
         view.refuse(
                 key,
                 "no node or client is at '" + name + "'"
-                        + (view.isSet("nodes.group.place") || view.isSet("workload.clients.place")
+                        + (sharded || view.isSet("nodes.group.place") || view.isSet("workload.clients.place")
                                 ? Nearest.hint(name, known)
                                 : "; name a node such as n1, or give the nodes places in nodes.group.place"));
     }
@@ -145,7 +160,10 @@ final class UnusedPlaces implements RemarkRule {
                 view.remark(
                         key,
                         "no message travels " + each.where(),
-                        "write places as region/zone/rack in nodes.group.place, or remove the key");
+                        (ShardNeeds.sharded(view).isPresent()
+                                        ? "give the machines zones and racks"
+                                        : "write places as region/zone/rack in nodes.group.place")
+                                + ", or remove the key");
             } else if (!anyWay(others, each.way())) {
                 view.remark(
                         key,
@@ -158,13 +176,18 @@ final class UnusedPlaces implements RemarkRule {
     private static void places(VariantView view, List<End> ends) {
         boolean named = view.references().stream()
                 .filter(each -> each.kind() == Reference.Kind.NODE_OR_PLACE || each.kind() == Reference.Kind.NODES)
-                .anyMatch(each -> !each.name().matches("n[0-9]+"));
+                .anyMatch(each -> !each.name().matches("[mn][0-9]+"));
         if (named || ends.stream().map(End::place).distinct().count() == 1) {
             return;
         }
         String what = "changes no latency: the network has no regions, so all places are equally far apart";
         String change = "set network.regions, or a network.topology with regions";
         view.remark(new Remark("nodes.group.place", what, change));
+        ShardNeeds.sharded(view)
+                .flatMap(any -> view.matching("machines.groups[].region").stream()
+                        .skip(1)
+                        .findFirst())
+                .ifPresent(key -> view.remark(new Remark(key, what, change)));
         view.remark(new Remark("workload.clients.place", what, change));
     }
 }

@@ -14,6 +14,9 @@ final class WithoutContainers implements RemarkRule {
         Optional<DeploymentSpec> deployment = view.trial().deployment();
         Scenario scenario = view.scenario();
         checkComposeOptions(view);
+        if (ShardNeeds.sharded(view).isPresent()) {
+            return;
+        }
         List<String> outside = new ArrayList<>();
         List<String> keys = new ArrayList<>();
         if (view.trial().cluster().isPresent()) {
@@ -31,7 +34,7 @@ final class WithoutContainers implements RemarkRule {
                     "a workload is measured from the moment when all its replicas first serve",
                     "remove the key");
         } else if (deployment.isEmpty()) {
-            view.remark("machines", "only containers run on machines, and the scenario has none", change);
+            view.remark("machines", "only containers and shards run on machines, and the scenario has none", change);
         } else if (!carriesAny(view, deployment.get())) {
             String what = "cannot affect " + String.join(" or ", outside) + ": no group or service runs in containers";
             view.remark(new Remark("machines.faults", what, change));

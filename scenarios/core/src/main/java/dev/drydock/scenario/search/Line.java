@@ -73,7 +73,7 @@ final class Line {
     /** Returns the scenario's value of the key. */
     private String current() {
         Map<String, String> values = ScalarKeys.of(runs.printed(variant.scenario()));
-        return Optional.ofNullable(values.get(goal.key()))
+        return Optional.ofNullable(values.get(printedKey()))
                 .or(() -> Optional.ofNullable(
                         ScalarKeys.of(runs.document(others).root().plain()).get(goal.key())))
                 .orElseThrow(() -> {
@@ -81,6 +81,10 @@ final class Line {
                     return new InputException("--over needs a number to start from, but the scenario has none at "
                             + goal.key() + ": name a range, as in --over " + goal.key() + "=FROM..TO, or another key");
                 });
+    }
+
+    private String printedKey() {
+        return goal.key().equals(Setting.COUNTED) ? goal.key() + ".count" : goal.key();
     }
 
     private void checkEnd(String value) {
@@ -93,7 +97,7 @@ final class Line {
         try {
             load(value);
         } catch (Mistakes wrong) {
-            ScalarKeys.hint(goal.key(), runs.printed(variant.scenario())).ifPresent(hint -> {
+            ScalarKeys.hint(printedKey(), runs.printed(variant.scenario())).ifPresent(hint -> {
                 throw new InputException("--over must be a key with a number, not '" + goal.key() + "'" + hint, wrong);
             });
             if (wrong.hasUnknownKey()) {

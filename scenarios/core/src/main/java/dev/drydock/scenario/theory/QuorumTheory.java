@@ -70,6 +70,7 @@ final class QuorumTheory {
     private static boolean isPlain(Nodes nodes) {
         NodeGroup group = nodes.group().orElse(null);
         return group != null
+                && group.shards().isEmpty()
                 && group.protocols().size() == 1
                 && Stream.of(RaftOptions.DEFAULTS, MultiPaxosOptions.DEFAULTS)
                         .anyMatch(usual -> usual.equals(nodes.options().get(group.protocol())))

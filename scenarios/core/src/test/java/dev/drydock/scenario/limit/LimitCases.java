@@ -42,6 +42,15 @@ final class LimitCases {
                 """.formatted(duration, rate, fault, balancer);
     }
 
+    private static String sharded(String answer) {
+        return """
+                duration: 3s
+                nodes: { group: { protocol: raft, shards: 8 } }
+                workload: { arrivals: { constant: 20/s }, keys: { zipf: { exponent: 3 } } }
+                answer: %s
+                """.formatted(answer);
+    }
+
     private static String queue(String duration, String keys, String answer) {
         return "duration: %s\nqueues:\n  jobs: { %s }\nanswer: %s\n".formatted(duration, keys, answer);
     }
@@ -379,6 +388,26 @@ final class LimitCases {
                     like("etcd", "leaderless.bytes"),
                     "leaderless.bytes",
                     "leaderless.messages"),
+            of(
+                    Limit.SHARDS_SEND_OWN_HEARTBEATS,
+                    sharded("messages"),
+                    "constant: 20/s",
+                    "constant: 200/s",
+                    "answer: messages",
+                    "answer: write.p50"),
+            of(
+                    Limit.SHARDS_NEVER_SPLIT,
+                    sharded("shards.load.imbalance"),
+                    "zipf: { exponent: 3 }",
+                    "uniform: 1000",
+                    "shards.load.imbalance",
+                    "write.p50"),
+            of(Limit.REPLICAS_NEVER_MOVE, """
+                    duration: 6m
+                    machines: { count: 4 }
+                    nodes: { group: { protocol: raft, shards: 2 }, raft: { electionTimeout: 3s..6s, heartbeat: 1s } }
+                    faults: [ { at: 1s, for: 5m, crash: m1 } ]
+                    """, "for: 5m", "for: 1m", "count: 4", "count: 3"),
             of(Limit.LOCAL_VOLUME_DOES_NOT_TIE, """
                     duration: 40s
                     machines: { count: 4 }

@@ -82,6 +82,8 @@ public final class GroupLoads {
         ClusterSpec cluster = trial.cluster().orElseThrow();
         if (trial.parts().size() > 1) {
             return Optional.of("the group must run without services and containers");
+        } else if (cluster.group().shards().isPresent()) {
+            return Optional.of("it must be one group, without shards");
         } else if (!cluster.group().protocol().provider().name().equals(protocol)) {
             return Optional.of("a model has the costs of one protocol, here " + protocol);
         } else if (cluster.workload()

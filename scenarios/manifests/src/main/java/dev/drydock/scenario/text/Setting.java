@@ -23,6 +23,10 @@ import org.snakeyaml.engine.v2.nodes.Tag;
  */
 public record Setting(String path, YamlValue value, String yaml) {
 
+    /** The key at which a number stands for a map with that {@code count}. A number set there keeps the map's other keys. */
+    public static final String COUNTED = "nodes.group.shards";
+
+    private static final String COUNT = "count";
     private static final String SWEPT = "sweep.";
     private static final Pattern POINT = Pattern.compile("sweep\\.points(?:(\\[\\d+])|\\.([^.]+))(?:\\.(.+))?");
     private static final Pattern AXIS = Pattern.compile("figures\\.axes\\.(.+?)(?:\\.(label|from|to|scale))?");
@@ -52,6 +56,14 @@ public record Setting(String path, YamlValue value, String yaml) {
         return new Setting(path, new Document(label, List.of(), node.get()).root(), yaml);
     }
 
+    /** Returns true if it leaves a key below its own as it is. */
+    public boolean keeps(String below) {
+        return path.equals(COUNTED)
+                && value.isScalar()
+                && !below.equals(COUNTED)
+                && !below.equals(COUNTED + "." + COUNT);
+    }
+
     /** Returns the setting as {@link #parse(String)} reads it. */
     public String text() {
         return path + "=" + yaml;
@@ -66,6 +78,18 @@ public record Setting(String path, YamlValue value, String yaml) {
         List<String> steps = steps(root);
         for (int i = 0; i < steps.size(); i++) {
             boolean last = i == steps.size() - 1;
+            if (at instanceof MappingNode map
+                    && String.join(".", steps.subList(0, i + 1)).equals(COUNTED)) {
+                Node old = enter(map, steps.get(i), last ? value.node() : emptyMap(), false);
+                if (last && value.isScalar() && old instanceof MappingNode counted) {
+                    enter(counted, COUNT, value.node(), true);
+                    break;
+                } else if (!last && old instanceof ScalarNode) {
+                    MappingNode counted = emptyMap();
+                    enter(counted, COUNT, old, true);
+                    enter(map, steps.get(i), counted, true);
+                }
+            }
             Optional<Node> next = step(at, steps.get(i), last ? value.node() : emptyMap(), last);
             if (next.isEmpty()) {
                 String source =
@@ -152,7 +176,7 @@ public record Setting(String path, YamlValue value, String yaml) {
         return fresh;
     }
 
-    private Node emptyMap() {
+    private MappingNode emptyMap() {
         return new MappingNode(
                 Tag.MAP,
                 true,

@@ -14,8 +14,12 @@ import java.util.function.ToLongFunction;
 /**
  * Lets a placement policy choose the machines of shards. It gets one replica at a time, with the machines closed that the
  * replica may not take. A replica requests so little that the smallest machine can hold one of every shard.
+ *
+ * <p>Only the shard in hand counts as a group, because some policies take time for every group that they have seen.
  */
 public record ShardPolicy(PlacementSpec<?> policy, List<MachineSpec> machines) implements ReplicaPlacement.Policy {
+    private static final String GROUP = "shard";
+
     public ShardPolicy {
         machines = List.copyOf(machines);
     }
@@ -32,32 +36,44 @@ public record ShardPolicy(PlacementSpec<?> policy, List<MachineSpec> machines) i
             @Override
             public void place(Demand demand, int machine) {
                 if (!isOpen(machine)) {
-                    throw wrong(demand, "chose " + machine(machine).name() + ", which is not open");
+                    throw wrong("chose " + machine(machine).name() + ", which is not open");
                 }
                 super.place(demand, machine);
                 taken.add(machine);
             }
+
+            @Override
+            public int placedOf(int machine, String group) {
+                return taken.contains(machine) ? 1 : 0;
+            }
+
+            @Override
+            public boolean hasReplicas(String group) {
+                return !taken.isEmpty();
+            }
         };
-        return (shard, replica, allowed) -> {
+        return (replica, allowed) -> {
+            while (taken.size() > replica) {
+                placing.changed(taken.removeLast());
+            }
             for (int machine = 0; machine < allowed.length; machine++) {
                 if (fleet.isOpen(machine) != allowed[machine]) {
                     fleet.open(machine, allowed[machine]);
                     placing.changed(machine);
                 }
             }
-            Demand demand = new Demand("shard " + (shard + 1), replica, requests);
-            taken.clear();
+            Demand demand = new Demand(GROUP, replica, requests);
             placing.place(new ArrayList<>(List.of(demand)), fleet, random);
-            if (taken.size() != 1) {
-                throw wrong(demand, "chose " + taken.size() + " machines");
+            if (taken.size() != replica + 1) {
+                throw wrong("chose " + (taken.size() - replica) + " machines");
             }
-            return taken.getFirst();
+            return taken.getLast();
         };
     }
 
-    private InputException wrong(Demand demand, String what) {
+    private InputException wrong(String what) {
         return new InputException("the placement policy " + policy.name()
-                + " must put each replica on one open machine, but for one of " + demand.group() + " it " + what
+                + " must put each replica on one open machine, but it " + what
                 + "; change nodes.group.shards.placement");
     }
 

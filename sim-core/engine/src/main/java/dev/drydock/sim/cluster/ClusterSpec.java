@@ -55,6 +55,7 @@ public record ClusterSpec(
             ShardRules rules = new ShardRules(group);
             rules.checkGroup();
             rules.checkUse(cpu, workload, operator, measure);
+            rules.checkSites(workload, callers);
             rules.checkNetwork(network);
             rules.checkFaults(faults);
         } else {
@@ -159,7 +160,8 @@ public record ClusterSpec(
 
     /** Returns the same cluster, called by servers at these places. */
     public ClusterSpec calledFrom(List<Place> places) {
-        Optional<WorkloadSpec> clients = workload.or(() -> Optional.of(WorkloadSpec.ONLY_CALLS));
+        Optional<WorkloadSpec> clients =
+                workload.or(() -> Optional.of(WorkloadSpec.ONLY_CALLS.with(group.usualKeys())));
         return new ClusterSpec(group, network, disk, cpu, clock, clients, faults, operator, measure, places);
     }
 
@@ -189,7 +191,8 @@ public record ClusterSpec(
                         network.reorder(),
                         network.ordered(),
                         network.connections());
-        return new ClusterSpec(group.ofShard(machines), own, disk, cpu, clock, workload, List.of(), List.of(), measure, callers);
+        return new ClusterSpec(
+                group.ofShard(machines), own, disk, cpu, clock, workload, List.of(), List.of(), measure, callers);
     }
 
     private List<String> ends(String name, int[] machines) {

@@ -2,6 +2,7 @@ package dev.drydock.sim.cluster;
 
 import dev.drydock.protocol.NodeId;
 import dev.drydock.sim.network.Place;
+import dev.drydock.sim.workload.KeySpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -182,8 +183,26 @@ public record GroupSpec(
                 resetsConnections);
     }
 
-    /** Returns the place of each node or, with shards, of each machine. Clients take them in turn by default. */
+    /** Returns the keys that clients use by default. */
+    public KeySpec usualKeys() {
+        return ShardsSpec.usualKeys(shards.map(ShardsSpec::count).orElse(1));
+    }
+
+    /**
+     * Returns the places that clients take in turn by default: those of the nodes or, if shards have more machines than
+     * replicas, each zone once. Every shard has links to every site, so one for each machine would take too much memory.
+     */
     public List<Place> sites() {
+        return hosts().size() == count()
+                ? places
+                : hosts().stream()
+                        .map(place -> new Place(place.region(), place.zone(), ""))
+                        .distinct()
+                        .toList();
+    }
+
+    /** Returns the place of each node or, with shards, of each machine. */
+    public List<Place> hosts() {
         return shards.map(all ->
                         all.machines().stream().map(ShardsSpec.Machine::place).toList())
                 .orElse(places);

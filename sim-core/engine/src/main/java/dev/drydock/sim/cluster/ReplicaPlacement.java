@@ -26,8 +26,8 @@ public record ReplicaPlacement(Optional<Policy> policy, boolean acrossZones) {
 
     /** Chooses the machines of one layout. */
     public interface Chooser {
-        /** Returns one of the allowed machines, of which there is at least one. All numbers are from 0. */
-        int choose(int shard, int replica, boolean[] allowed);
+        /** Returns one of the allowed machines, of which there is at least one. Replica 0 begins the next shard. */
+        int choose(int replica, boolean[] allowed);
     }
 
     int[][] layout(List<Place> machines, int shards, int replicas, RandomStream random) {
@@ -46,7 +46,7 @@ public record ReplicaPlacement(Optional<Policy> policy, boolean acrossZones) {
             int[] chosen = new int[replicas];
             for (int replica = 0; replica < replicas; replica++) {
                 markLeast(crowding, allowed);
-                int taken = chooser.choose(shard, replica, allowed);
+                int taken = chooser.choose(replica, allowed);
                 chosen[replica] = taken;
                 crowding[taken] += 1 << 24;
                 for (int other = 0; acrossZones && other < size; other++) {
@@ -95,7 +95,7 @@ public record ReplicaPlacement(Optional<Policy> policy, boolean acrossZones) {
     private static Chooser fewest(int machines, RandomStream random) {
         int[] held = new int[machines];
         int[] equals = new int[machines];
-        return (shard, replica, allowed) -> {
+        return (replica, allowed) -> {
             int count = 0;
             for (int machine = 0; machine < machines; machine++) {
                 if (allowed[machine] && (count == 0 || held[machine] <= held[equals[0]])) {

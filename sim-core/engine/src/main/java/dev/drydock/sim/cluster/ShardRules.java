@@ -18,6 +18,7 @@ import java.util.Optional;
 /** Refuses what is impossible with shards, or would only make sense for one group, with a {@link ShardMistake}. */
 final class ShardRules {
     private static final String GROUP = "nodes.group.";
+    private static final long MOST_LINKS = 2_500_000;
 
     private final GroupSpec group;
     private final ShardsSpec shards;
@@ -99,17 +100,29 @@ final class ShardRules {
                 "must be end with shards, because each elects its own leader; remove the key");
     }
 
+    /** Every shard has its own network between its replicas and the sites of clients, which takes memory. */
+    void checkSites(Optional<WorkloadSpec> workload, List<Place> callers) {
+        int direct = workload.filter(WorkloadSpec::hasArrivals)
+                .map(load -> load.clients().places())
+                .map(own -> own.isEmpty() ? group.sites() : own)
+                .map(List::size)
+                .orElse(0);
+        long ends = (long) group.count() + direct + callers.size();
+        long most = MOST_LINKS / (ends * ends);
+        refuse(
+                shards.count() > most,
+                GROUP + "shards",
+                "must be at most " + most + " with " + group.count() + " replicas each and clients at "
+                        + (direct + callers.size()) + " places, not " + shards.count() + "; lower one of the three");
+    }
+
     void checkNetwork(NetworkSpec network) {
-        at("machines", () -> group.sites().forEach(network.topology()::requirePlace));
+        at("machines", () -> group.hosts().forEach(network.topology()::requirePlace));
         for (int i = 0; i < network.links().size(); i++) {
             LinkSpec link = network.links().get(i);
             String key = "network.links[" + i + "].";
             at(key + "from", () -> checkEnd(link.from(), network));
             at(key + "to", () -> checkEnd(link.to(), network));
-            refuse(
-                    link.bitsPerSecond().isPresent(),
-                    key + "bandwidth",
-                    "shards share the network cards of their machines, but not links; set network.bandwidth instead");
         }
     }
 

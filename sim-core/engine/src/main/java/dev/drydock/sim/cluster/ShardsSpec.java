@@ -4,6 +4,7 @@ import dev.drydock.protocol.NodeId;
 import dev.drydock.sim.network.Place;
 import dev.drydock.sim.operator.LeadersSpec;
 import dev.drydock.sim.random.RandomStream;
+import dev.drydock.sim.workload.KeySpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -48,7 +49,7 @@ public record ShardsSpec(
      */
     public record Machine(String name, Place place, long millicores, double speed) {
         /** Returns true if a word means this machine: its name, its place, or its zone, rack or region. */
-        boolean answersTo(String word) {
+        public boolean answersTo(String word) {
             return word.equals(name)
                     || word.equals("all")
                     || word.equals("region/" + place.region())
@@ -83,6 +84,11 @@ public record ShardsSpec(
     public static ShardsSpec of(int count, List<Machine> machines) {
         return new ShardsSpec(
                 count, Division.HASH, machines, ReplicaPlacement.EVEN, Optional.empty(), LeadersSpec.NONE);
+    }
+
+    /** Returns the default keys of this many shards: 100 for each, and at least the 1,000 of a single group. */
+    public static KeySpec.Zipf usualKeys(int shards) {
+        return new KeySpec.Zipf(Math.max(1_000, 100 * shards), 0.99);
     }
 
     /** Places the replicas, and returns the machine of each by shard and replica; all three are numbered from 0. */
@@ -121,7 +127,7 @@ public record ShardsSpec(
 
     /** Returns true if the end of a link is meant as machines, and not as a place, which may also have clients. */
     boolean meansMachines(String end) {
-        return end.matches("[mn][0-9]+|(zone|rack|region)/.*")
+        return end.matches("all|[mn][0-9]+|(zone|rack|region)/.*")
                 || machines.stream().anyMatch(machine -> machine.name().equals(end));
     }
 

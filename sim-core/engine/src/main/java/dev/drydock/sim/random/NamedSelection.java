@@ -36,6 +36,11 @@ public record NamedSelection(String kind, int size, Function<String, List<Intege
         }
     }
 
+    /** Returns true if a text asks for a random part. */
+    public static boolean isDrawn(String text) {
+        return SOME.matcher(text).matches();
+    }
+
     /** Returns the numbers that the texts select, ascending and without duplicates. */
     public List<Integer> select(List<String> texts, Randomness random) {
         boolean[] meant = new boolean[size];

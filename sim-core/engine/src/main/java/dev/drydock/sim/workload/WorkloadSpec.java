@@ -26,7 +26,9 @@ public record WorkloadSpec(
                 byDefault = "{ read: 50%, write: 45%, cas: 5% }")
         OperationMix operations,
 
-        @About(value = "The keys that they use.", byDefault = "{ zipf: { count: 1000, exponent: 0.99 } }")
+        @About(
+                value = "The keys that they use. With more than 10 shards, the default has 100 for each.",
+                byDefault = "{ zipf: { count: 1000, exponent: 0.99 } }")
         KeySpec keys,
 
         @About(

@@ -24,7 +24,6 @@ import dev.drydock.sim.service.traffic.RequestOrigin;
 import dev.drydock.sim.workload.CallDraws;
 import dev.drydock.sim.workload.GroupEntry;
 import dev.drydock.sim.workload.OperationKind;
-import dev.drydock.sim.workload.WorkloadSpec;
 import java.util.Arrays;
 
 /**
@@ -56,7 +55,7 @@ public final class GroupCall implements Calls.Callee, Inquiry {
         this.spec = service.calls().calls().get(call);
         this.servers = servers;
         this.group = group;
-        this.draws = new CallDraws(spec.operations().orElseThrow(), spec.keys().orElse(WorkloadSpec.ONLY_CALLS.keys()));
+        this.draws = new CallDraws(spec.operations().orElseThrow(), spec.keys().orElse(group.usualKeys()));
         this.random = simulation.stream("service/" + service.streamName() + "/group/" + call);
     }
 

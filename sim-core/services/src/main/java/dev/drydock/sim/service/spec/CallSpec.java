@@ -35,7 +35,7 @@ public record CallSpec(
 
         @About(
                 value =
-                        "For the group: the keys that they use. Default: the request's own key if its traffic has keys, otherwise 1,000 by Zipf's law.",
+                        "For the group: the keys that they use. Default: the request's own key if its traffic has keys, otherwise the default of workload.keys.",
                 example = "{ uniform: 1000 }")
         Optional<KeySpec> keys,
 

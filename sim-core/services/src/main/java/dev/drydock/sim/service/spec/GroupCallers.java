@@ -98,7 +98,7 @@ public final class GroupCallers {
 
     /** Takes a zone for that of a node, else for a place of the network, else for another zone in the nodes' only region. */
     private static Place place(String zone, ServiceSpec service, ClusterSpec cluster) {
-        List<Place> nodes = cluster.group().places();
+        List<Place> nodes = cluster.group().hosts();
         List<String> having =
                 regions(nodes.stream().filter(place -> place.zone().equals(zone)));
         if (having.size() == 1) {
