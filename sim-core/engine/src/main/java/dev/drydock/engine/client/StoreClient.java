@@ -16,8 +16,8 @@ import java.util.Optional;
  */
 public abstract class StoreClient extends Client {
     private final int number;
-    private final LeaderSearch search;
     private final Randomness random;
+    private LeaderSearch search;
     private long lastWrite;
     private long lastRead;
     private boolean near;
@@ -65,6 +65,19 @@ public abstract class StoreClient extends Client {
      */
     protected final long nextSequence(boolean read) {
         return read ? --lastRead : ++lastWrite;
+    }
+
+    /**
+     * Turns to another group between two operations. It has a session with each.
+     *
+     * @param writes number of writes in its session with that group
+     * @return the number of writes in the session that it leaves
+     */
+    protected final long turnTo(LeaderSearch other, long writes) {
+        long left = lastWrite;
+        search = other;
+        lastWrite = writes;
+        return left;
     }
 
     /**

@@ -4,11 +4,11 @@ import dev.drydock.engine.node.HeadStart;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Protocol;
-import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.TimerName;
-import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.course.GroupCondition;
 import dev.drydock.record.course.OperationCauses;
+import dev.drydock.record.course.OperationRules;
+import dev.drydock.record.course.TimelineRecorder;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.fault.FaultPlan;
 import dev.drydock.sim.network.Endpoints;
@@ -29,10 +29,10 @@ import dev.drydock.sim.operator.Agenda;
 import dev.drydock.sim.operator.Operator;
 import dev.drydock.sim.processor.Processor;
 import dev.drydock.sim.trace.Tracing;
-import dev.drydock.sim.workload.Clients;
 import dev.drydock.sim.workload.ConnectionResets;
+import dev.drydock.sim.workload.Destination;
 import dev.drydock.sim.workload.Diagnosis;
-import dev.drydock.sim.workload.KeySpec;
+import dev.drydock.sim.workload.NodeNames;
 import dev.drydock.sim.workload.NodeSessions;
 import dev.drydock.sim.workload.SlowFaults;
 import dev.drydock.sim.workload.WorkloadSpec;
@@ -40,28 +40,34 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The parts of one simulated cluster, wired together. */
+/** The parts of one simulated group or shard, wired together. Clients and faults are those of its {@link Store}. */
 final class Cluster<S, M extends Message> {
+    final Store<S, M> store;
     final Simulation simulation;
     final Tracing tracing;
     final Network network;
     final List<SimNode<S, M>> nodes = new ArrayList<>();
     final Recorder<S> recorder;
-    final Clients clients;
 
     /** Null without clients. */
-    OperationCauses causes;
+    Destination destination;
 
     /** Null unless the workload has a topology. */
     final TopologyRequests topology;
 
-    final FaultPlan faults;
-    final Operator operator;
+    /** Null without one. */
+    Operator operator;
+
     final Membership membership;
     final Replicas replicas;
     final NodeLinks links;
     final boolean resetsConnections;
-    private final SimulatedNodes means;
+    final SimulatedNodes means;
+    private final ClusterSpec spec;
+    private final ProtocolSpec<S, M, ?> protocol;
+
+    /** True if its nodes may have to wait for a core. */
+    private final boolean sharesCores;
     /** Null if the nodes do not run in containers. */
     final GroupNodes containers;
 
@@ -71,20 +77,27 @@ final class Cluster<S, M extends Message> {
     /** Null unless there are clients that notice closed connections. */
     private final ConnectionResets resets;
 
-    /** Time of the last event of a node's container; -1 if there was none. */
-    private long disturbedAt = -1;
-
     /**
      * Builds a cluster at time 0, not started.
      *
+     * @param course takes its events
      * @param world a new simulation, or its prelude if the nodes start before the clients, the faults and the operator
      * @param resident a component that runs at its nodes, such as a registry; or null
      */
-    Cluster(ClusterSpec spec, ProtocolSpec<S, M, ?> protocol, Simulation world, Tracing tracing, Resident resident) {
+    Cluster(
+            Store<S, M> store,
+            ClusterSpec spec,
+            TimelineRecorder course,
+            Simulation world,
+            Tracing tracing,
+            Resident resident) {
+        this.store = store;
+        this.spec = spec;
+        protocol = store.protocol;
         simulation = world.main();
         this.tracing = tracing;
         GroupSpec group = spec.group();
-        network = new Network(world, spec.network(), endpoints(spec, resident != null), tracing);
+        network = new Network(world, spec.network(), endpoints(resident != null), tracing);
         membership = new Membership(group.members(), protocol.learners(), spec.leastMembers());
         replicas = new Replicas(group.count());
         Surroundings plain = new Surroundings(
@@ -93,7 +106,7 @@ final class Cluster<S, M extends Message> {
         links = new NodeLinks(around, nodes::get);
         InvariantChecks<S> invariants =
                 new InvariantChecks<>(protocol.invariants(), around.nodes(), tracing.witness(), replicas);
-        recorder = new Recorder<>(spec, invariants, around, this::lastDisturbance);
+        recorder = new Recorder<>(spec, invariants, around, store.recorder, course);
         if (protocol.provider().hostsGuests()) {
             recorder.catchUp =
                     new CatchUp(group.count(), node -> nodes.get(node).isRunning());
@@ -109,6 +122,8 @@ final class Cluster<S, M extends Message> {
                 .orElse(null);
         observer = topology == null ? observer : new ForwardingObserver<>(observer, topology);
         addNodes(group, protocol, around, resident == null ? observer : resident.hearing(observer));
+        sharesCores =
+                group.containers().isPresent() || spec.cpu().sharedMillicores().isPresent();
         recorder.accounts = new NodeAccounts(
                 around,
                 nodes,
@@ -125,41 +140,19 @@ final class Cluster<S, M extends Message> {
             }
             resident.settle(around, nodes, recorder::remarked);
         }
-        SlowFaults slow = new SlowFaults(simulation);
-        clients = spec.workload().isPresent() ? addClients(spec.workload().get(), around, spec, slow) : null;
-        if (clients != null) {
-            watchHolds(protocol);
-        }
+
         means = new SimulatedNodes(List.copyOf(nodes), network, membership, recorder.leadership::leader, group::named);
-        means.slow = clients == null ? null : slow;
-        faults = spec.faults().isEmpty()
-                ? null
-                : new FaultPlan(spec.faults(), spec.measure().durationNanos(), simulation::stream);
-        operator = spec.operator().isEmpty() ? null : addOperator(spec);
+
         containers = group.containers().map(each -> new GroupNodes(this, each)).orElse(null);
     }
 
-    /** Boots the nodes, except those that wait for their containers, and starts everything else. */
-    void start(List<NodeId> down) {
+    /** Boots the nodes, except those that wait for their containers. */
+    void start() {
         for (SimNode<S, M> node : nodes) {
-            if (containers == null && !down.contains(new NodeId(node.index() + 1))) {
+            if (containers == null && !spec.group().down().contains(new NodeId(node.index() + 1))) {
                 node.start();
             }
         }
-        if (clients != null) {
-            clients.start();
-        }
-        if (faults != null) {
-            faults.start(simulation, means, recorder);
-        }
-        if (operator != null) {
-            operator.start();
-        }
-    }
-
-    /** Records an event of a node's container. */
-    void disturbed() {
-        disturbedAt = simulation.now();
     }
 
     /** True if the node with this index may be a member or a learner, and is up. */
@@ -175,6 +168,7 @@ final class Cluster<S, M extends Message> {
 
     /** Returns what may keep running nodes from reaching the same state now. */
     Optional<String> hindrance() {
+        FaultPlan faults = store.faults;
         if (faults != null && faults.endless().isPresent()) {
             return faults.endless().map(fault -> "the fault '" + fault.text() + "' has no end; give it 'for'");
         } else if (network.isPartitioned()) {
@@ -195,16 +189,7 @@ final class Cluster<S, M extends Message> {
                 .filter(any -> wouldRun && !majorityRuns());
     }
 
-    /**
-     * Returns the time of the last disturbance: an event of a node's container, a halt, the start or end of a fault,
-     * or a request of the operator or its end; -1 if there was none.
-     */
-    long lastDisturbance() {
-        long planned = Math.max(faults == null ? -1 : faults.lastNanos(), operator == null ? -1 : operator.lastNanos());
-        return Math.max(planned, Math.max(disturbedAt, recorder.lastHalt));
-    }
-
-    private static Endpoints endpoints(ClusterSpec spec, boolean registry) {
+    private Endpoints endpoints(boolean registry) {
         List<Place> places = spec.group().places();
         List<Place> registrySites = registry ? places : List.of();
         Optional<Place> operator = spec.operator().isEmpty() ? Optional.empty() : Optional.of(places.getFirst());
@@ -212,7 +197,7 @@ final class Cluster<S, M extends Message> {
             return new Endpoints(places, List.of(), Optional.empty(), operator, registrySites);
         }
         var clients = spec.workload().get().clients();
-        return new Endpoints(places, spec.clientSites(), clients.oneWay(), operator, registrySites);
+        return new Endpoints(places, store.spec.clientSites(), clients.oneWay(), operator, registrySites);
     }
 
     private <O extends Record> void addNodes(
@@ -264,60 +249,35 @@ final class Cluster<S, M extends Message> {
                 node, protocol.provider().hold(protocol.options(), state).orElse(null));
     }
 
-    private Clients addClients(WorkloadSpec workload, Surroundings around, ClusterSpec spec, SlowFaults slow) {
-        ProtocolProvider<?, ?, ?> provider = spec.group().protocol().provider();
-        WorkloadSpec resolved = workload.with(workload.clients().resolved(provider.servesAnywhere()))
-                .withResend(workload.resendsTo(provider));
-        GroupCondition condition = recorder.diagnose(spec, around, nodes, slow);
-        causes = new OperationCauses(
-                spec.measure().window(), condition, workload.timeoutNanos(), workload.giveUpNanos());
-        if (!workload.resendsTo(provider)) {
-            causes.endAtTimeout();
-        }
-        if (spec.clientPlaces().stream().distinct().count() <= PlaceMeasures.MOST_PLACES) {
-            causes.splitByPlace(spec.clientPlaces());
-        }
+    /** Starts to follow what keeps it from answering clients. */
+    GroupCondition diagnose(OperationRules rules, NodeNames names) {
+        means.slow = new SlowFaults(simulation, names);
+        GroupCondition condition = recorder.diagnose(spec, links.around(), nodes, means.slow, rules);
         recorder.laggards = new Laggards(this, condition, spec.measure().window());
-        Diagnosis diagnosis = new Diagnosis(
-                causes,
-                network,
-                spec.group().protocol().tuning(),
-                spec.group().containers().isPresent()
-                        || spec.cpu().sharedMillicores().isPresent(),
-                slow,
-                recorder.accounts);
-        if (spec.group().protocol().whyNotRepeatable().isPresent()) {
-            diagnosis.lacksControl();
-        }
-        Clients all = new Clients(
-                around,
-                resolved,
-                spec.measure().window(),
-                recorder,
-                diagnosis,
-                spec.callers().size());
-        if (workload.keys() instanceof KeySpec.Conflicts conflicts && conflicts.share() == 0) {
-            condition.rules().sharesNoKeys();
-        }
-        if (workload.isKeyless()) {
+        watchHolds(protocol);
+        if (spec.workload().orElseThrow().isKeyless()) {
             condition.needsNoMajority();
         }
-        if (topology != null) {
-            all.onSetUp(topology::replied);
-        }
-        if (provider.storesIntegers()) {
-            all.writeIntegers();
-        }
-        all.connectThrough(sessions, resets);
-        nodes.forEach(node -> diagnosis.add(node.observe(all)));
-        for (int site = 0; site < network.sites(); site++) {
-            network.attach(nodes.size() + site, all);
-        }
-        return all;
+        return condition;
     }
 
-    private Operator addOperator(ClusterSpec spec) {
+    /** Opens it to clients, as the shard with this index among the conditions of their causes. */
+    Destination open(OperationCauses causes, int shard) {
+        Diagnosis diagnosis =
+                new Diagnosis(causes, shard, network, protocol.tuning(), sharesCores, means.slow, recorder.accounts);
+        if (protocol.whyNotRepeatable().isPresent()) {
+            diagnosis.lacksControl();
+        }
+        destination = new Destination(links.around(), spec.workload().orElseThrow(), diagnosis, sessions, resets);
+        if (topology != null) {
+            destination.onSetUp(topology::replied);
+        }
+        nodes.forEach(node -> diagnosis.add(node.observe(destination)));
+        return destination;
+    }
+
+    void addOperator() {
         Agenda agenda = new Agenda(spec.operator(), spec.measure().durationNanos(), simulation::stream);
-        return new SimulatedOperator(simulation, agenda, means, membership, recorder, network, tracing);
+        operator = new SimulatedOperator(simulation, agenda, means, membership, recorder, network, tracing);
     }
 }

@@ -22,7 +22,7 @@ final class ClusterEnding {
                         .count())
                 .max()
                 .orElse(0);
-        boolean passing = (cluster.faults != null && cluster.faults.open() > 0)
+        boolean passing = (cluster.store.faults != null && cluster.store.faults.open() > 0)
                 || members.stream().anyMatch(SimNode::isStarting);
         GroupEnding group = new GroupEnding(members.size(), connected, hasQuorum(cluster), answers(cluster), passing);
         Optional<SimNode<?, ?>> halted =
@@ -48,8 +48,8 @@ final class ClusterEnding {
     }
 
     private static boolean answers(Cluster<?, ?> cluster) {
-        return cluster.recorder.operations != null
+        return cluster.store.recorder.operations != null
                 && GroupEnding.answers(
-                        cluster.recorder.operations, cluster.lastDisturbance(), cluster.simulation.now());
+                        cluster.store.recorder.operations, cluster.store.lastDisturbance(), cluster.simulation.now());
     }
 }

@@ -19,8 +19,9 @@ record ClusterProgress(ClusterSpec spec, Cluster<?, ?> cluster, long end) {
                         ClientProgress.NAME,
                         "too few nodes run, because some halted although no disk had a fault; " + node.name()
                                 + " says: " + node.ownHalt().orElseThrow()))
-                .orElseGet(() -> withPatience(new ClientProgress(cluster.lastDisturbance(), hindered, disturbance())
-                        .verdict(cluster.recorder.operations, end)));
+                .orElseGet(
+                        () -> withPatience(new ClientProgress(cluster.store.lastDisturbance(), hindered, disturbance())
+                                .verdict(cluster.store.recorder.operations, end)));
     }
 
     /**
@@ -30,12 +31,12 @@ record ClusterProgress(ClusterSpec spec, Cluster<?, ?> cluster, long end) {
     private Verdict withPatience(Verdict progress) {
         WorkloadSpec load = spec.workload().orElseThrow();
         boolean keepTrying = load.resendsTo(spec.group().protocol().provider()) && !load.stays();
-        long calm = end - cluster.lastDisturbance();
+        long calm = end - cluster.store.lastDisturbance();
         if (keepTrying
                 || progress.status() != Verdict.Status.BROKEN
-                || cluster.lastDisturbance() < 0
+                || cluster.store.lastDisturbance() < 0
                 || calm >= load.giveUpNanos()
-                || cluster.recorder.operations.succeeded() == 0) {
+                || cluster.store.recorder.operations.succeeded() == 0) {
             return progress;
         }
         return Verdict.notChecked(
@@ -46,6 +47,6 @@ record ClusterProgress(ClusterSpec spec, Cluster<?, ?> cluster, long end) {
     }
 
     private String disturbance() {
-        return cluster.operator == null ? "fault" : "fault or change";
+        return cluster.store.operator == null ? "fault" : "fault or change";
     }
 }

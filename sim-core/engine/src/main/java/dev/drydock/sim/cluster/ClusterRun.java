@@ -49,6 +49,7 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
     private static final long PROMPT_NANOS = 1_000_000_000;
 
     private final ClusterSpec spec;
+    private final Store<S, M> store;
     private final Cluster<S, M> cluster;
     private final SortedMap<String, Double> cost = new TreeMap<>();
     private final boolean hastened;
@@ -84,8 +85,9 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
         // A registry is in its steady state at once.
         boolean early = spec.measure().startsRunning()
                 && (spec.group().containers().isPresent() || (!hastened && protocol.electsLeader()));
-        this.cluster = new Cluster<>(spec, protocol, early ? simulation.prelude() : simulation, tracing, resident);
-        this.quiet = new QuietEnding(cluster.simulation, cluster.faults);
+        this.store = new Store<>(spec, protocol, early ? simulation.prelude() : simulation, tracing, resident);
+        this.cluster = store.groups.getFirst();
+        this.quiet = new QuietEnding(cluster.simulation, store.faults);
         this.ofGuests = spec.workload()
                 .filter(any -> protocol.provider().hostsGuests())
                 .map(load -> new GuestWorkload(cluster, load, quiet))
@@ -116,15 +118,15 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
 
     @Override
     public void limit(HistoryLimit limit) {
-        if (cluster.clients != null) {
-            cluster.clients.limit(limit);
+        if (store.clients != null) {
+            store.clients.limit(limit);
         }
     }
 
     /** Boots the nodes and starts everything else. */
     @Override
     public void start() {
-        cluster.start(spec.group().down());
+        store.start();
     }
 
     @Override
@@ -139,8 +141,8 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
         }
         cluster.recorder.markRunning();
         int leader = cluster.recorder.leadership.leader();
-        if (cluster.clients != null && leader >= 0) {
-            cluster.clients.knowLeader(leader);
+        if (store.clients != null && leader >= 0) {
+            cluster.destination.knowLeader(leader);
         }
         return wait.inVain();
     }
@@ -152,19 +154,19 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
 
     /** Sets what is given each fault when it has begun. Call it before the start. */
     public void watchFaults(Consumer<Injection> listener) {
-        if (cluster.faults != null) {
-            cluster.faults.watch(listener);
+        if (store.faults != null) {
+            store.faults.watch(listener);
         }
     }
 
     /** Returns what judges the answers while they come; empty without clients, and for lin-kv. */
     public Optional<WorkloadCheck> workloadCheck() {
-        return cluster.clients == null ? Optional.empty() : cluster.clients.check();
+        return store.clients == null ? Optional.empty() : store.clients.check();
     }
 
     /** Returns where services start their operations; null without clients. */
     public GroupEntry entry() {
-        return cluster.clients;
+        return store.clients;
     }
 
     /** Returns the network between them. */
@@ -208,13 +210,13 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
         end = isOver() ? cluster.simulation.now() : spec.measure().durationNanos();
         missing = missingNow();
         if (before != null) {
-            OperationStats operations = cluster.recorder.operations;
+            OperationStats operations = store.recorder.operations;
             ResourceUse.of(cluster).measure(before, operations == null ? 0 : operations.succeeded(), cost);
             Cost.measureCommits(cluster.simulation.counts().sums(), cost);
-            cluster.recorder.accounts.measure(cluster.clients != null, cost);
+            cluster.recorder.accounts.measure(store.clients != null, cost);
             cluster.replicas.measure(cluster.recorder.leadership.firstLeader() >= 0, cluster::isMemberAndUp, cost);
         }
-        if (cluster.clients != null && !isOver()) {
+        if (store.clients != null && !isOver()) {
             beginQuietEnding();
         }
     }
@@ -225,7 +227,7 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
         if (compares) {
             quiet.whenOver(() -> {
                 long now = cluster.simulation.now();
-                caughtUp = law.verdict(now, now - Math.max(end, cluster.lastDisturbance()), cluster.hindrance());
+                caughtUp = law.verdict(now, now - Math.max(end, store.lastDisturbance()), cluster.hindrance());
             });
         }
         boolean needed = compares || (ofGuests != null && ofGuests.needsQuiet());
@@ -248,9 +250,9 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
 
     /** True if operations are in progress that will end by themselves, at the latest when they are given up. */
     private boolean hasOperations() {
-        return cluster.clients != null
+        return store.clients != null
                 && !isOver()
-                && cluster.clients.outstanding() > 0
+                && store.clients.outstanding() > 0
                 && cluster.simulation.now()
                         < spec.measure().durationNanos()
                                 + spec.workload().orElseThrow().giveUpNanos();
@@ -273,8 +275,8 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
             List.of(Measures.FIRST_TIMEOUT, Measures.FIRST_LEADER, Measures.LASTING_LEADER, Measures.SPLIT)
                     .forEach(measures::remove);
         }
-        if (cluster.recorder.operations != null) {
-            cluster.recorder.operations.measure(end, measures);
+        if (store.recorder.operations != null) {
+            store.recorder.operations.measure(end, measures);
             if (!isOver()) {
                 measureOverload(spec.workload().orElseThrow().starts(), measures);
             }
@@ -295,9 +297,9 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
             return;
         }
         List<FaultBand> faults = bands();
-        cluster.recorder.operations.measureOverload(faults, measures);
+        store.recorder.operations.measureOverload(faults, measures);
         boolean oneNodeDidAll =
-                cluster.clients.answeringNodes() == 1 && measures.getOrDefault(Measures.LOST_OPERATIONS, 1.0) == 0;
+                cluster.destination.answeringNodes() == 1 && measures.getOrDefault(Measures.LOST_OPERATIONS, 1.0) == 0;
         if (oneNodeDidAll && faults.isEmpty() && !runsInContainers() && saturatesOneNode(arrivals)) {
             measures.put(Measures.OVERLOADED, 1.0);
         }
@@ -330,19 +332,19 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
         if (spec.measure().untilLeader()) {
             times.remove(Measures.LASTING_LEADER);
         }
-        if (cluster.recorder.operations != null) {
-            cluster.recorder.operations.censored(end, measures, times);
+        if (store.recorder.operations != null) {
+            store.recorder.operations.censored(end, measures, times);
         }
     }
 
     @Override
     public void record(Recording recording) {
-        if (cluster.clients != null) {
-            cluster.clients.record(recording);
+        if (store.clients != null) {
+            store.clients.record(recording);
         }
-        if (cluster.clients != null && !isOver()) {
-            cluster.recorder.operations.record(cluster.clients.begun(), cluster.clients.outstanding(), recording);
-            cluster.causes.record(cluster.recorder.operations, recording);
+        if (store.clients != null && !isOver()) {
+            store.recorder.operations.record(store.clients.begun(), store.clients.outstanding(), recording);
+            store.causes.record(store.recorder.operations, recording);
             cluster.recorder.laggards.record(spec.group().protocol().provider().retentionKey(), recording);
         }
     }
@@ -369,18 +371,18 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
 
     private List<String> missingNow() {
         List<String> all = new ArrayList<>();
-        if (cluster.clients != null && cluster.clients.begun() == 0) {
+        if (store.clients != null && store.clients.begun() == 0) {
             all.add("no client ever began an operation");
         }
         cluster.recorder.leadership.missing().ifPresent(all::add);
-        if (cluster.faults != null) {
-            all.addAll(cluster.faults.missing());
+        if (store.faults != null) {
+            all.addAll(store.faults.missing());
             if (spec.group().hasGuests() && !cluster.recorder.leadership.hasRoles() && spec.aimsAtLeader()) {
                 all.add("the nodes report no roles, so no fault can find their leader: name a node instead");
             }
         }
-        if (cluster.operator != null) {
-            all.addAll(cluster.operator.missing());
+        if (store.operator != null) {
+            all.addAll(store.operator.missing());
         }
         return all;
     }
@@ -394,7 +396,7 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
         }
         CapacityLaw.verdict(spec, cluster.nodes, cluster.network, cluster.recorder.accounts.elapsed())
                 .ifPresent(verdicts::add);
-        if (cluster.clients != null && !isOver()) {
+        if (store.clients != null && !isOver()) {
             if (ofGuests != null) {
                 ofGuests.verdict().ifPresent(verdicts::add);
             }
@@ -406,19 +408,19 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
     /** Returns the main events. */
     @Override
     public List<TimelineEvent> timeline() {
-        return cluster.recorder.course.timeline();
+        return store.recorder.course.timeline();
     }
 
     /** Returns the faults with their start and end. */
     @Override
     public List<FaultBand> bands() {
-        return cluster.recorder.course.bands(cluster.simulation.now());
+        return store.recorder.course.bands(cluster.simulation.now());
     }
 
     /** Returns the clients' view, interval by interval; empty without clients. */
     @Override
     public List<SeriesPoint> series() {
-        return cluster.recorder.operations == null ? List.of() : cluster.recorder.operations.series(end);
+        return store.recorder.operations == null ? List.of() : store.recorder.operations.series(end);
     }
 
     @Override
@@ -428,14 +430,14 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
 
     @Override
     public List<Operation> operations() {
-        return cluster.clients == null ? List.of() : cluster.clients.operations();
+        return store.clients == null ? List.of() : store.clients.operations();
     }
 
     /** Adds the latencies of operations, by kind; nothing without clients. */
     @Override
     public void latencies(SortedMap<String, Histogram> latencies) {
-        if (cluster.recorder.operations != null) {
-            latencies.putAll(cluster.recorder.operations.latencies());
+        if (store.recorder.operations != null) {
+            latencies.putAll(store.recorder.operations.latencies());
         }
     }
 

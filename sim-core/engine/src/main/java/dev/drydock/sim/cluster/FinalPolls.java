@@ -41,7 +41,7 @@ final class FinalPolls {
         this.cluster = cluster;
         this.reads = reads;
         this.node = node;
-        this.lastOffsets = cluster.clients.lastOffsets();
+        this.lastOffsets = cluster.store.clients.lastOffsets();
         this.lastNews = cluster.simulation.now();
         lastOffsets.keySet().forEach(key -> open.add(new Position(key, 0)));
     }

@@ -53,7 +53,7 @@ final class FinalReads {
     /** Starts them as soon as no operation of the load is in progress. */
     void start() {
         open = answered.length;
-        if (cluster.clients.outstanding() > 0) {
+        if (cluster.store.clients.outstanding() > 0) {
             cluster.simulation.timer(this::start).arm(PAUSE_NANOS);
             return;
         }
@@ -88,7 +88,7 @@ final class FinalReads {
     /** Sends one read; {@code then} takes it when it has ended, and true if the network lost one of its messages. */
     void send(int node, WorkloadCommand command, BiConsumer<WorkloadOperation, Boolean> then) {
         begun++;
-        cluster.clients.readLast(node, command, (operation, lost) -> {
+        cluster.store.clients.readLast(node, command, (operation, lost) -> {
             outcomes[node] = operation.outcome();
             if (operation.outcome() == Outcome.OK) {
                 answered[node] = true;

@@ -65,8 +65,8 @@ public final class GroupNodes {
 
     /** Sets what explains that nodes were throttled or waited for a core. It is asked after the trial, and only if they did. */
     public void explainWith(Supplier<Term> throttled, Supplier<Term> coresShared) {
-        if (cluster.causes != null) {
-            OperationRules rules = cluster.causes.condition().rules();
+        if (cluster.store.causes != null) {
+            OperationRules rules = cluster.store.causes.condition().rules();
             rules.detailLater(OperationCause.THROTTLED, throttled);
             rules.detailLater(OperationCause.CORES_SHARED, coresShared);
         }
@@ -81,19 +81,19 @@ public final class GroupNodes {
 
     /** Boots a node, or recovers it from its disk. Does nothing if it is up. */
     public void start(int node) {
-        cluster.disturbed();
+        cluster.store.disturbed();
         cluster.nodes.get(node).start();
     }
 
     /** Takes a node down at once; what was durable stays on its disk. Does nothing if it is down. */
     public void crash(int node) {
-        cluster.disturbed();
+        cluster.store.disturbed();
         cluster.nodes.get(node).crash(false);
     }
 
     /** Pauses or resumes a node; what arrives for a paused node waits. Does nothing if it is down. */
     public void pause(int node, boolean still) {
-        cluster.disturbed();
+        cluster.store.disturbed();
         if (still) {
             cluster.nodes.get(node).pause();
         } else {
@@ -105,7 +105,7 @@ public final class GroupNodes {
     public void cut(int node, boolean off) {
         if (cut[node] != off) {
             cut[node] = off;
-            cluster.disturbed();
+            cluster.store.disturbed();
             cluster.network.isolate(node, off);
         }
     }

@@ -45,13 +45,13 @@ final class GuestWorkload {
         double succeeded = measures.get(Measures.OPERATIONS_OK);
         double begun = succeeded + measures.get(Measures.OPERATIONS_FAILED) + measures.get(Measures.OPERATIONS_UNKNOWN);
         // As in Maelstrom, a poll and its commit are one operation, which succeeds if both do.
-        long commits = cluster.clients.commitsOfPolls();
+        long commits = cluster.store.clients.commitsOfPolls();
         WorkloadMeasures.measure(
                 (long) begun - commits + (reads == null ? 0 : reads.begun),
                 Math.max(0, (long) succeeded - commits) + (reads == null ? 0 : reads.succeeded),
                 messages,
                 measures);
-        cluster.clients.check().ifPresent(check -> {
+        cluster.store.clients.check().ifPresent(check -> {
             check.measure(measures);
             measures.remove(Measures.OPERATIONS_REFUSED);
             if (reads == null && !kind.hasTransactions()) {
@@ -64,7 +64,8 @@ final class GuestWorkload {
 
     /** Returns the verdict on the answers; empty for lin-kv. */
     Optional<Verdict> verdict() {
-        return cluster.clients
+        return cluster.store
+                .clients
                 .check()
                 .map(check -> reads == null
                         ? check.verdict(Optional.empty(), Optional.empty())

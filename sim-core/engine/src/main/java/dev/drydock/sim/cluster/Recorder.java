@@ -2,23 +2,18 @@ package dev.drydock.sim.cluster;
 
 import dev.drydock.engine.node.guest.GuestState;
 import dev.drydock.protocol.Administration;
-import dev.drydock.protocol.LargeValue;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Note;
 import dev.drydock.protocol.Role;
-import dev.drydock.protocol.Tuning;
-import dev.drydock.record.Action;
 import dev.drydock.record.Disruption;
-import dev.drydock.record.Operation;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.record.TraceEvent.What;
 import dev.drydock.record.course.GroupCondition;
 import dev.drydock.record.course.Leadership;
-import dev.drydock.record.course.OperationStats;
+import dev.drydock.record.course.OperationRules;
 import dev.drydock.record.course.TimelineRecorder;
 import dev.drydock.sim.Simulation;
-import dev.drydock.sim.fault.FaultObserver;
 import dev.drydock.sim.measure.MeasureSpec;
 import dev.drydock.sim.node.NodeAccounts;
 import dev.drydock.sim.node.NodeObserver;
@@ -27,19 +22,15 @@ import dev.drydock.sim.node.SimNode;
 import dev.drydock.sim.node.Surroundings;
 import dev.drydock.sim.operator.OperatorObserver;
 import dev.drydock.sim.trace.Tracing;
-import dev.drydock.sim.workload.OperationObserver;
 import dev.drydock.sim.workload.SlowFaults;
-import dev.drydock.sim.workload.WorkloadSpec;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
-import java.util.function.LongSupplier;
 import java.util.function.ObjIntConsumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Receives all events of a trial and passes them on to the parts of its record. */
-final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObserver, OperatorObserver {
+/** Receives all events of one group and passes them on to the parts of the record. */
+final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
     private final Simulation simulation;
     /** As the nodes see it: its clock is ahead if they started before time 0. */
     private final Simulation ofNodes;
@@ -48,14 +39,10 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
     private final Tracing tracing;
     private final int[] downBands;
     private final int[] pauseBands;
-    private final LongSupplier lastDisturbance;
-    private final long giveUpNanos;
+    private final SharedRecorder shared;
     private int operatorBand = -1;
-    /** When a node last halted; -1 if none did. */
-    long lastHalt = -1;
 
     final Leadership leadership;
-    final OperationStats operations;
 
     /** Null without clients. */
     GroupCondition condition;
@@ -74,12 +61,16 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
     private IntPredicate timedOut;
 
     final InvariantChecks<S> invariants;
-    final TimelineRecorder course = new TimelineRecorder();
+    final TimelineRecorder course;
 
-    /** Creates the recorder of one trial; without clients it keeps no statistics of operations. */
-    Recorder(ClusterSpec spec, InvariantChecks<S> invariants, Surroundings around, LongSupplier lastDisturbance) {
-        this.lastDisturbance = lastDisturbance;
-        this.giveUpNanos = spec.workload().map(WorkloadSpec::giveUpNanos).orElse(0L);
+    Recorder(
+            ClusterSpec spec,
+            InvariantChecks<S> invariants,
+            Surroundings around,
+            SharedRecorder shared,
+            TimelineRecorder course) {
+        this.shared = shared;
+        this.course = course;
         this.simulation = around.simulation().main();
         this.ofNodes = around.simulation();
         this.nodes = around.nodes();
@@ -89,11 +80,7 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
         this.leadership =
                 new Leadership(nodes.size(), measure.window(), around.network().traffic());
         leadership.expectLeaderAmong(spec.group().leaders());
-        this.operations =
-                spec.workload().isPresent() ? new OperationStats(measure.window(), spec.clientPlaces()) : null;
-        if (operations != null && measure.startsRunning()) {
-            operations.markRunning();
-        }
+
         this.downBands = new int[nodes.size()];
         this.pauseBands = new int[nodes.size()];
         Arrays.fill(downBands, -1);
@@ -101,11 +88,13 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
     }
 
     /** Starts to follow what keeps the group from answering, before its nodes boot. */
-    GroupCondition diagnose(ClusterSpec spec, Surroundings around, List<? extends SimNode<?, ?>> all, SlowFaults slow) {
-        Tuning tuning = spec.group().protocol().tuning();
-        condition = new GroupCondition(nodes.size(), leadership, new GroupLayout(spec, around, all, slow), tuning);
-        GroupLayout.addKeys(spec, all, condition.rules());
-        slow.explainIn(condition.rules(), spec.disk().blocking());
+    GroupCondition diagnose(
+            ClusterSpec spec,
+            Surroundings around,
+            List<? extends SimNode<?, ?>> all,
+            SlowFaults slow,
+            OperationRules rules) {
+        condition = new GroupCondition(nodes.size(), leadership, new GroupLayout(spec, around, all, slow), rules);
         timedOut = node -> all.get(node).hasTimedOut();
         around.network().beforeCut(() -> condition.changes(simulation.now()));
         return condition;
@@ -183,11 +172,11 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
             }
             case CRASHED -> goesDown(node, Disruption.CRASH, What.CRASH, why);
             case HALTED -> {
-                lastHalt = now;
+                shared.lastHalt = now;
                 goesDown(node, Disruption.HALT, What.HALT, why);
             }
             case PAUSED -> {
-                disturbed();
+                shared.disturbed();
                 pauseBands[node] = open(Disruption.PAUSE, node);
                 leadership.setRunning(now, node, false);
                 tracing.tell(What.PAUSE, name, "-", why);
@@ -201,36 +190,6 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
         }
         accounts.leads(leadership.leader());
         accounts.holds.set(node, null);
-    }
-
-    @Override
-    public void ended(Operation operation, int attempts, Supplier<String> delay) {
-        operations.ended(simulation.now(), operation, attempts, delay);
-        operations.limitMemory(simulation.now() - giveUpNanos, lastDisturbance);
-        tracing.hash().fold(operation.completedNanos());
-        tracing.hash().fold(operation.outcome().name());
-        String value = switch (operation.action()) {
-            case Action.Read read -> read.value().orElse("");
-            case Action.Write write -> write.value();
-            case Action.Cas cas -> cas.value();
-        };
-        tracing.hash().foldText(LargeValue.size(value), LargeValue.hashInFull(value));
-    }
-
-    @Override
-    public Runnable began(String what, Disruption disruption, boolean cuts) {
-        disturbed();
-        int band = course.open(simulation.now(), what, disruption);
-        traced(What.FAULT, what);
-        return () -> {
-            course.close(simulation.now(), band);
-            traced(What.HEAL, what);
-        };
-    }
-
-    @Override
-    public void traced(What what, String text) {
-        tracing.tell(what, "-", "-", text);
     }
 
     @Override
@@ -282,13 +241,6 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
         }
     }
 
-    /** Records the start of a fault. */
-    private void disturbed() {
-        if (operations != null && !simulation.inPrelude()) {
-            operations.startFault(simulation.now());
-        }
-    }
-
     private int open(String kind, int node) {
         NodeId id = nodes.get(node);
         return course.open(simulation.now(), kind + " " + id, Disruption.ofNodes(kind, List.of(List.of(id))));
@@ -296,7 +248,7 @@ final class Recorder<S> implements NodeObserver<S>, OperationObserver, FaultObse
 
     private void goesDown(int node, String kind, What what, String why) {
         long now = simulation.now();
-        disturbed();
+        shared.disturbed();
         course.close(now, pauseBands[node]);
         downBands[node] = open(kind, node);
         leadership.crash(now, node);

@@ -37,7 +37,7 @@ final class AttemptSplit {
 
     /** Splits the time of an attempt whose answer arrives now. */
     void split(AttemptTrace attempt, Setbacks setbacks, long now) {
-        GroupCondition condition = diagnosis.causes.condition();
+        GroupCondition condition = diagnosis.condition;
         accounts.sample(now - attempt.sent);
         accounts.noteWaits();
         long there = setbacks.skip(attempt.arrived);

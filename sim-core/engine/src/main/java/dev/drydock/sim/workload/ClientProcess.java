@@ -15,6 +15,7 @@ import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.workload.WorkloadOperation;
+import dev.drydock.sim.network.Network;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.ObjLongConsumer;
@@ -48,6 +49,9 @@ final class ClientProcess extends StoreClient implements GroupEntry.Started {
     /** Takes a final read that has ended, and {@link #lostMessage}; null for a process of the load. */
     BiConsumer<WorkloadOperation, Boolean> afterFinalRead;
 
+    /** The group of the operation in progress, or of the last one. */
+    Destination group;
+
     final OperationTrace trace;
 
     private final Clients clients;
@@ -71,11 +75,17 @@ final class ClientProcess extends StoreClient implements GroupEntry.Started {
     private int node;
 
     ClientProcess(Clients clients, int number, OperationSource source, int seat) {
-        super(clients.simulation, number, clients.spec.timeoutNanos(), clients.search, clients.random);
+        super(
+                clients.simulation,
+                number,
+                clients.spec.timeoutNanos(),
+                clients.groups.getFirst().search,
+                clients.random);
         this.clients = clients;
         this.source = source;
         this.seat = seat;
-        this.trace = new OperationTrace(clients.diagnosis, clients.diagnosis.network.site(number));
+        this.group = clients.groups.getFirst();
+        this.trace = new OperationTrace(group.network.site(number));
     }
 
     /** Starts an operation, which will be at this position in the history. */
@@ -143,10 +153,15 @@ final class ClientProcess extends StoreClient implements GroupEntry.Started {
     }
 
     private void start(Command command) {
+        Destination owner = clients.ownerOf(key);
+        if (!owner.equals(group)) {
+            group.keepWrites(number(), turnTo(owner.search, owner.writes(number())));
+            group = owner;
+        }
         request = new ClientRequest(new RequestId(number(), nextSequence(command.readOnly())), command);
         began = world().now();
         attempts = 0;
-        trace.begin(action, began);
+        trace.begin(group.diagnosis, action, began);
     }
 
     /** Returns the operation in progress, with an unknown outcome. */
@@ -196,20 +211,20 @@ final class ClientProcess extends StoreClient implements GroupEntry.Started {
         connected = false;
         timedOut = false;
         trace.send(node, world().now());
-        if (clients.diagnosis.hadSilence
+        if (group.diagnosis.hadSilence
                 && attempts == 1
                 && clients.listed == null
                 && !stays()
                 && clients.asksNearest(action instanceof Action.Read)) {
-            trace.prefers(clients.search.first(number(), true, Long.MAX_VALUE), world().now());
+            trace.prefers(group.search.first(number(), true, Long.MAX_VALUE), world().now());
         }
-        clients.send(this, node, request);
+        group.send(this, node, request);
     }
 
     /** Handles a node's reply to a request, which may belong to an earlier operation. */
     void hear(int from, RequestId id, Reply reply) {
         if (isAt(id)) {
-            clients.heard(this, from, reply);
+            group.heard(this, from, reply);
             if (reply instanceof Reply.Answered) {
                 node = from;
                 trace.answeredBy(from);
@@ -218,15 +233,15 @@ final class ClientProcess extends StoreClient implements GroupEntry.Started {
         }
     }
 
-    /** Returns true if it has sent a request to a node, and waits for the reply. */
-    boolean waitsFor(int node) {
-        return connected && isAwaiting() && target() == node;
+    /** Returns true if it has sent a request to a node of this network, and waits for the reply. */
+    boolean waitsFor(Network network, int node) {
+        return group.network.equals(network) && connected && isAwaiting() && target() == node;
     }
 
     /** Handles the reset or refusal of the connection for an attempt, given by its number in {@link #sends}. */
     void hearClosed(long attempt, boolean reset) {
         if (attempt == sends && isAwaiting()) {
-            clients.heardClosed(this, target(), reset);
+            group.heardClosed(this, target(), reset);
             trace.closed(world().now());
             closed(reset);
         }
@@ -313,7 +328,7 @@ final class ClientProcess extends StoreClient implements GroupEntry.Started {
     private void over(Operation operation, GroupEntry.End end) {
         action = null;
         trace.ended(operation, world().now());
-        clients.ended(position, operation, attempts, delay);
+        clients.ended(this, end == GroupEntry.End.ANSWERED ? node : -1, operation, attempts, delay);
         if (isCalled()) {
             caller.ended(end);
         }

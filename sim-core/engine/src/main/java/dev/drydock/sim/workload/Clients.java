@@ -1,17 +1,12 @@
 package dev.drydock.sim.workload;
 
 import dev.drydock.engine.client.IdleClients;
-import dev.drydock.engine.client.LeaderSearch;
 import dev.drydock.engine.node.ClientReply;
-import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Command;
 import dev.drydock.protocol.KeyValueCommand;
-import dev.drydock.protocol.Reply;
 import dev.drydock.protocol.RequestId;
-import dev.drydock.protocol.guest.GuestFailure;
 import dev.drydock.protocol.workload.WorkloadCommand;
 import dev.drydock.record.Operation;
-import dev.drydock.record.TraceEvent.What;
 import dev.drydock.record.WrittenValue;
 import dev.drydock.record.cause.Term;
 import dev.drydock.record.course.OperationCause;
@@ -23,19 +18,14 @@ import dev.drydock.sim.Entity;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.measure.HistoryLimit;
 import dev.drydock.sim.network.Network;
-import dev.drydock.sim.node.NodeWaits;
-import dev.drydock.sim.node.RequestObserver;
-import dev.drydock.sim.node.Surroundings;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
-import dev.drydock.sim.trace.Tracing;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
-import java.util.function.ObjIntConsumer;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 
 /**
@@ -44,7 +34,7 @@ import java.util.function.Supplier;
  * without an answer from the state machine is retired, because the state of its session is unknown. In the kinds other
  * than lin-kv, only an unknown outcome retires it.
  */
-public final class Clients extends Entity implements Network.Receiver, RequestObserver, GroupEntry {
+public final class Clients extends Entity implements GroupEntry {
     /** Identifies a request that sets a node up, and that belongs to no operation: their sequence numbers are never 0. */
     public static final RequestId SET_UP = new RequestId(0, 0);
 
@@ -54,9 +44,12 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
 
     final Simulation simulation;
     final WorkloadSpec spec;
-    final LeaderSearch search;
+
     final RandomStream random;
-    final Diagnosis diagnosis;
+    final ClientTable processes;
+
+    /** The one group, or each shard. */
+    final List<Destination> groups;
 
     /** Null for the kind lin-kv. */
     final KeylessLoad keyless;
@@ -73,12 +66,12 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
     /** True if a request goes to another node after a failed attempt. */
     final boolean resend;
 
-    private final Network network;
+    private final IntUnaryOperator shardOfKey;
     private final boolean nearReads;
     private final boolean nearOthers;
     private final long until;
     private final OperationObserver observer;
-    private final Tracing tracing;
+
     private final Arrivals arrivals;
     private final Distribution think;
     private final KeyPicker keys;
@@ -87,11 +80,11 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
     private final InstantLoop loop;
 
     private final OperationSource shared;
-    private final ClientTable processes;
+
     private final IntFunction<ClientProcess> ofCaller;
     private final IdleClients<ClientProcess> idle;
     private final OperationLog log;
-    private final BitSet answering = new BitSet();
+
     private int outstanding;
 
     /** The last integer that was written; -1 if values name their client and operation. */
@@ -99,43 +92,38 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
 
     private long begun;
 
-    /** Takes each reply to {@link #SET_UP}, with its node. */
-    private ObjIntConsumer<Reply> setUp;
-
-    /** Null unless nodes disconnect their clients. */
-    private NodeSessions sessions;
-
-    /** Null if crashes are silent for clients. */
-    private ConnectionResets resets;
-
     /**
      * Creates clients that have not started.
      *
+     * @param shardOfKey returns the index of the group that has a key, given by its number
      * @param window at its end they stop starting operations
      * @param callerSites how many of the network's sites, the last ones, are those of calling servers
      */
     public Clients(
-            Surroundings around,
+            Simulation simulation,
+            List<Destination> groups,
+            IntUnaryOperator shardOfKey,
             WorkloadSpec spec,
             Window window,
             OperationObserver observer,
-            Diagnosis diagnosis,
             int callerSites) {
-        super(around.simulation());
-        this.simulation = around.simulation().main();
-        this.network = around.network();
+        super(simulation);
+        this.simulation = simulation;
+        this.groups = groups;
+        this.shardOfKey = shardOfKey;
+        Network network = groups.getFirst().network;
+        int nodes = groups.getFirst().diagnosis.nodes.size();
         this.spec = spec;
         this.processes = new ClientTable(network.sites(), callerSites);
         this.log = new OperationLog(processes.all);
-        this.search = new LeaderSearch(
-                new Neighbours(network, around.membership()), around.nodes().size(), spec.giveUpNanos());
+
         this.nearReads = spec.clients().reads().filter(Contact.NEAREST::equals).isPresent();
         this.nearOthers =
                 spec.clients().contact().filter(Contact.NEAREST::equals).isPresent();
         this.until = window.endNanos();
-        this.diagnosis = diagnosis;
+
         this.observer = observer;
-        this.tracing = around.tracing();
+
         this.random = simulation.stream(Streams.CLIENTS);
         this.keys = new KeyPicker(spec.keys());
 
@@ -151,13 +139,14 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
         this.roam = spec.isKeyless()
                 && spec.clients().stay().isEmpty()
                 && starts instanceof ArrivalSpec.Closed few
-                && few.clients() < around.nodes().size();
+                && few.clients() < nodes;
         this.shared = source(Streams.OF_ALL);
         this.ofCaller = number -> new ClientProcess(this, number, shared, number);
-        int round = search.round()
-                / network.sites()
-                * processes.ownSites
-                * (stay ? around.nodes().size() : 1);
+        int round =
+                groups.stream().mapToInt(group -> group.search.round()).max().orElseThrow()
+                        / network.sites()
+                        * processes.ownSites
+                        * (stay ? nodes : 1);
         this.idle = new IdleClients<>(round, () -> newProcess(shared, processes.own()));
         boolean closed = starts instanceof ArrivalSpec.Closed;
         this.arrivals = closed ? null : Arrivals.of(starts, simulation.stream(Streams.ARRIVALS));
@@ -165,20 +154,7 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
         this.loop = starts instanceof ArrivalSpec.Closed each
                 ? new InstantLoop(each.clients(), "workload.arrivals", "network.latency")
                 : null;
-    }
-
-    /**
-     * Sets what stands between clients and nodes; each may be null.
-     *
-     * @param all lets requests pass only while the session with their node is connected
-     * @param closing tells clients that a node is down
-     */
-    public void connectThrough(NodeSessions all, ConnectionResets closing) {
-        sessions = all;
-        resets = closing;
-        if (closing != null) {
-            closing.serve(processes.all);
-        }
+        groups.forEach(group -> group.serve(this));
     }
 
     /** Lets the clients write the values 1, 2, 3 and so on, before the load starts. */
@@ -195,11 +171,6 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
         } else {
             scheduleArrival();
         }
-    }
-
-    /** Sets what takes each reply to {@link #SET_UP}, with its node, at the moment when the node gives it. */
-    public void onSetUp(ObjIntConsumer<Reply> listener) {
-        setUp = listener;
     }
 
     /**
@@ -229,11 +200,6 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
         return keyless == null ? 0 : keyless.commits;
     }
 
-    /** Lets the clients know which node leads, as they would from earlier operations. */
-    public void knowLeader(int node) {
-        search.answered(node, false);
-    }
-
     /** Returns the number of operations in progress. */
     public int outstanding() {
         return outstanding;
@@ -242,11 +208,6 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
     /** Returns the number of operations started. */
     public long begun() {
         return begun;
-    }
-
-    /** Returns the number of nodes that have answered an operation. */
-    public int answeringNodes() {
-        return answering.cardinality();
     }
 
     /** Limits the history, before the load starts. */
@@ -278,94 +239,10 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
             begin(listed == null ? idle.next() : listed.client(node -> newProcess(shared, node)));
             scheduleArrival();
         } else if (kind == TURNED_AWAY) {
-            receive((int) argument, payload);
+            groups.get((int) (argument >> Integer.SIZE)).receive((int) argument, payload);
         } else if (simulation.now() < until) {
             loop.starts(processes.rank(processes.get(argument)), simulation.now());
             begin(processes.get(argument));
-        }
-    }
-
-    @Override
-    public void receive(int from, Object message) {
-        ClientReply answer = (ClientReply) message;
-        if (answer.request().sequence() != SET_UP.sequence()) {
-            if (processes.get(answer.request().session()) == null) {
-                throw new GuestFailure(
-                        "n" + (from + 1) + " answered c" + answer.request().session()
-                                + ", but there is no such client; an answer must go to the source of its request");
-            }
-            processes.get(answer.request().session()).hear(from, answer.request(), answer.reply());
-        }
-    }
-
-    @Override
-    public void lost(Object message) {
-        boolean answer = message instanceof ClientReply;
-        RequestId request = answer ? ((ClientReply) message).request() : ((ClientRequest) message).id();
-        OperationTrace trace = traceOf(request);
-        if (trace != null) {
-            processes.get(request.session()).lostMessage = true;
-            trace.lose(answer, network.site(request.session()));
-        }
-    }
-
-    @Override
-    public void delayed(Object message, long nanos) {
-        OperationTrace trace =
-                traceOf(message instanceof ClientReply reply ? reply.request() : ((ClientRequest) message).id());
-        if (trace != null) {
-            trace.resent(message instanceof ClientReply, nanos);
-        }
-    }
-
-    @Override
-    public void handled(RequestId request, NodeWaits node) {
-        diagnosis.accounts.holds.requested(node.node());
-        OperationTrace trace = traceOf(request);
-        if (trace != null) {
-            trace.handled(node, simulation.now());
-        }
-    }
-
-    @Override
-    public void replied(RequestId request, Reply reply, NodeWaits node) {
-        OperationTrace trace = traceOf(request);
-        if (trace != null) {
-            trace.replied(reply, node, simulation.now());
-        } else if (setUp != null && request.equals(SET_UP)) {
-            setUp.accept(reply, node.node());
-        }
-    }
-
-    @Override
-    public void heldBack(RequestId request, long nanos, NodeWaits node) {
-        OperationTrace trace = traceOf(request);
-        if (trace != null) {
-            trace.heldBack(node.node(), nanos);
-        }
-    }
-
-    /** Returns null for a request of the operator or a registry, for {@link #SET_UP}, and for one whose operation has ended. */
-    private OperationTrace traceOf(RequestId request) {
-        ClientProcess process = request.sequence() != 0 ? processes.get(request.session()) : null;
-        return process != null && process.isAt(request) ? process.trace : null;
-    }
-
-    /** Called when a process receives a node's reply. */
-    void heard(ClientProcess process, int from, Reply reply) {
-        if (!(reply instanceof Reply.NotLeader)) {
-            answering.set(from);
-        }
-        if (tracing.on()) {
-            tracing.tell(What.REPLY, name(process), "n" + (from + 1), reply);
-        }
-    }
-
-    /** Called when a process learns that its connection to a node was reset or refused. */
-    void heardClosed(ClientProcess process, int from, boolean reset) {
-        if (tracing.on()) {
-            tracing.tell(
-                    What.REPLY, name(process), "n" + (from + 1), reset ? "connection reset" : "connection refused");
         }
     }
 
@@ -400,11 +277,12 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
 
     @Override
     public Term term(OperationCause cause) {
-        return diagnosis.causes.term(cause);
+        return groups.getFirst().diagnosis.causes.term(cause);
     }
 
     private void ask(ClientProcess process) {
         begun++;
+        observer.invoked(process.group.diagnosis.shard, process.number() % process.group.network.sites());
         outstanding++;
         simulation.progressed();
         process.ask();
@@ -415,34 +293,24 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
         return read ? nearReads : nearOthers;
     }
 
-    /** Sends a process's request to a node. */
-    void send(ClientProcess process, int node, ClientRequest request) {
-        if (tracing.on()) {
-            tracing.tell(What.REQUEST, name(process), "n" + (node + 1), request);
-        }
-        int site = network.site(process.number());
-        if (resets != null && resets.refuses(process, site, node)) {
-            return;
-        }
-        Reply instead = sessions == null ? null : sessions.turnAway(site, node);
-        if (instead == null) {
-            process.connected = true;
-            network.send(site, node, request.bytes(), request);
-        } else {
-            process.trace.disconnected(simulation.now());
-            simulation.schedule(
-                    this, network.roundTrip(site, node), TURNED_AWAY, node, new ClientReply(request.id(), instead));
-        }
+    /** Returns the group that has a key. */
+    Destination ownerOf(int key) {
+        return groups.get(shardOfKey.applyAsInt(key));
     }
 
-    /** Called when an operation has ended. */
-    void ended(long position, Operation operation, int attempts, Supplier<String> delay) {
+    /** Lets a reply that no node has sent arrive as if from one, after this time. */
+    void turnAway(int shard, int node, ClientReply reply, long nanos) {
+        simulation.schedule(this, nanos, TURNED_AWAY, (long) shard << Integer.SIZE | node, reply);
+    }
+
+    /** Called when an operation has ended, with the node that answered it or -1. */
+    void ended(ClientProcess process, int answerer, Operation operation, int attempts, Supplier<String> delay) {
         outstanding--;
         simulation.progressed();
         if (keyless == null) {
-            log.end(position, operation);
+            log.end(process.position, operation);
         }
-        observer.ended(operation, attempts, delay);
+        observer.ended(process.group.diagnosis.shard, answerer, operation, attempts, delay);
     }
 
     /** Called when a process has an answer and can continue. */
@@ -483,9 +351,5 @@ public final class Clients extends Entity implements Network.Receiver, RequestOb
     private OperationSource source(String who) {
         return new OperationSource(
                 OperationDraws.of(spec, keys, who, simulation::stream), keys, known, this::nextValue);
-    }
-
-    private static String name(ClientProcess process) {
-        return "c" + process.number();
     }
 }

@@ -49,7 +49,7 @@ public final class ConnectionResets extends Entity implements ForwardingObserver
     public void close(int node) {
         for (ClientProcess process : processes) {
             int site = network.site(process.number());
-            if (process.waitsFor(node) && !nodes.get(node).isSilent() && !network.isCut(node, site)) {
+            if (process.waitsFor(network, node) && !nodes.get(node).isSilent() && !network.isCut(node, site)) {
                 simulation.schedule(this, (long) network.meanLatency(node, site), RESET, process.sends, process);
             }
         }

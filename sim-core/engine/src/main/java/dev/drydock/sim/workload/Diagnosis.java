@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /** Looks into the nodes and the network to find out what an attempt waits for. */
@@ -41,6 +42,11 @@ public final class Diagnosis {
     private static final Term MISSING_NODES = GroupKind.MISSING_NODES.of();
 
     final OperationCauses causes;
+
+    /** The index of its group among the shards; 0 without shards. */
+    final int shard;
+
+    final GroupCondition condition;
     final Network network;
     final boolean inContainers;
     final List<NodeWaits> nodes = new ArrayList<>();
@@ -62,6 +68,7 @@ public final class Diagnosis {
     /** Creates a diagnosis without nodes. */
     public Diagnosis(
             OperationCauses causes,
+            int shard,
             Network network,
             Tuning tuning,
             boolean inContainers,
@@ -70,23 +77,37 @@ public final class Diagnosis {
         this.accounts = accounts;
         this.inContainers = inContainers;
         this.causes = causes;
+        this.shard = shard;
+        this.condition = causes.condition(shard);
         this.network = network;
         this.slow = slow;
         this.times = new AttemptSplit(this);
         this.recoveryNanos = tuning.timeout().map(TimeRange::minNanos).orElse(Long.MAX_VALUE);
-        OperationRules rules = causes.condition().rules();
-        rules.leaderIsBusiestIf(this::isLeaderBusiest);
-        rules.detailLater(OperationCause.WINDOW, () -> accounts.holds.detail(false));
-        rules.detailLater(OperationCause.BATCH_DELAY, () -> accounts.holds.detail(true));
-        if (!accounts.has(NodeResource.LINK)) {
-            rules.onlyCardsAreLimited(accounts::leaderSentMost);
+    }
+
+    /** Lets the causes of all shards name faults and options. Where shards differ, the one that suffered most counts. */
+    public static void explain(List<Diagnosis> all, boolean disksBlock) {
+        OperationRules rules = all.getFirst().condition.rules();
+        Function<OperationCause, Diagnosis> worst =
+                cause -> all.get(all.getFirst().causes.worstShard(cause));
+        rules.leaderIsBusiestIf(() -> worst.apply(OperationCause.PROCESSOR).isLeaderBusiest());
+        rules.detailLater(
+                OperationCause.WINDOW,
+                () -> worst.apply(OperationCause.WINDOW).accounts.holds.detail(false));
+        rules.detailLater(
+                OperationCause.BATCH_DELAY,
+                () -> worst.apply(OperationCause.BATCH_DELAY).accounts.holds.detail(true));
+        if (all.stream().noneMatch(each -> each.accounts.has(NodeResource.LINK))) {
+            rules.onlyCardsAreLimited(
+                    () -> all.size() == 1 && all.getFirst().accounts.leaderSentMost());
         }
+        SlowFaults.explain(all.stream().map(each -> each.slow).toList(), rules, disksBlock);
     }
 
     /** Returns true if the leader has worked over one and a half times as much as any other node. */
     private boolean isLeaderBusiest() {
         long most = nodes.stream().mapToLong(NodeWaits::worked).max().orElse(0);
-        return nodes.stream().allMatch(node -> causes.condition().leads(node.node()) || 3 * node.worked() < 2 * most);
+        return nodes.stream().allMatch(node -> condition.leads(node.node()) || 3 * node.worked() < 2 * most);
     }
 
     /** Says that the simulator does not control the time of the nodes. */
@@ -100,7 +121,7 @@ public final class Diagnosis {
     }
 
     Setbacks borrow(long began) {
-        Setbacks setbacks = unused.isEmpty() ? new Setbacks(causes) : unused.removeLast();
+        Setbacks setbacks = unused.isEmpty() ? new Setbacks(causes, shard) : unused.removeLast();
         setbacks.begin(began);
         return setbacks;
     }
@@ -133,8 +154,8 @@ public final class Diagnosis {
     /** Returns what a node made an attempt wait for before it turned it away; null if it did so promptly. */
     OperationCause ofRefusal(AttemptTrace attempt, long now) {
         if (attempt.node >= 0
-                && 2 * causes.condition().absent(attempt.node, attempt.sent, now) > now - attempt.sent
-                && causes.condition().absence(attempt.node) == OperationCause.NODE_FROZEN) {
+                && 2 * condition.absent(attempt.node, attempt.sent, now) > now - attempt.sent
+                && condition.absence(attempt.node) == OperationCause.NODE_FROZEN) {
             return OperationCause.NODE_FROZEN;
         } else if (attempt.handled >= 0
                 && 2 * attempt.withheld > now - attempt.sent
@@ -154,7 +175,7 @@ public final class Diagnosis {
 
     /** Returns true if a stalled blocking disk held up an attempt at a node that does not lead, while others could answer. */
     boolean isStalled(AttemptTrace attempt, long now) {
-        GroupCondition condition = causes.condition();
+
         long age = now - attempt.sent;
         long held = nodes.get(attempt.node).held(age);
         if (3 * held <= age
@@ -164,12 +185,12 @@ public final class Diagnosis {
             return false;
         } else if (condition.rules().lacksDetail(OperationCause.NODE_STALLED)) {
             boolean deposed = condition.wasDeposed(attempt.node, attempt.sent - held);
-            Term node = Term.some(List.of("n" + (attempt.node + 1)));
+            Term node = Term.some(List.of(slow.names.of(attempt.node)));
             condition
                     .rules()
                     .detail(
                             OperationCause.NODE_STALLED,
-                            (deposed ? GroupKind.ON_DEPOSED : GroupKind.ON_NODES).of(node));
+                            (deposed ? GroupKind.ON_DEPOSED : slow.names.where()).of(node));
         }
         return true;
     }
@@ -245,8 +266,7 @@ public final class Diagnosis {
                 ? node.worked() - attempt.worked + ofMajority(attempt.node, peer -> peer.longestBlock(age))
                 : attempt.worked + Math.min(attempt.blocked, now - attempt.answered);
         // The node and its peers may take turns: each idles while it waits for the state machine of the other.
-        boolean inTurns =
-                !causes.condition().lacksPeer(attempt.sent) && nodes.stream().anyMatch(each -> each.blocked() > 0);
+        boolean inTurns = !condition.lacksPeer(attempt.sent) && nodes.stream().anyMatch(each -> each.blocked() > 0);
         return attempt.queued + worked >= (inTurns ? SATURATED / 2 : SATURATED) * age;
     }
 
@@ -291,8 +311,7 @@ public final class Diagnosis {
         }
         boolean full = attempt.writes && 2 * (accounts.holds.full(attempt.node) - attempt.full) > age;
         // Without a leader, the request may have been passed on to any node.
-        boolean anywhere =
-                !causes.condition().hasLeaders() && age > ROUND_TRIPS * network.longestRoundTrip(attempt.node);
+        boolean anywhere = !condition.hasLeaders() && age > ROUND_TRIPS * network.longestRoundTrip(attempt.node);
         boolean overdue =
                 now - attempt.handled > STALLED_AFTER * (network.longestRoundTrip(attempt.node) + node.meanWrite());
         Meter saturated = null;
@@ -338,15 +357,15 @@ public final class Diagnosis {
 
     /** Returns the cause of a wait that nothing outside the protocol explains. */
     OperationCause stalled(AttemptTrace attempt) {
-        if (causes.condition().lacksPeer(attempt.sent)) {
-            causes.condition().rules().detail(OperationCause.STALLED, MISSING_NODES);
+        if (condition.lacksPeer(attempt.sent)) {
+            condition.rules().detail(OperationCause.STALLED, MISSING_NODES);
         }
         return OperationCause.STALLED;
     }
 
     /** Returns the wait within which enough other nodes work to make a majority. */
     private long ofMajority(int asked, ToLongFunction<NodeWaits> wait) {
-        GroupCondition condition = causes.condition();
+
         long[] waits = nodes.stream()
                 .filter(node ->
                         node.node() != asked && !condition.isLearner(node.node()) && condition.hasQuorum(node.node()))
@@ -369,9 +388,7 @@ public final class Diagnosis {
 
     /** Returns why a node has waited for the messages of others for this long. */
     OperationCause amongNodes(int node, long nanos, long now) {
-        if (nanos >= recoveryNanos
-                && !causes.condition().hasLeaders()
-                && causes.condition().lacksPeer(now - nanos)) {
+        if (nanos >= recoveryNanos && !condition.hasLeaders() && condition.lacksPeer(now - nanos)) {
             return OperationCause.RECOVERY;
         }
         return network.hasLostMessage(node, now - 2 * nanos) && nanos > ROUND_TRIPS * network.longestRoundTrip(node)
@@ -385,6 +402,6 @@ public final class Diagnosis {
                 && attempt.ahead + attempt.unsent + attempt.detour + attempt.requestResent + attempt.replyResent == 0
                 && slow.isCalmSince(attempt.sent)
                 && !network.hasLostMessage(attempt.node, 2 * attempt.sent - now)
-                && causes.condition().isCalmSince(attempt.sent, now);
+                && condition.isCalmSince(attempt.sent, now);
     }
 }

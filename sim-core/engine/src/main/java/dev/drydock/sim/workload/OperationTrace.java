@@ -13,9 +13,9 @@ import java.util.function.ObjLongConsumer;
 
 /** Follows the operations of one client process, one after the other, to find out what holds them up. */
 final class OperationTrace {
-    private final Diagnosis diagnosis;
-    private final GroupCondition condition;
     private final int site;
+    private Diagnosis diagnosis;
+    private GroupCondition condition;
     private AttemptTrace current = new AttemptTrace();
 
     /** The first attempt that has timed out and may still be answered, and why it is late; null if there is none. */
@@ -40,13 +40,13 @@ final class OperationTrace {
     /** The node whose answer ended the operation; -1 if there is none, or if its time has been accounted for. */
     private int answerer;
 
-    OperationTrace(Diagnosis diagnosis, int site) {
+    OperationTrace(int site) {
         this.site = site;
-        this.diagnosis = diagnosis;
-        this.condition = diagnosis.causes.condition();
     }
 
-    void begin(Action action, long now) {
+    void begin(Diagnosis ofGroup, Action action, long now) {
+        diagnosis = ofGroup;
+        condition = ofGroup.condition;
         began = now;
         writes = !(action instanceof Action.Read);
         answerer = -1;

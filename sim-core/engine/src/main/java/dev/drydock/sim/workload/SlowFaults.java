@@ -6,25 +6,31 @@ import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.OperationRules;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.node.NodeWaits;
+import java.util.List;
 
 /** The faults that have slowed the processors, the disks or the network of a group. */
 public final class SlowFaults {
     final Slowdowns processors;
     final Slowdowns disks;
     final Slowdowns network;
+    final NodeNames names;
 
     /** Starts without faults, with the clock of the trial. */
-    public SlowFaults(Simulation simulation) {
+    public SlowFaults(Simulation simulation, NodeNames names) {
+        this.names = names;
         processors = new Slowdowns(simulation, OperationCause.SLOW_PROCESSOR, "slow");
         disks = new Slowdowns(simulation, OperationCause.SLOW_DISK, "slowDisk");
         network = new Slowdowns(simulation, OperationCause.SLOW_NETWORK, "slower");
     }
 
-    /** Lets the causes name the faults and their nodes. */
-    public void explainIn(OperationRules rules, boolean disksBlock) {
-        rules.detailLater(processors.cause, processors::detail);
-        rules.detailLater(disks.cause, () -> disks.detail().with(disksBlock ? GroupKind.BLOCKING.of() : Term.NOTHING));
-        rules.detailLater(network.cause, network::detail);
+    /** Lets the causes name the faults of all shards, and their nodes. */
+    static void explain(List<SlowFaults> all, OperationRules rules, boolean disksBlock) {
+        rules.detailLater(OperationCause.SLOW_PROCESSOR, () -> Slowdowns.detail(all, each -> each.processors));
+        rules.detailLater(
+                OperationCause.SLOW_DISK,
+                () -> Slowdowns.detail(all, each -> each.disks)
+                        .with(disksBlock ? GroupKind.BLOCKING.of() : Term.NOTHING));
+        rules.detailLater(OperationCause.SLOW_NETWORK, () -> Slowdowns.detail(all, each -> each.network));
     }
 
     /** Notes the factor by which a node's processor is slowed from now on. */

@@ -6,7 +6,9 @@ import dev.drydock.record.course.OperationCause;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.node.NodeWaits;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 
 /** When faults slowed one kind of thing: processors, disks or the network. Times are by the clock of the trial. */
 final class Slowdowns {
@@ -164,17 +166,21 @@ final class Slowdowns {
     }
 
     /** Returns the nodes and the factors that have delayed operations. */
-    Term detail() {
-        List<String> names = blamed.stream()
-                .map(spell -> spell.node)
-                .filter(node -> node != EVERYWHERE)
+    static Term detail(List<SlowFaults> groups, Function<SlowFaults, Slowdowns> kind) {
+        List<String> names = groups.stream()
+                .flatMap(group -> kind.apply(group).blamed.stream()
+                        .filter(spell -> spell.node != EVERYWHERE)
+                        .map(spell -> group.names.of(spell.node)))
                 .distinct()
-                .sorted()
-                .map(node -> "n" + (node + 1))
+                .sorted(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
                 .toList();
-        List<Double> factors =
-                blamed.stream().map(spell -> spell.factor).sorted().toList();
-        Term where = names.isEmpty() ? Term.NOTHING : GroupKind.ON_NODES.of(Term.some(names));
+        List<Double> factors = groups.stream()
+                .flatMap(group -> kind.apply(group).blamed.stream())
+                .map(spell -> spell.factor)
+                .sorted()
+                .toList();
+        Term where =
+                names.isEmpty() ? Term.NOTHING : groups.getFirst().names.where().of(Term.some(names));
         return factors.isEmpty()
                 ? where
                 : where.with(GroupKind.BY_FACTOR.of(Term.range(factors.getFirst(), factors.getLast())));

@@ -128,10 +128,15 @@ public final class GroupCondition implements Connectivity {
 
     /** Creates the condition of a group whose nodes are down. */
     public GroupCondition(int count, Leadership leadership, Layout layout, Tuning tuning) {
+        this(count, leadership, layout, new OperationRules(tuning));
+    }
+
+    /** Creates the condition of a group that may share its rules with other shards. */
+    public GroupCondition(int count, Leadership leadership, Layout layout, OperationRules rules) {
         this.leadership = leadership;
         this.layout = layout;
-        this.tuning = tuning;
-        this.rules = new OperationRules(tuning);
+        this.tuning = rules.tuning;
+        this.rules = rules;
         this.timeout = tuning.timeout().map(TimeRange::maxNanos).orElse(0L);
         this.nodes = new Node[count];
         for (int node = 0; node < count; node++) {

@@ -21,10 +21,14 @@ import java.util.function.IntFunction;
 public final class OperationCauses {
     private static final Population OPERATIONS = new Population("", "operation");
 
-    final GroupCondition condition;
+    private final List<GroupCondition> conditions;
+    private final OperationRules rules;
+    private final ShardWeights ofLosses;
+    private final ShardWeights ofRetries;
+    private final ShardWeights ofTimes;
     private final long timeoutNanos;
     final String timeoutText;
-    final TimeSplit times = new TimeSplit();
+    private final TimeSplit times = new TimeSplit();
 
     private final SortedMap<String, TimeSplit> timesByKind = new TreeMap<>();
     private final long warmup;
@@ -46,15 +50,21 @@ public final class OperationCauses {
      * @param giveUpNanos how long after its intended start an operation is given up
      */
     public OperationCauses(Window window, GroupCondition condition, long timeoutNanos, long giveUpNanos) {
+        this(window, List.of(condition), timeoutNanos, giveUpNanos);
+    }
+
+    /** Creates the causes of all shards, whose conditions must share their rules. */
+    public OperationCauses(Window window, List<GroupCondition> conditions, long timeoutNanos, long giveUpNanos) {
         this.warmup = window.warmupNanos();
-        this.condition = condition;
+        this.conditions = conditions;
+        this.rules = condition().rules();
+        this.ofLosses = new ShardWeights(conditions.size());
+        this.ofRetries = new ShardWeights(conditions.size());
+        this.ofTimes = new ShardWeights(conditions.size());
         this.timeoutNanos = timeoutNanos;
         this.timeoutText = TimeText.seconds(timeoutNanos);
         this.giveUpNanos = giveUpNanos;
-        condition
-                .rules()
-                .detailLater(
-                        OperationCause.AVOIDED, () -> Term.NOTHING.keyed("workload.giveUp", Term.time(giveUpNanos)));
+        rules.detailLater(OperationCause.AVOIDED, () -> Term.NOTHING.keyed("workload.giveUp", Term.time(giveUpNanos)));
     }
 
     /** Notes that clients do not resend, so that the timeout of an attempt ends its operation. */
@@ -67,9 +77,20 @@ public final class OperationCauses {
         places = ofSites;
     }
 
-    /** Returns the condition of the group. */
+    /** Returns the condition of a group without shards. */
     public GroupCondition condition() {
-        return condition;
+        return condition(0);
+    }
+
+    /** Returns the condition of a shard, from 0. */
+    public GroupCondition condition(int shard) {
+        return conditions.get(shard);
+    }
+
+    /** Returns the shard in which a cause has cost most operations, or else most time; 0 if it has cost nothing. */
+    public int worstShard(OperationCause cause) {
+        int shard = ofLosses.heaviest(cause.number());
+        return shard >= 0 ? shard : Math.max(0, ofTimes.heaviest(cause.number()));
     }
 
     /** Returns how long clients wait for the answer to an attempt. */
@@ -99,17 +120,24 @@ public final class OperationCauses {
         times.shareWith(splits.computeIfAbsent(kind, any -> new TimeSplit()));
     }
 
-    void retried(int cause, Operation operation, int count) {
+    void spent(int shard, int cause, long nanos) {
+        times.add(cause, nanos);
+        ofTimes.add(cause, shard, (double) nanos * times.weight());
+    }
+
+    void retried(int shard, int cause, Operation operation, int count) {
         if (operation.intendedNanos() >= warmup) {
+            ofRetries.add(cause, shard, count);
             retries.count(cause, operation.intendedNanos(), count);
         }
     }
 
-    void ended(Operation operation, OperationCause cause) {
-        condition.forget(operation.intendedNanos() - giveUpNanos);
+    void ended(int shard, Operation operation, OperationCause cause) {
+        condition(shard).forget(operation.intendedNanos() - giveUpNanos);
         if (operation.intendedNanos() >= warmup
                 && operation.outcome() != Outcome.OK
                 && !OperationStats.isRefused(operation)) {
+            ofLosses.add(cause.number(), shard, 1);
             (operation.outcome() == Outcome.FAIL ? failed : unknown).count(cause.number(), operation.intendedNanos());
         }
     }
@@ -119,10 +147,15 @@ public final class OperationCauses {
 
         failed.record(OPERATIONS, Measures.LOST_OPERATIONS, stats.ended(), this::ofLoss, recording);
         unknown.record(OPERATIONS, Measures.LOST_OPERATIONS, stats.ended(), this::ofLoss, recording);
-        retries.record(OPERATIONS, Measures.RETRIES, stats.ended(), cause -> Cause.of(term(cause)), recording);
+        retries.record(
+                OPERATIONS,
+                Measures.RETRIES,
+                stats.ended(),
+                cause -> Cause.of(ofRetries.located(cause, term(cause))),
+                recording);
         Map<Integer, Cause> known = new TreeMap<>();
-        IntFunction<Cause> parts =
-                part -> known.computeIfAbsent(part, any -> Cause.of(CommonKind.AS_TIME.of(term(part))));
+        IntFunction<Cause> parts = part ->
+                known.computeIfAbsent(part, any -> Cause.of(CommonKind.AS_TIME.of(ofTimes.located(part, term(part)))));
         times.record(OPERATIONS, "all", parts, recording);
         if (timesByKind.size() > 1) {
             timesByKind.forEach((kind, split) -> split.record(population(kind), kind, parts, recording));
@@ -140,7 +173,8 @@ public final class OperationCauses {
 
     private Cause ofLoss(int cause) {
         boolean givenUp = resends && cause == OperationCause.SHORT_TIMEOUT.number();
-        return Cause.of(givenUp ? term(cause).keyed("workload.giveUp", Term.time(giveUpNanos)) : term(cause));
+        Term term = ofLosses.located(cause, term(cause));
+        return Cause.of(givenUp ? term.keyed("workload.giveUp", Term.time(giveUpNanos)) : term);
     }
 
     /** Returns a cause with its details and its key, after the trial. */
@@ -149,11 +183,11 @@ public final class OperationCauses {
     }
 
     private Term term(int cause) {
-        return condition.rules().detailed(OperationCause.ALL[cause], timeoutNanos);
+        return rules.detailed(OperationCause.ALL[cause], timeoutNanos);
     }
 
     /** Returns what happened, without details and keys. */
     String what(OperationCause cause) {
-        return TermText.clause(condition.rules().plain(cause, timeoutNanos));
+        return TermText.clause(rules.plain(cause, timeoutNanos));
     }
 }

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 
 /** Collects what one trial of a group finds out about its causes, and chooses their keys. */
 public final class OperationRules {
-    private final Tuning tuning;
+    final Tuning tuning;
     private final Term[] details = new Term[OperationCause.ALL.length];
     private final Map<OperationCause, Supplier<Term>> later = new EnumMap<>(OperationCause.class);
     private final boolean[] elects = new boolean[OperationCause.ALL.length];
@@ -26,7 +26,8 @@ public final class OperationRules {
     private boolean lostSilently;
     private boolean needsMajority = true;
 
-    OperationRules(Tuning tuning) {
+    /** Creates rules that have found out nothing. */
+    public OperationRules(Tuning tuning) {
         this.tuning = tuning;
     }
 

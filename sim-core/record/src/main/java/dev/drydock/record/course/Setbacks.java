@@ -12,6 +12,7 @@ public final class Setbacks {
     private static final int REDIRECTS_WEIGH_LESS = 4;
 
     private final OperationCauses causes;
+    private final int shard;
     private final GroupCondition condition;
     private final long[] nanos = new long[OperationCause.ALL.length];
     private final int[] retries = new int[OperationCause.ALL.length];
@@ -35,8 +36,14 @@ public final class Setbacks {
 
     /** Creates the setbacks of no operation; they can be used for one after the other. */
     public Setbacks(OperationCauses causes) {
+        this(causes, 0);
+    }
+
+    /** Creates setbacks for the operations of one shard, from 0. */
+    public Setbacks(OperationCauses causes, int shard) {
+        this.shard = shard;
         this.causes = causes;
-        this.condition = causes.condition;
+        this.condition = causes.condition(shard);
     }
 
     /** Forgets everything, for an operation that was to begin at this time. */
@@ -140,19 +147,19 @@ public final class Setbacks {
     /** Counts the retries of an operation that is measured and has ended, and the operation itself if it is lost. */
     public void count(Operation operation) {
         for (int cause = 0; retried > 0 && cause < retries.length; cause++) {
-            causes.retried(cause, operation, retries[cause]);
+            causes.retried(shard, cause, operation, retries[cause]);
         }
         // Redirects and pauses mostly follow from something else, which is then the cause.
         long redirected = nanos[OperationCause.REDIRECT.number()];
         add(OperationCause.REDIRECT, redirected / REDIRECTS_WEIGH_LESS - redirected);
-        causes.ended(operation, largest(nanos));
+        causes.ended(shard, operation, largest(nanos));
         nanos[OperationCause.REDIRECT.number()] = redirected;
     }
 
     /** Adds the times of an operation that {@link OperationCauses#takes}. */
     public void split() {
         for (int cause = 0; cause < nanos.length; cause++) {
-            causes.times.add(cause, nanos[cause]);
+            causes.spent(shard, cause, nanos[cause]);
         }
     }
 

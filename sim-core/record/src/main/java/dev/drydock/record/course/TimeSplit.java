@@ -78,6 +78,11 @@ public final class TimeSplit {
         return true;
     }
 
+    /** Returns for how many requests the one that was taken last stands. */
+    double weight() {
+        return weight;
+    }
+
     private void take(long beganNanos, long latencyNanos) {
         if (latencyNanos < slowNanos) {
             weight = gap;

@@ -1,0 +1,141 @@
+package dev.drydock.sim.cluster;
+
+import dev.drydock.protocol.Message;
+import dev.drydock.protocol.ProtocolProvider;
+import dev.drydock.record.PlaceMeasures;
+import dev.drydock.record.course.GroupCondition;
+import dev.drydock.record.course.OperationCauses;
+import dev.drydock.record.course.OperationRules;
+import dev.drydock.sim.Simulation;
+import dev.drydock.sim.fault.FaultPlan;
+import dev.drydock.sim.node.Resident;
+import dev.drydock.sim.operator.Operator;
+import dev.drydock.sim.trace.Tracing;
+import dev.drydock.sim.workload.Clients;
+import dev.drydock.sim.workload.Destination;
+import dev.drydock.sim.workload.Diagnosis;
+import dev.drydock.sim.workload.KeySpec;
+import dev.drydock.sim.workload.NodeNames;
+import dev.drydock.sim.workload.WorkloadSpec;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The groups of a trial, which are one or many shards, with what they share: clients, statistics, causes and faults. */
+final class Store<S, M extends Message> {
+    final ClusterSpec spec;
+    final ProtocolSpec<S, M, ?> protocol;
+    final Simulation simulation;
+    final SharedRecorder recorder;
+    final List<Cluster<S, M>> groups = new ArrayList<>();
+
+    /** Null without a workload. */
+    final Clients clients;
+
+    /** Null without clients. */
+    OperationCauses causes;
+
+    /** Null if there are none. */
+    final FaultPlan faults;
+
+    /** The one that has the scenario's tasks; null if there are none. */
+    final Operator operator;
+
+    /** Time of the last event of a node's container or machine; -1 if there was none. */
+    private long disturbedAt = -1;
+
+    /**
+     * Builds a store at time 0, not started. The order in which its parts are created is part of the trace.
+     *
+     * @param world a new simulation, or its prelude if the nodes start before the clients, the faults and the operator
+     * @param resident a component that runs at its nodes, such as a registry; or null
+     */
+    Store(ClusterSpec spec, ProtocolSpec<S, M, ?> protocol, Simulation world, Tracing tracing, Resident resident) {
+        this.spec = spec;
+        this.protocol = protocol;
+        simulation = world.main();
+        recorder = new SharedRecorder(spec, simulation, tracing, this::lastDisturbance);
+        groups.add(new Cluster<>(this, spec, recorder.course, world, tracing, resident));
+        clients = spec.workload().map(this::addClients).orElse(null);
+        faults = spec.faults().isEmpty()
+                ? null
+                : new FaultPlan(spec.faults(), spec.measure().durationNanos(), simulation::stream);
+        if (!spec.operator().isEmpty()) {
+            groups.getFirst().addOperator();
+        }
+        operator = groups.getFirst().operator;
+    }
+
+    private Clients addClients(WorkloadSpec workload) {
+        ProtocolProvider<?, ?, ?> provider = protocol.provider();
+        causes = causesOf(workload);
+        List<Destination> destinations = new ArrayList<>();
+        groups.forEach(group -> destinations.add(group.open(causes, destinations.size())));
+        Diagnosis.explain(
+                destinations.stream().map(Destination::diagnosis).toList(),
+                spec.disk().blocking());
+        WorkloadSpec resolved = workload.with(workload.clients().resolved(provider.servesAnywhere()))
+                .withResend(workload.resendsTo(provider));
+        Clients all = new Clients(
+                simulation,
+                destinations,
+                key -> 0,
+                resolved,
+                spec.measure().window(),
+                recorder,
+                spec.callers().size());
+        if (provider.storesIntegers()) {
+            all.writeIntegers();
+        }
+        return all;
+    }
+
+    private OperationCauses causesOf(WorkloadSpec workload) {
+        OperationRules rules = new OperationRules(protocol.tuning());
+        List<GroupCondition> conditions = new ArrayList<>();
+        for (int shard = 0; shard < groups.size(); shard++) {
+            conditions.add(groups.get(shard).diagnose(rules, NodeNames.OWN));
+        }
+        GroupLayout.addKeys(
+                spec, groups.stream().flatMap(group -> group.nodes.stream()).toList(), rules);
+        if (workload.keys() instanceof KeySpec.Conflicts conflicts && conflicts.share() == 0) {
+            rules.sharesNoKeys();
+        }
+        OperationCauses all = new OperationCauses(
+                spec.measure().window(), conditions, workload.timeoutNanos(), workload.giveUpNanos());
+        if (!workload.resendsTo(protocol.provider())) {
+            all.endAtTimeout();
+        }
+        if (spec.clientPlaces().stream().distinct().count() <= PlaceMeasures.MOST_PLACES) {
+            all.splitByPlace(spec.clientPlaces());
+        }
+        return all;
+    }
+
+    /** Boots the nodes, and starts everything else. */
+    void start() {
+        groups.getFirst().start();
+        if (clients != null) {
+            clients.start();
+        }
+        if (faults != null) {
+            faults.start(simulation, groups.getFirst().means, recorder);
+        }
+        if (operator != null) {
+            operator.start();
+        }
+    }
+
+    /** Records an event of a node's container or machine. */
+    void disturbed() {
+        disturbedAt = simulation.now();
+    }
+
+    /**
+     * Returns the time of the last disturbance: an event of a node's container, a halt, the start or end of a fault,
+     * or a request of the operator or its end; -1 if there was none.
+     */
+    long lastDisturbance() {
+        long planned = Math.max(faults == null ? -1 : faults.lastNanos(), operator == null ? -1 : operator.lastNanos());
+        return Math.max(planned, Math.max(disturbedAt, recorder.lastHalt));
+    }
+}
