@@ -78,6 +78,11 @@ public final class Assembly {
         return spec;
     }
 
+    /** Adds a part that belongs to the one that is being created. */
+    void add(Part part) {
+        parts.add(part);
+    }
+
     Tracing tracing() {
         return tracing;
     }

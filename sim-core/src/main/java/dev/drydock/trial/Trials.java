@@ -66,9 +66,26 @@ public final class Trials {
      */
     public static TrialRun of(
             TrialSpec spec, long seed, Consumer<TraceEvent> trace, Witness witness, ServiceWitness serviceWitness) {
+        return of(spec, seed, trace, witness, serviceWitness, 1);
+    }
+
+    /**
+     * Like the method without a shard, but the trace and the witness see this one instead of the first. The trial is the same.
+     *
+     * @param shard from 1
+     * @throws dev.drydock.protocol.InputException if the group has no such shard
+     */
+    public static TrialRun of(
+            TrialSpec spec,
+            long seed,
+            Consumer<TraceEvent> trace,
+            Witness witness,
+            ServiceWitness serviceWitness,
+            int shard) {
         Simulation simulation = new Simulation(seed);
         Tracing tracing = new Tracing(simulation, trace, witness, serviceWitness);
         tracing.hashEvents();
+        tracing.showShard(shard);
         return Assembly.of(spec, simulation, tracing);
     }
 }

@@ -29,7 +29,7 @@ public final class Simulation implements World {
     /** Up to this number of idle entries it never pays to clear them out. */
     private static final int FEW_IDLE = 256;
 
-    private final RandomStreams streams;
+    final RandomStreams streams;
     /**
      * The third word of an entry has, from the lowest bit: kind (8), timer (1), target (23), slot of the payload or
      * number of the timer (32).

@@ -13,8 +13,10 @@ import java.util.regex.Pattern;
  * @param terms the terms involved in that
  * @param gist the first thing that went wrong, without its time or advice; empty if the verdict's detail is no longer
  * @param trials in which the check failed
+ * @param shard the one in which it happened, from 1; 0 without shards
  */
-public record Violation(String symptom, long nanos, List<String> nodes, List<Long> terms, String gist, int trials) {
+public record Violation(
+        String symptom, long nanos, List<String> nodes, List<Long> terms, String gist, int trials, int shard) {
     public static final long NO_TIME = -1;
 
     /** One of which nothing more is known. */
@@ -26,6 +28,11 @@ public record Violation(String symptom, long nanos, List<String> nodes, List<Lon
     public Violation {
         nodes = List.copyOf(nodes);
         terms = List.copyOf(terms);
+    }
+
+    /** Creates one that belongs to no shard. */
+    public Violation(String symptom, long nanos, List<String> nodes, List<Long> terms, String gist, int trials) {
+        this(symptom, nanos, nodes, terms, gist, trials, 0);
     }
 
     /** Returns one that showed at a moment of one trial. */
@@ -59,11 +66,16 @@ public record Violation(String symptom, long nanos, List<String> nodes, List<Lon
 
     /** Returns it with another gist. */
     public Violation withGist(String other) {
-        return new Violation(symptom, nanos, nodes, terms, other, trials);
+        return new Violation(symptom, nanos, nodes, terms, other, trials, shard);
     }
 
     /** Returns it as the first of this many failed trials. */
     public Violation firstOf(int failed) {
-        return new Violation(symptom, nanos, nodes, terms, gist, failed);
+        return new Violation(symptom, nanos, nodes, terms, gist, failed, shard);
+    }
+
+    /** Returns it as that of a shard, from 1. */
+    public Violation inShard(int number) {
+        return new Violation(symptom, nanos, nodes, terms, gist, trials, number);
     }
 }

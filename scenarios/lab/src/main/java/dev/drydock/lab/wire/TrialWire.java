@@ -137,7 +137,8 @@ public final class TrialWire {
         out.text(violation.symptom()).number(violation.nanos()).list(violation.nodes(), out::text);
         out.list(violation.terms(), each -> out.number(each))
                 .text(violation.gist())
-                .number(violation.trials());
+                .number(violation.trials())
+                .number(violation.shard());
     }
 
     private static void write(Output out, Ending ending) {
@@ -248,7 +249,8 @@ public final class TrialWire {
     }
 
     private static Violation violation(Input in) {
-        return new Violation(in.text(), in.number(), in.list(in::text), in.list(in::number), in.text(), in.integer());
+        return new Violation(
+                in.text(), in.number(), in.list(in::text), in.list(in::number), in.text(), in.integer(), in.integer());
     }
 
     private static Disruption disruption(Input in) {

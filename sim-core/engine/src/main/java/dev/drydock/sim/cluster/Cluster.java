@@ -122,13 +122,15 @@ final class Cluster<S, M extends Message> {
                 .orElse(null);
         observer = topology == null ? observer : new ForwardingObserver<>(observer, topology);
         addNodes(group, protocol, around, resident == null ? observer : resident.hearing(observer));
-        sharesCores =
-                group.containers().isPresent() || spec.cpu().sharedMillicores().isPresent();
+        sharesCores = (isShard() && spec.cpu().takesTime())
+                || group.containers().isPresent()
+                || spec.cpu().sharedMillicores().isPresent();
         recorder.accounts = new NodeAccounts(
                 around,
                 nodes,
                 spec.network().bitsPerSecond().isPresent(),
-                group.containers().isPresent());
+                group.containers().isPresent()
+                        || (isShard() && store.spec.division().shards() > 1));
         if (group.containers().isEmpty() && spec.cpu().sharedMillicores().isPresent()) {
             Processor host = new Processor(world, spec.cpu().sharedMillicores().getAsLong());
             nodes.forEach(
@@ -144,6 +146,10 @@ final class Cluster<S, M extends Message> {
         means = new SimulatedNodes(List.copyOf(nodes), network, membership, recorder.leadership::leader, group::named);
 
         containers = group.containers().map(each -> new GroupNodes(this, each)).orElse(null);
+    }
+
+    private boolean isShard() {
+        return store.spec.group().shards().isPresent();
     }
 
     /** Boots the nodes, except those that wait for their containers. */
@@ -192,7 +198,8 @@ final class Cluster<S, M extends Message> {
     private Endpoints endpoints(boolean registry) {
         List<Place> places = spec.group().places();
         List<Place> registrySites = registry ? places : List.of();
-        Optional<Place> operator = spec.operator().isEmpty() ? Optional.empty() : Optional.of(places.getFirst());
+        Optional<Place> operator =
+                spec.operator().isEmpty() && !isShard() ? Optional.empty() : Optional.of(places.getFirst());
         if (spec.workload().isEmpty()) {
             return new Endpoints(places, List.of(), Optional.empty(), operator, registrySites);
         }

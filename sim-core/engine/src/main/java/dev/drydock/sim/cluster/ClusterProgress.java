@@ -4,24 +4,45 @@ import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.ClientProgress;
 import dev.drydock.sim.workload.WorkloadSpec;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Judges whether the clients of a simulated group made progress after the last fault.
  *
  * @param end when the load ended
  */
-record ClusterProgress(ClusterSpec spec, Cluster<?, ?> cluster, long end) {
-
+record ClusterProgress(ClusterSpec spec, Store<?, ?> store, long end) {
     Verdict verdict() {
-        boolean hindered = !cluster.majorityRuns() || cluster.network.isPartitioned();
-        return cluster.haltedForNothing()
+        List<Verdict> ofGroups = store.verdicts(shard -> failure(shard).stream().toList());
+        if (!ofGroups.isEmpty()) {
+            return ofGroups.getFirst();
+        }
+        boolean hindered = store.groups.stream().anyMatch(ClusterProgress::isHindered);
+        return withPatience(new ClientProgress(store.lastDisturbance(), hindered, disturbance())
+                .verdict(store.recorder.operations, end));
+    }
+
+    /** Returns how a group has failed, in ways that the answers to all clients need not show. */
+    private Optional<Verdict> failure(int shard) {
+        Cluster<?, ?> group = store.groups.get(shard);
+        Optional<Verdict> halted = group.haltedForNothing()
                 .map(node -> Verdict.broken(
                         ClientProgress.NAME,
-                        "too few nodes run, because some halted although no disk had a fault; " + node.name()
-                                + " says: " + node.ownHalt().orElseThrow()))
-                .orElseGet(
-                        () -> withPatience(new ClientProgress(cluster.store.lastDisturbance(), hindered, disturbance())
-                                .verdict(cluster.store.recorder.operations, end)));
+                        "too few nodes run, because some halted although no disk had a fault; "
+                                + store.name(shard, node) + " says: "
+                                + node.ownHalt().orElseThrow()));
+        if (halted.isPresent() || store.recorder.answers == null || isHindered(group)) {
+            return halted;
+        }
+        return store.recorder
+                .answers
+                .stallAfter(shard, store.lastDisturbance())
+                .map(words -> withPatience(Verdict.broken(ClientProgress.NAME, words)));
+    }
+
+    private static boolean isHindered(Cluster<?, ?> group) {
+        return !group.majorityRuns() || group.network.isPartitioned();
     }
 
     /**
@@ -31,12 +52,12 @@ record ClusterProgress(ClusterSpec spec, Cluster<?, ?> cluster, long end) {
     private Verdict withPatience(Verdict progress) {
         WorkloadSpec load = spec.workload().orElseThrow();
         boolean keepTrying = load.resendsTo(spec.group().protocol().provider()) && !load.stays();
-        long calm = end - cluster.store.lastDisturbance();
+        long calm = end - store.lastDisturbance();
         if (keepTrying
                 || progress.status() != Verdict.Status.BROKEN
-                || cluster.store.lastDisturbance() < 0
+                || store.lastDisturbance() < 0
                 || calm >= load.giveUpNanos()
-                || cluster.store.recorder.operations.succeeded() == 0) {
+                || store.recorder.operations.succeeded() == 0) {
             return progress;
         }
         return Verdict.notChecked(
@@ -47,6 +68,6 @@ record ClusterProgress(ClusterSpec spec, Cluster<?, ?> cluster, long end) {
     }
 
     private String disturbance() {
-        return cluster.store.operator == null ? "fault" : "fault or change";
+        return store.operator == null ? "fault" : "fault or change";
     }
 }

@@ -22,6 +22,7 @@ import dev.drydock.record.workload.WorkloadCheck;
 import dev.drydock.record.workload.WorkloadMeasures;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.fault.Injection;
+import dev.drydock.sim.fault.MachineMeans;
 import dev.drydock.sim.measure.EndState;
 import dev.drydock.sim.measure.HistoryLimit;
 import dev.drydock.sim.measure.Part;
@@ -30,6 +31,7 @@ import dev.drydock.sim.node.Replicas;
 import dev.drydock.sim.node.Resident;
 import dev.drydock.sim.node.SimNode;
 import dev.drydock.sim.random.Distribution;
+import dev.drydock.sim.shard.ShardView;
 import dev.drydock.sim.trace.Tracing;
 import dev.drydock.sim.workload.ArrivalSpec;
 import dev.drydock.sim.workload.GroupEntry;
@@ -44,17 +46,21 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
-/** A cluster in a simulation, which may contain other parts. */
+/** A group or its many shards in a simulation, which may contain other parts. */
 public final class ClusterRun<S, M extends Message> implements Part, EndState {
     private static final long PROMPT_NANOS = 1_000_000_000;
 
     private final ClusterSpec spec;
     private final Store<S, M> store;
+
+    /** The only group, or the shard that is shown. */
     private final Cluster<S, M> cluster;
+
+    private final MergedMeasures ofGroups;
     private final SortedMap<String, Double> cost = new TreeMap<>();
     private final boolean hastened;
     /** Null if the nodes start at time 0. */
-    private final FirstLeaderWait wait;
+    private final EarlyStart wait;
 
     private final QuietEnding quiet;
 
@@ -64,11 +70,8 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
     /** Null unless guests have reported their states. */
     private Verdict caughtUp;
 
-    /** The measures of leaders; null until they are taken, which is before a quiet ending, whose elections do not count. */
-    private SortedMap<String, Double> ofLeaders;
-
-    /** Their times that had not ended. */
-    private final SortedMap<String, Double> openOfLeaders = new TreeMap<>();
+    /** Leaders are measured before a quiet ending, whose elections do not count. */
+    private boolean leadersMeasured;
 
     private Cost before;
     private List<String> missing = List.of();
@@ -84,17 +87,18 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
         this.hastened = resident != null && resident.hastensFirstElection();
         // A registry is in its steady state at once.
         boolean early = spec.measure().startsRunning()
-                && (spec.group().containers().isPresent() || (!hastened && protocol.electsLeader()));
+                && (spec.group().containers().isPresent()
+                        || spec.division().shards() > 1
+                        || (!hastened && protocol.electsLeader()));
         this.store = new Store<>(spec, protocol, early ? simulation.prelude() : simulation, tracing, resident);
-        this.cluster = store.groups.getFirst();
+        this.cluster = store.shown;
+        this.ofGroups = new MergedMeasures(store.groups.size());
         this.quiet = new QuietEnding(cluster.simulation, store.faults);
         this.ofGuests = spec.workload()
                 .filter(any -> protocol.provider().hostsGuests())
                 .map(load -> new GuestWorkload(cluster, load, quiet))
                 .orElse(null);
-        this.wait = early
-                ? new FirstLeaderWait(simulation.prelude(), cluster.recorder.leadership, cluster::majorityRuns)
-                : null;
+        this.wait = early ? new EarlyStart(store) : null;
     }
 
     /**
@@ -126,6 +130,11 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
     /** Boots the nodes and starts everything else. */
     @Override
     public void start() {
+        if (wait == null) {
+            store.groups.forEach(Cluster::start);
+        } else {
+            wait.boot();
+        }
         store.start();
     }
 
@@ -136,18 +145,30 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
 
     @Override
     public List<String> markRunning() {
-        if (wait == null) {
-            return List.of();
-        }
-        cluster.recorder.markRunning();
-        int leader = cluster.recorder.leadership.leader();
-        if (store.clients != null && leader >= 0) {
-            cluster.destination.knowLeader(leader);
-        }
-        return wait.inVain();
+        return wait == null ? List.of() : wait.finish();
     }
 
-    /** Returns the nodes, for a tool that continues with them. */
+    /** Returns the shards; empty for a group without any. */
+    public Optional<ShardView> shards() {
+        return Optional.ofNullable(store.shards);
+    }
+
+    /** Returns the means to damage the machines of shards; empty without shards. */
+    public Optional<MachineMeans> machineMeans() {
+        return Optional.ofNullable(store.shards).map(all -> all.means);
+    }
+
+    /** Returns the events of the {@link #nodes}. With shards, they are no part of the {@link #timeline}. */
+    public List<TimelineEvent> shownTimeline() {
+        return cluster.recorder.course.timeline();
+    }
+
+    /** Returns when the {@link #nodes} were down or paused; without shards, all {@link #bands}. */
+    public List<FaultBand> shownBands() {
+        return cluster.recorder.course.bands(store.simulation.now());
+    }
+
+    /** Returns the nodes of the group, or of the shard that is shown, for a tool that continues with them. */
     public List<SimNode<S, M>> nodes() {
         return cluster.nodes;
     }
@@ -199,9 +220,11 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
     /** Marks the end of the warm-up. */
     @Override
     public void markWarmup() {
-        before = ResourceUse.of(cluster);
-        cluster.replicas.markWarmup();
-        cluster.recorder.accounts.markWarmup();
+        before = ResourceUse.of(store);
+        for (Cluster<S, M> group : store.groups) {
+            group.replicas.markWarmup();
+            group.recorder.accounts.markWarmup();
+        }
     }
 
     /** Marks the end of the load: clients start no more operations. */
@@ -211,10 +234,14 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
         missing = missingNow();
         if (before != null) {
             OperationStats operations = store.recorder.operations;
-            ResourceUse.of(cluster).measure(before, operations == null ? 0 : operations.succeeded(), cost);
+            ResourceUse.of(store).measure(before, operations == null ? 0 : operations.succeeded(), cost);
             Cost.measureCommits(cluster.simulation.counts().sums(), cost);
-            cluster.recorder.accounts.measure(store.clients != null, cost);
-            cluster.replicas.measure(cluster.recorder.leadership.firstLeader() >= 0, cluster::isMemberAndUp, cost);
+            for (Cluster<S, M> group : store.groups) {
+                SortedMap<String, Double> own = new TreeMap<>();
+                group.recorder.accounts.measure(store.clients != null, own);
+                group.replicas.measure(group.recorder.leadership.firstLeader() >= 0, group::isMemberAndUp, own);
+                ofGroups.add(own);
+            }
         }
         if (store.clients != null && !isOver()) {
             beginQuietEnding();
@@ -262,10 +289,10 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
     @Override
     public void measure(Map<String, Double> measures) {
         measures.putAll(cost);
-        if (ofLeaders == null) {
+        if (!leadersMeasured) {
             measureLeaders();
         }
-        measures.putAll(ofLeaders);
+        ofGroups.measure(measures);
         if (spec.measure().untilLeader()) {
             // Such a trial ends before it is known whether the leader lasts.
             measures.remove(Measures.LASTING_LEADER);
@@ -277,6 +304,9 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
         }
         if (store.recorder.operations != null) {
             store.recorder.operations.measure(end, measures);
+            if (store.recorder.answers != null) {
+                store.recorder.answers.measure(measures);
+            }
             if (!isOver()) {
                 measureOverload(spec.workload().orElseThrow().starts(), measures);
             }
@@ -287,9 +317,15 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
     }
 
     private void measureLeaders() {
-        ofLeaders = new TreeMap<>();
-        cluster.recorder.leadership.measure(end, ofLeaders);
-        cluster.recorder.leadership.censored(end, ofLeaders, openOfLeaders);
+        leadersMeasured = true;
+        for (Cluster<S, M> group : store.groups) {
+            SortedMap<String, Double> own = new TreeMap<>();
+            SortedMap<String, Double> unended = new TreeMap<>();
+            group.recorder.leadership.measure(end, own);
+            group.recorder.leadership.censored(end, own, unended);
+            ofGroups.add(own);
+            ofGroups.addUnended(unended);
+        }
     }
 
     private void measureOverload(ArrivalSpec arrivals, Map<String, Double> measures) {
@@ -298,8 +334,9 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
         }
         List<FaultBand> faults = bands();
         store.recorder.operations.measureOverload(faults, measures);
-        boolean oneNodeDidAll =
-                cluster.destination.answeringNodes() == 1 && measures.getOrDefault(Measures.LOST_OPERATIONS, 1.0) == 0;
+        boolean oneNodeDidAll = store.groups.size() == 1
+                && cluster.destination.answeringNodes() == 1
+                && measures.getOrDefault(Measures.LOST_OPERATIONS, 1.0) == 0;
         if (oneNodeDidAll && faults.isEmpty() && !runsInContainers() && saturatesOneNode(arrivals)) {
             measures.put(Measures.OVERLOADED, 1.0);
         }
@@ -328,11 +365,13 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
 
     @Override
     public void censored(Map<String, Double> measures, Map<String, Double> times) {
-        times.putAll(openOfLeaders);
+        ofGroups.censored(times);
         if (spec.measure().untilLeader()) {
             times.remove(Measures.LASTING_LEADER);
         }
-        if (store.recorder.operations != null) {
+        if (store.recorder.answers != null) {
+            store.recorder.answers.censored(measures, times);
+        } else if (store.recorder.operations != null) {
             store.recorder.operations.censored(end, measures, times);
         }
     }
@@ -345,7 +384,8 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
         if (store.clients != null && !isOver()) {
             store.recorder.operations.record(store.clients.begun(), store.clients.outstanding(), recording);
             store.causes.record(store.recorder.operations, recording);
-            cluster.recorder.laggards.record(spec.group().protocol().provider().retentionKey(), recording);
+            String retention = spec.group().protocol().provider().retentionKey();
+            store.groups.forEach(group -> group.recorder.laggards.record(retention, recording));
         }
     }
 
@@ -359,14 +399,14 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
     @Override
     public List<Ending> endings() {
         // A fault that is under way now ends with the load if a quiet ending follows.
-        return ClusterEnding.of(cluster).stream()
+        return ClusterEnding.of(store).stream()
                 .filter(ending -> !(quiet.lasts() && ending.state() == Ending.State.RECOVERING))
                 .toList();
     }
 
-    /** True if some node exchanges messages with a majority now. */
+    /** True if some node exchanges messages with a majority now, in every shard. */
     public boolean hasQuorum() {
-        return ClusterEnding.hasQuorum(cluster);
+        return store.groups.stream().allMatch(ClusterEnding::hasQuorum);
     }
 
     private List<String> missingNow() {
@@ -374,7 +414,9 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
         if (store.clients != null && store.clients.begun() == 0) {
             all.add("no client ever began an operation");
         }
-        cluster.recorder.leadership.missing().ifPresent(all::add);
+        if (store.shards == null) {
+            cluster.recorder.leadership.missing().ifPresent(all::add);
+        }
         if (store.faults != null) {
             all.addAll(store.faults.missing());
             if (spec.group().hasGuests() && !cluster.recorder.leadership.hasRoles() && spec.aimsAtLeader()) {
@@ -390,19 +432,37 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
     /** Returns the verdicts on the protocol's invariants, and on whether clients made progress after the last fault. */
     @Override
     public List<Verdict> verdicts() {
-        List<Verdict> verdicts = new ArrayList<>(cluster.recorder.invariants.verdicts());
+        List<Verdict> verdicts = new ArrayList<>(store.verdicts(
+                shard -> store.groups.get(shard).recorder.invariants.verdicts()));
         if (caughtUp != null) {
             verdicts.add(caughtUp);
         }
-        CapacityLaw.verdict(spec, cluster.nodes, cluster.network, cluster.recorder.accounts.elapsed())
-                .ifPresent(verdicts::add);
+        capacity().ifPresent(verdicts::add);
         if (store.clients != null && !isOver()) {
             if (ofGuests != null) {
                 ofGuests.verdict().ifPresent(verdicts::add);
             }
-            verdicts.add(new ClusterProgress(spec, cluster, end).verdict());
+            verdicts.add(new ClusterProgress(spec, store, end).verdict());
         }
         return verdicts;
+    }
+
+    /** With shards, the machines decide, unless a single replica or link has broken the law. */
+    private Optional<Verdict> capacity() {
+        long elapsed = cluster.recorder.accounts.elapsed();
+        Optional<Verdict> ofNodes = store
+                .verdicts(shard ->
+                        CapacityLaw.verdict(
+                                        spec, store.groups.get(shard).nodes, store.groups.get(shard).network, elapsed)
+                                .stream()
+                                .toList())
+                .stream()
+                .findFirst();
+        return store.shards == null
+                        || ofNodes.filter(each -> each.status() == Verdict.Status.BROKEN)
+                                .isPresent()
+                ? ofNodes
+                : CapacityLaw.ofMachines(spec, store.shards.machines, elapsed).or(() -> ofNodes);
     }
 
     /** Returns the main events. */

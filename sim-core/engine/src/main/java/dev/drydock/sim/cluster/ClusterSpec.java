@@ -13,6 +13,7 @@ import dev.drydock.sim.node.ClockSpec;
 import dev.drydock.sim.node.CpuSpec;
 import dev.drydock.sim.operator.OperatorSpec;
 import dev.drydock.sim.operator.Task;
+import dev.drydock.sim.shard.KeyDivision;
 import dev.drydock.sim.workload.ListedRequest;
 import dev.drydock.sim.workload.WorkloadSpec;
 import java.util.ArrayList;
@@ -327,5 +328,15 @@ public record ClusterSpec(
         boolean direct =
                 workload.filter(load -> callers.isEmpty() || load.hasArrivals()).isPresent();
         return direct ? Stream.concat(usualSites().stream(), callers.stream()).toList() : callers;
+    }
+
+    /** Returns which shard has which key; a group without shards has them all. */
+    public KeyDivision division() {
+        return new KeyDivision(
+                group.shards().map(ShardsSpec::count).orElse(1),
+                workload.map(load -> load.keys().count()).orElse(0),
+                group.shards()
+                        .filter(all -> all.by() == ShardsSpec.Division.RANGE)
+                        .isPresent());
     }
 }

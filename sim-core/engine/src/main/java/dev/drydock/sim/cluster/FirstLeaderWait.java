@@ -36,13 +36,13 @@ final class FirstLeaderWait {
     }
 
     /** Says what was missing, if the wait ended without it. */
-    List<String> inVain() {
+    List<String> inVain(String who) {
         if (!leadership.hasRoles() || leadership.hasLastingLeader(prelude.now())) {
             return List.of();
         }
         return List.of(
                 majorityRuns.getAsBoolean()
-                        ? "the group had no lasting leader after " + TimeText.seconds(prelude.now())
-                        : "no majority of the group was running");
+                        ? who + " had no lasting leader after " + TimeText.seconds(prelude.now())
+                        : "no majority of " + who + " was running");
     }
 }

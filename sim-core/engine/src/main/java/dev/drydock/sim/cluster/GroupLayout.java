@@ -189,8 +189,9 @@ final class GroupLayout implements GroupCondition.Layout {
         rules.detailLater(OperationCause.DISK, () -> Term.NOTHING.keyed(diskKey(spec.disk(), nodes)));
         boolean limited = spec.network().bitsPerSecond().isPresent();
         name(rules, OperationCause.BANDWIDTH, limited ? "network.bandwidth" : "network.links");
-        boolean spread = spec.group().places().stream().distinct().count() > 1;
-        name(rules, OperationCause.REPLICATION, spread ? "nodes.group.place" : "network.latency");
+        boolean spread = spec.group().sites().stream().distinct().count() > 1;
+        String places = spec.group().shards().isPresent() ? "machines" : "nodes.group.place";
+        name(rules, OperationCause.REPLICATION, spread ? places : "network.latency");
         name(rules, OperationCause.CLIENT_NETWORK, spread ? "workload.clients" : "network.latency");
     }
 

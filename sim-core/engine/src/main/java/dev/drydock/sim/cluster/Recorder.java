@@ -58,6 +58,9 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
     /** Null unless the nodes are guests. */
     CatchUp catchUp;
 
+    /** Null unless the group is a shard. */
+    Shards.Watcher watcher;
+
     private IntPredicate timedOut;
 
     final InvariantChecks<S> invariants;
@@ -85,6 +88,16 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
         this.pauseBands = new int[nodes.size()];
         Arrays.fill(downBands, -1);
         Arrays.fill(pauseBands, -1);
+        around.network().beforeCut(this::linksChange);
+    }
+
+    private void linksChange() {
+        if (condition != null) {
+            condition.changes(simulation.now());
+        }
+        if (watcher != null) {
+            watcher.reachChanges();
+        }
     }
 
     /** Starts to follow what keeps the group from answering, before its nodes boot. */
@@ -96,7 +109,7 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
             OperationRules rules) {
         condition = new GroupCondition(nodes.size(), leadership, new GroupLayout(spec, around, all, slow), rules);
         timedOut = node -> all.get(node).hasTimedOut();
-        around.network().beforeCut(() -> condition.changes(simulation.now()));
+
         return condition;
     }
 
@@ -133,6 +146,9 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
                 leadership.startedEarlier(ofNodes.now() - simulation.now());
                 leadership.changeRole(simulation.now(), node, role, term);
                 accounts.leads(leadership.leader());
+                if (watcher != null) {
+                    watcher.rolesChanged();
+                }
                 course.add(simulation.now(), kind(role), name, term, "");
                 if (tracing.on()) {
                     tracing.tell(What.ROLE, name, "-", role + " in term " + term);
@@ -149,6 +165,9 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
             }
             case Note.Remark(String text) -> {
                 TimelineEvent.Mark mark = note.equals(Replicas.LOST_WRITES) ? TimelineEvent.Mark.LOST_WRITES : null;
+                if (mark != null && watcher != null) {
+                    watcher.lostWrites(node);
+                }
                 course.add(new TimelineEvent(simulation.now(), Kind.REMARK, name, 0, text, mark));
                 tracing.tell(What.REMARK, name, "-", text);
             }
@@ -173,6 +192,9 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
             case CRASHED -> goesDown(node, Disruption.CRASH, What.CRASH, why);
             case HALTED -> {
                 shared.lastHalt = now;
+                if (watcher != null) {
+                    watcher.halted(node, why);
+                }
                 goesDown(node, Disruption.HALT, What.HALT, why);
             }
             case PAUSED -> {
@@ -190,6 +212,10 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
         }
         accounts.leads(leadership.leader());
         accounts.holds.set(node, null);
+        if (watcher != null) {
+            watcher.rolesChanged();
+            watcher.reachChanges();
+        }
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.drydock.record.Operation;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TraceEvent.What;
 import dev.drydock.record.course.OperationStats;
+import dev.drydock.record.course.ShardAnswers;
 import dev.drydock.record.course.TimelineRecorder;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.fault.FaultObserver;
@@ -24,6 +25,12 @@ final class SharedRecorder implements OperationObserver, FaultObserver {
     /** Null without clients. */
     final OperationStats operations;
 
+    /** Null unless there are clients, and several shards. */
+    final ShardAnswers answers;
+
+    /** Null without shards. */
+    Shards shards;
+
     /** When a node last halted; -1 if none did. */
     long lastHalt = -1;
 
@@ -39,13 +46,25 @@ final class SharedRecorder implements OperationObserver, FaultObserver {
         this.giveUpNanos = spec.workload().map(WorkloadSpec::giveUpNanos).orElse(0L);
         this.operations =
                 spec.workload().isPresent() ? new OperationStats(spec.measure().window(), spec.clientPlaces()) : null;
+        int count = spec.division().shards();
+        this.answers = operations != null && count > 1
+                ? new ShardAnswers(
+                        count, spec.measure().window(), spec.measure().startsRunning())
+                : null;
         if (operations != null && spec.measure().startsRunning()) {
             operations.markRunning();
         }
     }
 
     @Override
-    public void invoked(int shard, int site) {}
+    public void invoked(int shard, int site) {
+        if (shards != null) {
+            shards.invoked(shard, site);
+        }
+        if (answers != null) {
+            answers.invoked(shard, simulation.now());
+        }
+    }
 
     @Override
     public Runnable began(String what, Disruption disruption, boolean cuts) {
@@ -60,6 +79,12 @@ final class SharedRecorder implements OperationObserver, FaultObserver {
 
     @Override
     public void ended(int shard, int answerer, Operation operation, int attempts, Supplier<String> delay) {
+        if (shards != null && answerer >= 0) {
+            shards.answeredBy(shard, answerer);
+        }
+        if (answers != null) {
+            answers.ended(shard, simulation.now(), operation);
+        }
         operations.ended(simulation.now(), operation, attempts, delay);
         operations.limitMemory(simulation.now() - giveUpNanos, lastDisturbance);
         tracing.hash().fold(operation.completedNanos());

@@ -1,15 +1,22 @@
 package dev.drydock.sim.cluster;
 
+import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.record.PlaceMeasures;
+import dev.drydock.record.Verdict;
 import dev.drydock.record.course.GroupCondition;
+import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.OperationCauses;
 import dev.drydock.record.course.OperationRules;
+import dev.drydock.record.course.TimelineRecorder;
 import dev.drydock.sim.Simulation;
+import dev.drydock.sim.StreamScope;
 import dev.drydock.sim.fault.FaultPlan;
 import dev.drydock.sim.node.Resident;
+import dev.drydock.sim.node.SimNode;
 import dev.drydock.sim.operator.Operator;
+import dev.drydock.sim.shard.ShardVerdicts;
 import dev.drydock.sim.trace.Tracing;
 import dev.drydock.sim.workload.Clients;
 import dev.drydock.sim.workload.Destination;
@@ -19,6 +26,8 @@ import dev.drydock.sim.workload.NodeNames;
 import dev.drydock.sim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /** The groups of a trial, which are one or many shards, with what they share: clients, statistics, causes and faults. */
 final class Store<S, M extends Message> {
@@ -27,6 +36,12 @@ final class Store<S, M extends Message> {
     final Simulation simulation;
     final SharedRecorder recorder;
     final List<Cluster<S, M>> groups = new ArrayList<>();
+
+    /** The group that the trace and the witness see. */
+    final Cluster<S, M> shown;
+
+    /** Null without shards. */
+    final Shards shards;
 
     /** Null without a workload. */
     final Clients clients;
@@ -54,15 +69,47 @@ final class Store<S, M extends Message> {
         this.protocol = protocol;
         simulation = world.main();
         recorder = new SharedRecorder(spec, simulation, tracing, this::lastDisturbance);
-        groups.add(new Cluster<>(this, spec, recorder.course, world, tracing, resident));
+        int count = spec.division().shards();
+        if (tracing.shownShard() < 1 || tracing.shownShard() > count) {
+            throw new InputException("the shard must be between 1 and " + count + ", not " + tracing.shownShard());
+        }
+        shards =
+                spec.group().shards().map(all -> addShards(all, world, tracing)).orElse(null);
+        if (shards == null) {
+            groups.add(new Cluster<>(this, spec, recorder.course, world, tracing, resident));
+        }
+        recorder.shards = shards;
+        shown = groups.get(tracing.shownShard() - 1);
         clients = spec.workload().map(this::addClients).orElse(null);
         faults = spec.faults().isEmpty()
                 ? null
                 : new FaultPlan(spec.faults(), spec.measure().durationNanos(), simulation::stream);
         if (!spec.operator().isEmpty()) {
-            groups.getFirst().addOperator();
+            shown.addOperator();
         }
-        operator = groups.getFirst().operator;
+        operator = shown.operator;
+    }
+
+    /** The first shard has the random streams of a group without shards, so that the two can be compared seed by seed. */
+    private Shards addShards(ShardsSpec all, Simulation world, Tracing tracing) {
+        int[][] layout = all.layout(spec.group().count(), simulation.stream("shards/layout"));
+        Tracing muted = tracing.muted();
+        TimelineRecorder unkept = new TimelineRecorder(0);
+        for (int[] machines : layout) {
+            int number = groups.size() + 1;
+            boolean seen = number == tracing.shownShard();
+            groups.add(StreamScope.create(
+                    simulation,
+                    number == 1 ? "" : "shard/" + number + "/",
+                    () -> new Cluster<>(
+                            this,
+                            spec.ofShard(machines),
+                            seen ? new TimelineRecorder() : unkept,
+                            world,
+                            seen ? tracing : muted,
+                            null)));
+        }
+        return new Shards(this, layout, world);
     }
 
     private Clients addClients(WorkloadSpec workload) {
@@ -78,7 +125,7 @@ final class Store<S, M extends Message> {
         Clients all = new Clients(
                 simulation,
                 destinations,
-                key -> 0,
+                groups.size() == 1 ? key -> 0 : spec.division()::shardOf,
                 resolved,
                 spec.measure().window(),
                 recorder,
@@ -93,10 +140,13 @@ final class Store<S, M extends Message> {
         OperationRules rules = new OperationRules(protocol.tuning());
         List<GroupCondition> conditions = new ArrayList<>();
         for (int shard = 0; shard < groups.size(); shard++) {
-            conditions.add(groups.get(shard).diagnose(rules, NodeNames.OWN));
+            conditions.add(groups.get(shard).diagnose(rules, shards == null ? NodeNames.OWN : shards.names(shard)));
         }
         GroupLayout.addKeys(
                 spec, groups.stream().flatMap(group -> group.nodes.stream()).toList(), rules);
+        if (shards != null) {
+            rules.detailLater(OperationCause.CORES_SHARED, shards::shortOfCores);
+        }
         if (workload.keys() instanceof KeySpec.Conflicts conflicts && conflicts.share() == 0) {
             rules.sharesNoKeys();
         }
@@ -111,18 +161,35 @@ final class Store<S, M extends Message> {
         return all;
     }
 
-    /** Boots the nodes, and starts everything else. */
+    /** Starts all but the nodes. */
     void start() {
-        groups.getFirst().start();
         if (clients != null) {
             clients.start();
         }
         if (faults != null) {
-            faults.start(simulation, groups.getFirst().means, recorder);
+            faults.start(simulation, shards == null ? shown.means : shards.means, recorder);
         }
         if (operator != null) {
             operator.start();
         }
+    }
+
+    /** Returns what sentences call the group with this index. */
+    String name(int shard) {
+        return shards == null ? "the group" : "shard " + (shard + 1);
+    }
+
+    /** Returns what sentences on that group call one of its nodes. */
+    String name(int shard, SimNode<?, ?> node) {
+        return shards == null ? node.name() : "its replica on " + shards.name(shards.machineOf(shard, node.index()));
+    }
+
+    /** Returns one verdict for each check of which a function gives those of a group, by its index. */
+    List<Verdict> verdicts(IntFunction<List<Verdict>> ofGroup) {
+        return shards == null
+                ? ofGroup.apply(0)
+                : ShardVerdicts.merged(
+                        IntStream.range(0, groups.size()).mapToObj(ofGroup).toList());
     }
 
     /** Records an event of a node's container or machine. */

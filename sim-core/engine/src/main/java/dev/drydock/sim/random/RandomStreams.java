@@ -10,6 +10,7 @@ import java.util.Map;
 public final class RandomStreams {
     private final long seed;
     private final Map<String, RandomStream> streams = new HashMap<>();
+    private String prefix = "";
 
     public RandomStreams(long seed) {
         this.seed = seed;
@@ -17,7 +18,13 @@ public final class RandomStreams {
 
     /** Returns the stream with this name; the same object for the same name. */
     public RandomStream stream(String name) {
-        return streams.computeIfAbsent(name, n -> new RandomStream(RandomStream.mix(seed ^ hash(n))));
+        return streams.computeIfAbsent(
+                prefix.isEmpty() ? name : prefix + name, n -> new RandomStream(RandomStream.mix(seed ^ hash(n))));
+    }
+
+    /** Puts this before the names of the streams that are asked for from now on. */
+    public void prefix(String text) {
+        prefix = text;
     }
 
     /** FNV-1a, 64 bits, over the name's UTF-16 units. */

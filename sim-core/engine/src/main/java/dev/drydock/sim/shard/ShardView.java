@@ -2,6 +2,7 @@ package dev.drydock.sim.shard;
 
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.sim.network.Place;
+import dev.drydock.sim.node.SharedMachine;
 import java.util.List;
 
 /**
@@ -17,7 +18,10 @@ public interface ShardView {
         /** Called when {@link ShardView#leader} has changed; either replica may be {@link ShardView#NOBODY}. */
         default void leaderChanged(int shard, int from, int to) {}
 
-        /** Called when a {@linkplain ShardView#transfer transfer} is done, refused or given up. */
+        /** Called when a replica has started or stopped running, and before a link of its shard is cut or joined. */
+        default void changed(int shard) {}
+
+        /** Called when a {@linkplain ShardView#transfer transfer} is done. */
         default void transferEnded(int shard, TimelineEvent.Kind how) {}
     }
 
@@ -30,11 +34,14 @@ public interface ShardView {
 
     int machineOf(int shard, int replica);
 
+    /** Returns the cores, the disk and the card of a machine. */
+    SharedMachine machine(int machine);
+
     String name(int machine);
 
     Place place(int machine);
 
-    /** Returns true if a machine is up and not paused. */
+    /** Returns true if a machine is up and not paused, and its network is not cut. */
     boolean isUp(int machine);
 
     /** Returns true if a replica is up and not paused. */
@@ -45,6 +52,15 @@ public interface ShardView {
 
     /** Returns true if a replica runs, and exchanges messages with a majority of its shard. */
     boolean hasQuorum(int shard, int replica);
+
+    /** Returns true if some replica {@link #hasQuorum}. */
+    boolean hasMajority(int shard);
+
+    /** Returns the share of all keys that a shard has. */
+    double keyShare(int shard);
+
+    /** Returns the number of operations that the replicas on a machine have answered. */
+    long answered(int machine);
 
     /** Returns the place of each site of clients; empty without clients. Sites may share a place. */
     List<Place> sites();
@@ -64,7 +80,7 @@ public interface ShardView {
     /** Returns the processor time that the replicas on a machine have used, in nanoseconds. */
     long busyNanos(int machine);
 
-    /** Asks a shard's operator to hand the leadership to a replica, after the transfers that it was asked for before. */
+    /** Asks a shard's operator to hand the leadership to a replica, unless it is busy with another transfer. */
     void transfer(int shard, int replica, long giveUpNanos);
 
     /** Adds an observer, before the trial starts. */

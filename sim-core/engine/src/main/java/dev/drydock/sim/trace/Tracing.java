@@ -13,7 +13,8 @@ public final class Tracing {
     private final Consumer<TraceEvent> sink;
     private final Witness witness;
     private final ServiceWitness serviceWitness;
-    private final TraceHash hash = new TraceHash();
+    private TraceHash hash = new TraceHash();
+    private int shard = 1;
     private Consumer<GuestOutput> outputs = output -> {};
     private Consumer<TraceEvent> logs = line -> {};
 
@@ -38,6 +39,23 @@ public final class Tracing {
         this.sink = sink;
         this.witness = witness;
         this.serviceWitness = serviceWitness;
+    }
+
+    /** Chooses the one shard, from 1, that the listener and the witness see. Call it before the parts are created. */
+    public void showShard(int number) {
+        shard = number;
+    }
+
+    /** Returns the shard that is shown, from 1. */
+    public int shownShard() {
+        return shard;
+    }
+
+    /** Returns a tracing that only adds to the hash of this one. */
+    public Tracing muted() {
+        Tracing muted = new Tracing(simulation, null);
+        muted.hash = hash;
+        return muted;
     }
 
     /** Returns the witness of everything that happens to nodes; null if there is none. */

@@ -8,6 +8,10 @@ import dev.drydock.protocol.Range;
 /** The keys that operations use. */
 @About(value = "keys", example = "{ zipf: { count: 1000, exponent: 0.99 } }, { uniform: 1000 } or { conflicts: 2% }")
 public sealed interface KeySpec {
+    /** Returns the number of keys that are drawn from; 0 if clients have their own. */
+    default int count() {
+        return 0;
+    }
 
     @About(value = "This number of keys, all equally popular.", key = "uniform", example = "1000")
     record Uniform(@Range(min = 1) int count) implements KeySpec {

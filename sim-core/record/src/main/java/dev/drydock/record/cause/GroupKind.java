@@ -296,7 +296,7 @@ public enum GroupKind implements CauseKind {
     WITH_ELECTIONS(", which caused elections", ""),
     ON_NODES(" on {nodes:node}", ""),
     ON_MACHINES(" on {machines:machine}", ""),
-    MOSTLY_ON(", mostly on {machines:machine}", ""),
+    MOSTLY_ON("mostly on {machines:machine}", ""),
     IN_SHARD(", mostly in {shards:shard}", ""),
     ON_DEPOSED(" on {nodes:node}, which deposed it as leader", ""),
     BY_FACTOR(" by a factor of {factor}", ""),

@@ -16,7 +16,12 @@ import java.util.Optional;
 public record GroupEnding(int members, int connected, boolean hasMajority, boolean answers, boolean passing) {
     /** Returns true if some operation was answered in the second half of the time since the last disturbance. */
     public static boolean answers(OperationStats operations, long lastDisturbance, long end) {
-        return operations.waiting().lastAnswer() > lastDisturbance + (end - lastDisturbance) / 2;
+        return answers(operations.waiting().lastAnswer(), lastDisturbance, end);
+    }
+
+    /** Returns the same, given the time of the last answer. */
+    public static boolean answers(long lastAnswer, long lastDisturbance, long end) {
+        return lastAnswer > lastDisturbance + (end - lastDisturbance) / 2;
     }
 
     /**
@@ -26,19 +31,23 @@ public record GroupEnding(int members, int connected, boolean hasMajority, boole
      * @param lost true if it is missing for good, although nothing in the scenario keeps it away
      */
     public Optional<Ending> ending(String reason, boolean lost) {
+        return ending("the group", reason, lost);
+    }
+
+    /** Returns the ending of a group with this name, such as {@code shard 7}. */
+    public Optional<Ending> ending(String who, String reason, boolean lost) {
         if (connected >= members) {
             return Optional.empty();
         }
         String share = connected + " of " + CountText.of(members, "member");
         if (passing && !lost) {
             String state = hasMajority ? share : "no majority, only " + share;
-            return Optional.of(
-                    Ending.noted("", State.RECOVERING, "the trial ends during a fault, while the group has " + state));
+            return Optional.of(Ending.noted(
+                    "", State.RECOVERING, "the trial ends during a fault, while " + who + " has " + state));
         }
         String text = hasMajority
-                ? "the group ends with " + share
-                : (answers ? "the group ends without a majority" : "the group is down at the end") + ", with only "
-                        + share;
+                ? who + " ends with " + share
+                : (answers ? who + " ends without a majority" : who + " is down at the end") + ", with only " + share;
         return Optional.of(Ending.of("", hasMajority ? State.SHORT : State.DOWN, lost, text, reason));
     }
 }

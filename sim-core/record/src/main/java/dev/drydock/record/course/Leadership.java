@@ -108,7 +108,7 @@ public final class Leadership {
     }
 
     /** Returns true if the group has a leader. */
-    boolean isPresent() {
+    public boolean isPresent() {
         return present;
     }
 

@@ -40,13 +40,18 @@ final class Stall {
 
     /** Returns true if enough of the run began after a time, and the share of earlier losses does not explain it. */
     boolean lastsAfter(long time) {
+        return lastsAfter(time, 0, 1);
+    }
+
+    /** Returns the same for one of many shards, which must be less likely in proportion, if at least this share is usually lost. */
+    boolean lastsAfter(long time, double usualShare, int shards) {
         for (long start : starts) {
             if (run < starts.length || start <= time) {
                 return false;
             }
         }
-        double share = (unanswered - run) / (double) Math.max(1, ended - run);
-        double chance = 1;
+        double share = Math.max(usualShare, (unanswered - run) / (double) Math.max(1, ended - run));
+        double chance = shards;
         for (long i = 0; i < run && chance >= CHANCE; i++) {
             chance *= share;
         }

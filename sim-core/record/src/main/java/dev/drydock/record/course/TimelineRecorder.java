@@ -14,6 +14,8 @@ public final class TimelineRecorder {
 
     private static final int MOST = 10_000;
 
+    private final int most;
+
     private final List<TimelineEvent> events = new ArrayList<>();
     private final List<Band> bands = new ArrayList<>();
 
@@ -32,6 +34,15 @@ public final class TimelineRecorder {
         }
     }
 
+    public TimelineRecorder() {
+        this(MOST);
+    }
+
+    /** Keeps only this many events, and as many faults. */
+    public TimelineRecorder(int most) {
+        this.most = most;
+    }
+
     /** Adds an event to the timeline. */
     public void add(long now, Kind kind, String node, long term, String text) {
         add(new TimelineEvent(now, kind, node, term, text));
@@ -39,8 +50,8 @@ public final class TimelineRecorder {
 
     /** Adds an event to the timeline. */
     public void add(TimelineEvent event) {
-        if (events.size() <= MOST) {
-            events.add(events.size() < MOST ? event : TimelineEvent.Mark.FULL.at(event.timeNanos(), "-"));
+        if (events.size() <= most) {
+            events.add(events.size() < most ? event : TimelineEvent.Mark.FULL.at(event.timeNanos(), "-"));
         }
     }
 
@@ -72,7 +83,7 @@ public final class TimelineRecorder {
 
     /** Starts a fault and returns its number for {@link #close}; -1 if there are too many. */
     public int open(long now, String what, Disruption disruption) {
-        if (bands.size() == MOST) {
+        if (bands.size() == most) {
             return -1;
         }
         bands.add(new Band(what, disruption, now));

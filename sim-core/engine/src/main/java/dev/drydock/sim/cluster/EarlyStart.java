@@ -1,0 +1,75 @@
+package dev.drydock.sim.cluster;
+
+import dev.drydock.protocol.TimeRange;
+import dev.drydock.sim.Simulation;
+import dev.drydock.sim.shard.ShardVerdicts;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Brings the groups of a {@link Store} into their running state, in the prelude. */
+final class EarlyStart {
+    /** Shards boot at random times within an election timeout, so that their heartbeats are out of phase. These bound that time. */
+    private static final long SHORTEST_SPREAD_NANOS = 1_000_000_000;
+
+    private static final long LONGEST_SPREAD_NANOS = 60_000_000_000L;
+
+    private final Store<?, ?> store;
+    private final Simulation prelude;
+
+    /** By group; null for a shard that has had its leader. One of many may lose it again at any time. */
+    private final List<FirstLeaderWait> waits = new ArrayList<>();
+
+    private long lastBoot;
+
+    EarlyStart(Store<?, ?> store) {
+        this.store = store;
+        this.prelude = store.simulation.prelude();
+        if (store.shards == null || store.protocol.electsLeader()) {
+            store.groups.forEach(
+                    group -> waits.add(new FirstLeaderWait(prelude, group.recorder.leadership, group::majorityRuns)));
+        }
+    }
+
+    /** Boots the first group now, and the others later. */
+    void boot() {
+        store.groups.getFirst().start();
+        long timeout =
+                store.protocol.tuning().timeout().map(TimeRange::minNanos).orElse(0L);
+        long spread = Math.min(LONGEST_SPREAD_NANOS, Math.max(SHORTEST_SPREAD_NANOS, timeout));
+        for (Cluster<?, ?> group : store.groups.subList(1, store.groups.size())) {
+            long at = prelude.stream("shards/boot").nextLong(spread);
+            lastBoot = Math.max(lastBoot, at);
+            prelude.timer(group::start).arm(at);
+        }
+    }
+
+    /** Returns true while a group has not booted, or lacks a leader that may still come. */
+    boolean goesOn() {
+        boolean goesOn = prelude.now() < lastBoot;
+        for (int shard = 0; shard < waits.size(); shard++) {
+            if (waits.size() > 1 && store.groups.get(shard).recorder.leadership.hasLastingLeader(prelude.now())) {
+                waits.set(shard, null);
+            }
+            goesOn |= waits.get(shard) != null && waits.get(shard).goesOn();
+        }
+        return goesOn;
+    }
+
+    /** Lets the clients know the leaders at the end of the prelude, and returns what is not at work. */
+    List<String> finish() {
+        for (Cluster<?, ?> group : store.groups) {
+            group.recorder.markRunning();
+            int leader = group.recorder.leadership.leader();
+            if (group.destination != null && leader >= 0) {
+                group.destination.knowLeader(leader);
+            }
+        }
+        List<String> lacks = new ArrayList<>();
+        for (int shard = 0; shard < waits.size(); shard++) {
+            if (waits.get(shard) != null) {
+                lacks.addAll(waits.get(shard).inVain(store.name(shard)));
+            }
+        }
+        return lacks.isEmpty() ? lacks : List.of(lacks.getFirst() + ShardVerdicts.others(lacks.size()));
+    }
+}
