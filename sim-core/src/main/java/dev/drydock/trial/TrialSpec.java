@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param cluster a consensus group and its clients; empty if there is none
  * @param services balanced services; empty if there are none
  * @param deployment containers on machines; empty if there are none
- * @param further parts of the kinds that {@link PartProvider}s add
+ * @param further parts of the kinds that {@link PartProvider}s add, and the faults of machines that hold only shards
  */
 public record TrialSpec(
         Optional<ClusterSpec> cluster,

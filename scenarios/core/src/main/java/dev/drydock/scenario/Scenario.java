@@ -17,9 +17,11 @@ import dev.drydock.sim.service.spec.PolicySpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.ServicesSpec;
 import dev.drydock.sim.workload.WorkloadSpec;
+import dev.drydock.trial.MachineFaultsKind;
 import dev.drydock.trial.PartProvider;
 import dev.drydock.trial.PartSpec;
 import dev.drydock.trial.TrialSpec;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -211,9 +213,17 @@ public record Scenario(
                 running.flatMap(Nodes::group).map(group -> cluster(group, running.get(), protocols, measures)),
                 services.isEmpty() ? Optional.empty() : Optional.of(new ServicesSpec(routed(protocols), measures)),
                 nodes.flatMap(Nodes::deployed).map(deployed -> deployed.on(machines, measures)),
-                parts.keySet().stream()
-                        .<PartSpec<?>>map(key -> part(protocols.parts().get(key), parts.get(key)))
-                        .toList());
+                further(protocols));
+    }
+
+    private List<PartSpec<?>> further(Protocols protocols) {
+        List<PartSpec<?>> further = new ArrayList<>();
+        if (Shards.of(this).isPresent() && nodes.flatMap(Nodes::deployed).isEmpty()) {
+            machines.filter(all -> !all.faults().isEmpty())
+                    .ifPresent(all -> further.add(new PartSpec<>(MachineFaultsKind.INSTANCE, all)));
+        }
+        parts.forEach((key, options) -> further.add(part(protocols.parts().get(key), options)));
+        return further;
     }
 
     @SuppressWarnings("unchecked") // The options were read into the provider's own record.

@@ -149,6 +149,14 @@ public final class DeploymentRun extends Entity implements Part, EndState, Conta
      */
     public void carry(Services services, List<Binding> bindings, ClusterRun<?, ?> group, NeedGraph needs) {
         this.group = group;
+        if (group != null) {
+            group.shards().ifPresent(shards -> {
+                ShardMachines.connect(group, world.machines(), faults);
+                for (int machine = 0; machine < shards.machines(); machine++) {
+                    engine.share(machine, shards.machine(machine));
+                }
+            });
+        }
         needs.error().ifPresent(message -> {
             throw new InputException(message);
         });

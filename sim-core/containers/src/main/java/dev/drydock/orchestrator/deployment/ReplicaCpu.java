@@ -22,6 +22,9 @@ import java.util.TreeMap;
 /** Finds out why the servers of one service lack processor time in their containers. */
 final class ReplicaCpu implements CpuSupply {
     private static final double MILLIS = 1_000;
+
+    /** The name of the neighbour that is no workload. */
+    private static final String SHARDS = "the shards";
     /** The least time between two looks at a machine. */
     private static final long LOOK_NANOS = 250_000_000L;
     /** Something is named if it takes this share of a machine or a limit. */
@@ -104,6 +107,10 @@ final class ReplicaCpu implements CpuSupply {
     private void look(Host host) {
         host.looks++;
         host.nextLook = simulation.now() + LOOK_NANOS;
+        engine.shards(host.machine).ifPresent(group -> {
+            host.wanted += group.coresWanted();
+            host.usedByOthers.merge(SHARDS, group.coresInUse(), Double::sum);
+        });
         for (Container each : engine.containers(host.machine)) {
             engine.controlGroupIfAny(each).ifPresent(group -> {
                 host.wanted += group.coresWanted();
@@ -162,7 +169,10 @@ final class ReplicaCpu implements CpuSupply {
         Term more =
                 worst.usedByOthers.get(neighbour) >= NEARLY_ALL * others ? Term.NOTHING : CommonKind.AND_OTHERS.of();
         Term took = CommonKind.NEIGHBOUR.of(neighbour, more, rounded(others / worst.looks), has / MILLIS, where);
-        return took.with(share < 0.5 ? Term.NOTHING.keyed("machines.cpu") : against(neighbour, worst));
+        return took.with(
+                share < 0.5 || neighbour.equals(SHARDS)
+                        ? Term.NOTHING.keyed("machines.cpu")
+                        : against(neighbour, worst));
     }
 
     /** Returns what would protect the replicas from a neighbour, which depends on what gives containers their weight. */

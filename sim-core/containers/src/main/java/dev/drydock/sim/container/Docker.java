@@ -7,6 +7,7 @@ import dev.drydock.sim.container.Container.State;
 import dev.drydock.sim.machine.MachineObserver;
 import dev.drydock.sim.machine.Machines;
 import dev.drydock.sim.machine.RegistrySpec;
+import dev.drydock.sim.node.SharedMachine;
 import dev.drydock.sim.processor.ControlGroup;
 import dev.drydock.sim.random.RandomStream;
 import java.util.ArrayList;
@@ -15,6 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
@@ -61,6 +64,7 @@ public final class Docker extends Entity implements Engine, MachineObserver {
     private final HealthMonitor monitor;
     private final Processors processors;
     private final Memory memory;
+    private final SortedMap<Integer, ControlGroup> shards = new TreeMap<>();
     private long made;
 
     /** Engines with Docker's control groups. */
@@ -95,6 +99,17 @@ public final class Docker extends Entity implements Engine, MachineObserver {
     /** Returns the control group in which the threads of a container compute. */
     public ControlGroup controlGroup(Container container) {
         return processors.group((DockerContainer) container);
+    }
+
+    /** Lets the replicas of shards compete with the containers of a machine for its cores. */
+    public void share(int machine, SharedMachine replicas) {
+        replicas.computeOn(processors.of(machine));
+        shards.put(machine, replicas.controlGroup());
+    }
+
+    /** Returns the control group of the replicas of shards on a machine; empty without shards. */
+    public Optional<ControlGroup> shards(int machine) {
+        return Optional.ofNullable(shards.get(machine));
     }
 
     /** Returns the control group of a container; empty if it has never used processor time. */

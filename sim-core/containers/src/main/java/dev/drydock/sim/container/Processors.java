@@ -41,14 +41,19 @@ final class Processors {
         this.processors = new Processor[machines.size()];
     }
 
-    /** Returns the control group of a container, which stays the same when its process starts again. */
-    ControlGroup group(DockerContainer container) {
-        int machine = container.machine();
+    /** Returns the processor of a machine. */
+    Processor of(int machine) {
         if (processors[machine] == null) {
             processors[machine] = new Processor(simulation, capacity(machine));
         }
+        return processors[machine];
+    }
+
+    /** Returns the control group of a container, which stays the same when its process starts again. */
+    ControlGroup group(DockerContainer container) {
+
         if (container.group == null) {
-            container.group = processors[machine].add(cgroups.cpuShares(container.spec()), quota(container));
+            container.group = of(container.machine()).add(cgroups.cpuShares(container.spec()), quota(container));
             for (ContainerObserver observer : observers) {
                 if (observer instanceof ControlGroupObserver ofGroups) {
                     ofGroups.grouped(container, container.group);

@@ -48,6 +48,7 @@ final class ClusterEnding {
                 .max()
                 .orElse(0);
         boolean passing = (cluster.store.faults != null && cluster.store.faults.open() > 0)
+                || cluster.store.awaitsMachines.getAsBoolean()
                 || members.stream().anyMatch(SimNode::isStarting);
         GroupEnding group =
                 new GroupEnding(members.size(), connected, hasQuorum(cluster), answers(cluster.store, shard), passing);

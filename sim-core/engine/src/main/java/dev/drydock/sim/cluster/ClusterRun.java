@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
@@ -156,6 +157,19 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
     /** Returns the means to damage the machines of shards; empty without shards. */
     public Optional<MachineMeans> machineMeans() {
         return Optional.ofNullable(store.shards).map(all -> all.means);
+    }
+
+    /** Records that a machine of shards fails or returns, for another reason than the group's own faults. */
+    public void machineChanges(boolean fails) {
+        store.disturbed();
+        if (fails) {
+            store.recorder.disturbed();
+        }
+    }
+
+    /** Sets what tells whether such a machine is due to return. */
+    public void awaitMachinesWhile(BooleanSupplier due) {
+        store.awaitsMachines = due;
     }
 
     /** Returns the events of the {@link #nodes}. With shards, they are no part of the {@link #timeline}. */

@@ -26,6 +26,7 @@ import dev.drydock.sim.workload.NodeNames;
 import dev.drydock.sim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -54,6 +55,9 @@ final class Store<S, M extends Message> {
 
     /** The one that has the scenario's tasks; null if there are none. */
     final Operator operator;
+
+    /** True while a machine of shards is due to return. */
+    BooleanSupplier awaitsMachines = () -> false;
 
     /** Time of the last event of a node's container or machine; -1 if there was none. */
     private long disturbedAt = -1;

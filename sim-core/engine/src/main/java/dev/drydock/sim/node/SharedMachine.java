@@ -6,6 +6,7 @@ import dev.drydock.sim.disk.DiskSpec;
 import dev.drydock.sim.network.Bandwidth;
 import dev.drydock.sim.network.NetworkSpec;
 import dev.drydock.sim.network.Port;
+import dev.drydock.sim.processor.ControlGroup;
 import dev.drydock.sim.processor.Processor;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -54,6 +55,11 @@ public final class SharedMachine {
         processor = cores;
         host = new NodeHost(cores.addCrowded(WEIGHT), speed, (throttled, starved) -> starvedNanos += starved);
         nodes.forEach(node -> node.runOn(this));
+    }
+
+    /** Returns the control group in which its nodes compute. */
+    public ControlGroup controlGroup() {
+        return host.group();
     }
 
     /** Puts a node on it that has not started yet. */
