@@ -1,7 +1,7 @@
 /* Links that hold a scenario, or a moment in the player. The letter in front of the data names its form, so that later versions
    can read old links. All forms are JSON, deflated (without a header), in base64 with - and _:
    a: a scenario, {name, text, choices, files};
-   p: a situation that the player opens, {scenario, name, settings, variant, trial, at, until, about, message, files}, or
+   p: a situation that the player opens, {scenario, name, settings, variant, trial, at, until, about, message, shard, files}, or
       {script, name, title, chapter, step}, with the scenario and its files if the script continues a trial;
       at and until are seconds, and more is the number of steps at the same time that have not happened yet;
       about is request, message or operation if the stretch is that of one.
@@ -57,6 +57,7 @@ const SITUATION_PARTS = {
   settings: value => Array.isArray(value) && value.every(isText),
   variant: Number.isInteger,
   trial: Number.isInteger,
+  shard: Number.isInteger,
   at: isTypedNumber,
   until: isTypedNumber,
   more: Number.isInteger,

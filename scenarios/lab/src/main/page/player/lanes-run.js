@@ -83,7 +83,7 @@ class LaneRun {
     gaps.forEach((gap, k) => Object.assign(gap, { row: 0, lanes: [], next: gaps[k + 1]?.from ?? Infinity }));
     this.bands = [...gaps, ...faults.sort((a, b) => a.from - b.from).map(band => {
       const words = new Set(band.what.split(/[^\w.-]+/));
-      const named = overview.nodes.flatMap(({ name }, k) => words.has(name) ? [k + 1] : []);
+      const named = overview.nodes.flatMap(({ name, machine }, k) => words.has(name) || words.has(machine) ? [k + 1] : []);
       let row = rows.findIndex(last => last.until <= band.from);
       if (row < 0) {
         row = Math.min(rows.length, most - 1);

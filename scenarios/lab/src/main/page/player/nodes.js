@@ -65,6 +65,7 @@ class PlayerNodes {
   }
 
   open(overview, columns, opened) {
+    this.machines = new Map(overview.nodes.map(node => [node.name, node.machine]));
     if (opened) {
       this.from = 0;
       this.#expanded.clear();
@@ -129,7 +130,7 @@ class PlayerNodes {
     more.setAttribute('aria-expanded', open);
     return make('li', { className: `node ${last ? condition : ''}${acted ? ' acted' : ''}${open ? ' open' : ''}${disk ? ' disk' : ''}` },
       make('div', { className: 'who' },
-        make('h4', {}, name),
+        make('h4', {}, name, this.machines.get(name) ? make('small', {}, ` on ${this.machines.get(name)}`) : ''),
         state ? make('span', { className: `role ${last ? state : ''}${was('role') === undefined ? '' : ' changed'}` }, state) : '',
         term > 0 ? make('span', { className: `term${was('term') === undefined ? '' : ' changed'}` }, `term ${term}`) : '',
         disk && (term > 0 || log.last > 0 || diskNote) ? make('span', { className: 'term stored', title: diskNote ?? 'What the node will find when it starts' },

@@ -218,6 +218,15 @@ class PlayerView {
     return found;
   }
 
+  /**
+   * Shows another shard of the trial at the same time.
+   * @param {number} shard
+   */
+  openShard(shard) {
+    const at = this.position > 0 ? this.scene.time / 1e9 : undefined;
+    return this.open({ ...this.situation, title: this.overview.title, shard, at, until: undefined, more: undefined, step: undefined });
+  }
+
   /** Goes to the next broken law, or else to the first. */
   jumpToLaw() {
     const positions = this.overview.broken.map(each => each.position);
@@ -295,7 +304,7 @@ class PlayerView {
   async current() {
     const { position, time } = this.scene;
     const moment = this.isOwn ? { ...this.isFree ? await this.#ownPlay() : this.situation, step: position }
-      : { ...this.situation, at: time / 1e9, until: undefined, step: undefined, message: this.map.services.message,
+      : { ...this.situation, at: time / 1e9, until: undefined, step: undefined, shard: this.overview.shard, message: this.map.services.message,
         opensMessages: undefined, about: undefined, more: await this.ask('playAt', time) - position || undefined };
     const files = this.#sources.filesToShare(moment);
     return { ...moment, files: Object.keys(files).length ? files : undefined };

@@ -1,4 +1,4 @@
-/* The actions beside the title: to broken laws and to the lecture view, and out of the player with what is shown, as a link or as the
+/* The actions beside the title: to other shards, broken laws and to the lecture view, and out of the player with what is shown, as a link or as the
    command that opens it in a terminal. */
 class PlayerShare {
   #player;
@@ -14,7 +14,11 @@ class PlayerShare {
     this.command = button('Copy as command', () => this.#showCommand(), { title: 'The command that opens this moment in a terminal' });
     this.laws = button('', () => player.jumpToLaw(), { className: 'laws', hidden: true });
     this.lecture = button('Lecture view', async () => player.openLecture(await player.current()), { className: 'to-lecture' });
-    this.root = make('div', { className: 'actions' }, this.laws, this.lecture, button('Close', () => player.close()), this.link, this.command);
+    this.shard = make('input', { type: 'number', min: 1, inputMode: 'numeric', required: true });
+    this.shardCount = make('span');
+    this.shards = make('form', { className: 'player-shard', onsubmit: event => this.#openShard(event) },
+      make('label', {}, 'Shard ', this.shard, this.shardCount), make('button', { type: 'submit' }, 'Show'));
+    this.root = make('div', { className: 'actions' }, this.shards, this.laws, this.lecture, button('Close', () => player.close()), this.link, this.command);
   }
 
   /** The actions are there as long as something is open. */
@@ -26,6 +30,17 @@ class PlayerShare {
     this.lecture.hidden = overview?.kind !== 'own';
     this.laws.textContent = `✗ ${count} ${count === 1 ? 'broken law' : 'broken laws'}`;
     this.laws.title = 'Go to the next one';
+    this.shards.hidden = !(overview?.shards > 1);
+    if (!this.shards.hidden) {
+      Object.assign(this.shard, { max: overview.shards, value: overview.shard });
+      this.shardCount.textContent = ` of ${overview.shards}`;
+    }
+  }
+
+  /** @param {SubmitEvent} event */
+  #openShard(event) {
+    event.preventDefault();
+    this.#player.openShard(this.shard.valueAsNumber);
   }
 
   close() {

@@ -6,6 +6,7 @@ import dev.drydock.sim.cluster.ClusterRun;
 import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.measure.Part;
 import dev.drydock.sim.node.Resident;
+import dev.drydock.sim.shard.ShardMeter;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,7 +29,14 @@ enum GroupKind implements PartKind<ClusterSpec> {
         Resident resident = trial.part(DeploymentRun.class)
                 .flatMap(deployment -> deployment.orchestrator().resident())
                 .orElse(trial.directory());
-        return ClusterRun.of(spec, trial.simulation(), trial.tracing(), resident);
+        ClusterRun<?, ?> run = ClusterRun.of(spec, trial.simulation(), trial.tracing(), resident);
+        run.shards()
+                .ifPresent(shards -> trial.add(new ShardMeter(
+                        shards,
+                        trial.simulation(),
+                        spec.measure().window(),
+                        spec.group().protocol().electsLeader())));
+        return run;
     }
 
     @Override

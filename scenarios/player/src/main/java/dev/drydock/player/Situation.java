@@ -4,6 +4,7 @@ import dev.drydock.player.queues.MessageName;
 import dev.drydock.scenario.text.ScenarioText;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /** What the player opens. */
@@ -18,6 +19,7 @@ public sealed interface Situation {
      * @param trial from 1
      * @param atNanos the moment of interest
      * @param message of a queue, whose way is shown first
+     * @param shard whose nodes are shown, from 1; empty for that of a violation, or else the first
      */
     record OfTrial(
             String name,
@@ -26,13 +28,14 @@ public sealed interface Situation {
             int variant,
             int trial,
             OptionalLong atNanos,
-            Optional<MessageName> message)
+            Optional<MessageName> message,
+            OptionalInt shard)
             implements Situation {
         public OfTrial {
             settings = List.copyOf(settings);
         }
 
-        /** A trial in which no message is chosen. */
+        /** A trial in which neither a message nor a shard is chosen. */
         public OfTrial(
                 String name,
                 ScenarioText scenario,
@@ -40,7 +43,7 @@ public sealed interface Situation {
                 int variant,
                 int trial,
                 OptionalLong atNanos) {
-            this(name, scenario, settings, variant, trial, atNanos, Optional.empty());
+            this(name, scenario, settings, variant, trial, atNanos, Optional.empty(), OptionalInt.empty());
         }
     }
 

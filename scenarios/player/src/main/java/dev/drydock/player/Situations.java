@@ -7,13 +7,14 @@ import dev.drydock.scenario.text.ScenarioText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
  * Reads situations from the JSON of links and pages: {@code scenario} (the text of a file), {@code name}, {@code
- * settings}, {@code variant}, {@code trial}, {@code at} in seconds and {@code message}; or {@code script}, with its {@code chapter} and the {@code scenario} that
+ * settings}, {@code variant}, {@code trial}, {@code at} in seconds, {@code message} and {@code shard}; or {@code script}, with its {@code chapter} and the {@code scenario} that
  * it continues, if any.
  */
 final class Situations {
@@ -47,7 +48,8 @@ final class Situations {
                 json.get("at") instanceof Number seconds
                         ? OptionalLong.of(Math.round(seconds.doubleValue() * 1e9))
                         : OptionalLong.empty(),
-                Optional.ofNullable(json.get("message")).map(message -> MessageName.parse(message.toString())));
+                Optional.ofNullable(json.get("message")).map(message -> MessageName.parse(message.toString())),
+                json.get("shard") == null ? OptionalInt.empty() : OptionalInt.of(number(json, "shard")));
     }
 
     private static List<String> settings(Object given) {

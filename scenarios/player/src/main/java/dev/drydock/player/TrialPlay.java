@@ -1,5 +1,6 @@
 package dev.drydock.player;
 
+import dev.drydock.check.cause.HistoryResult;
 import dev.drydock.player.own.OwnPlay;
 import dev.drydock.player.own.TrialMoment;
 import dev.drydock.player.queues.MessageTape;
@@ -85,6 +86,12 @@ final class TrialPlay implements Play {
     /** From when the steps of nodes and the requests are recorded. */
     private long recordedFrom;
 
+    /** The number of the shard that is shown; 1 without shards. */
+    private int shard;
+
+    /** The shard with the first violation, once the trial has ended. */
+    private Optional<Integer> brokenShard = Optional.empty();
+
     private TrialRun run;
     private TrialOutcome outcome;
 
@@ -117,6 +124,10 @@ final class TrialPlay implements Play {
         if (group == null && spec.services().isEmpty()) {
             throw new InputException("this scenario has neither a group of nodes nor services to step through");
         }
+        if (situation.shard().isPresent() && (group == null || group.shards().isEmpty())) {
+            throw new InputException("this scenario has no shards (nodes.group.shards): leave out --show-shard");
+        }
+        shard = situation.shard().orElse(1);
         seed = TrialSeeds.of(variant.scenario().seed(), situation.trial());
         durationNanos = Math.max(1, variant.scenario().durationNanos());
         messages = new MessageTape(atNanos(), situation.message());
@@ -136,7 +147,7 @@ final class TrialPlay implements Play {
         if (services != null) {
             services.watchQueues(messages::queue);
         }
-        run = Trials.of(spec, seed, null, stretch, services);
+        run = Trials.of(spec, seed, null, stretch, services, shard);
     }
 
     private static <S, M extends Message, O extends Record> Course course(Tape tape, ProtocolSpec<S, M, O> protocol) {
@@ -171,17 +182,38 @@ final class TrialPlay implements Play {
             } else if ((end.isPresent() || run.now() > atNanos()) && messages.missesMoment()) {
                 recordFrom(recordedFrom);
             } else if (end.isPresent()) {
-                outcome = end.get();
-                WrongAnswer.mark(
-                        course.tape(),
-                        outcome.history(),
-                        group != null && group.protocol().readsMayBeStale());
-                markFailedChecks();
+                finish(end.get());
             } else if (sliceIsOver.getAsBoolean()) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** Marks the violations; or begins again with their shard, if none was chosen. */
+    private void finish(TrialOutcome end) {
+        Optional<HistoryResult> wrong =
+                WrongAnswer.in(end.history(), group != null && group.protocol().readsMayBeStale());
+        Optional<Integer> ofAnswer = shown().flatMap(any -> wrong)
+                .flatMap(HistoryResult::conflict)
+                .map(conflict ->
+                        conflict.operations().get(conflict.culprit()).action().key())
+                .map(key -> 1 + spec.cluster().orElseThrow().division().shardOf(key));
+        boolean first = brokenShard.isEmpty();
+        brokenShard = ShownShard.broken(end.record().verdicts()).or(() -> ofAnswer);
+        if (first && situation.shard().isEmpty() && brokenShard.orElse(shard) != shard) {
+            shard = brokenShard.orElseThrow();
+            recordFrom(0);
+            return;
+        }
+        outcome = end;
+        wrong.filter(any -> ofAnswer.orElse(shard) == shard)
+                .ifPresent(result -> WrongAnswer.mark(course.tape(), result));
+        markFailedChecks();
+    }
+
+    private Optional<ShownShard> shown() {
+        return ShownShard.of(run, shard);
     }
 
     private boolean hasGuests() {
@@ -228,7 +260,7 @@ final class TrialPlay implements Play {
         return outcome != null ? outcome.record().simulatedNanos() : run.now() + (stopped == null ? 0 : MILLISECOND);
     }
 
-    /** Returns what a person must know before looking at a trial of guests, in sentences. */
+    /** Returns what a person must know before looking at a trial of guests or shards, in sentences. */
     private List<String> notes() {
         List<String> notes = new ArrayList<>();
         group.protocol()
@@ -236,6 +268,9 @@ final class TrialPlay implements Play {
                 .ifPresent(why -> notes.add("This is a new trial, not the one of any report: a seed does not repeat it,"
                         + " because " + why + "."));
         secondName().note().ifPresent(notes::add);
+        brokenShard
+                .filter(other -> other != shard)
+                .ifPresent(other -> notes.add("A check failed in shard " + other + "."));
         if (stopped != null) {
             notes.add(stopped);
         }
@@ -269,16 +304,28 @@ final class TrialPlay implements Play {
             overview.put("guests", true);
             overview.put("notes", notes());
         }
+        shown().ifPresent(one -> {
+            overview.put("shard", shard);
+            overview.put("shards", one.all().shards());
+            overview.put("placement", one.note());
+            overview.put("notes", notes());
+        });
         overview.put("bands", bands());
         return overview;
     }
 
     private List<Object> nodes() {
+        List<String> machines = shown().map(ShownShard::machines).orElse(List.of());
         boolean apart = group.places().stream().distinct().count() > 1;
         List<Object> nodes = new ArrayList<>();
         for (int i = 0; i < group.count(); i++) {
-            nodes.add(JsonMap.of(
-                    "name", "n" + (i + 1), "place", apart ? named(group.places().get(i)) : ""));
+            Map<String, Object> node = JsonMap.of(
+                    "name", "n" + (i + 1), "place", apart ? named(group.places().get(i)) : "");
+            if (!machines.isEmpty()) {
+                node.put("machine", machines.get(i));
+                node.put("place", machines.get(i));
+            }
+            nodes.add(node);
         }
         return nodes;
     }
@@ -304,7 +351,11 @@ final class TrialPlay implements Play {
     }
 
     private List<FaultBand> faults() {
-        return outcome == null ? List.of() : outcome.record().faults();
+        return outcome == null
+                ? List.of()
+                : outcome.record().faults().stream()
+                        .filter(fault -> shown().map(one -> one.feels(fault)).orElse(true))
+                        .toList();
     }
 
     List<Aftermath.Event> aftermath(int position) {
@@ -346,7 +397,9 @@ final class TrialPlay implements Play {
     private String selected() {
         StringBuilder words = new StringBuilder(CommandLineText.quoted(situation.name()));
         situation.settings().forEach(each -> words.append(" --set ").append(CommandLineText.quoted(each)));
-        return words + (variants == 1 ? "" : " --variant " + situation.variant());
+        return words
+                + (variants == 1 ? "" : " --variant " + situation.variant())
+                + (shown().isEmpty() ? "" : " --show-shard " + shard);
     }
 
     @Override
@@ -380,7 +433,12 @@ final class TrialPlay implements Play {
             settings.add("measure.start=running");
         }
         TrialMoment moment = new TrialMoment(
-                situation.name(), settings, situation.variant(), situation.trial(), stretch.sinceStart(position));
+                situation.name(),
+                settings,
+                situation.variant(),
+                situation.trial(),
+                shard,
+                stretch.sinceStart(position));
         return new PlayByHand(OwnPlay.open(protocols, "$ " + moment, name -> situation.scenario()), "", 1);
     }
 }

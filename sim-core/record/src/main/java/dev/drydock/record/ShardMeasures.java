@@ -29,7 +29,7 @@ public final class ShardMeasures {
         LOAD("load", "Load", Measure.Unit.PER_SECOND),
         BUSY("busy", "Utilisation", Measure.Unit.SHARE),
         LEADERS("leaders", "Leaders", Measure.Unit.COUNT),
-        /** The share of the time in which it was down or paused. */
+        /** The share of the time in which it was down, paused or off the network. */
         DOWN("down", "Down", Measure.Unit.SHARE),
         /** The load of the hottest shard that it led. */
         TOP_SHARD("topShard", "Load of its hottest shard", Measure.Unit.PER_SECOND),
@@ -136,7 +136,7 @@ public final class ShardMeasures {
                 Measure.share(
                                 LEADERLESS_MEAN,
                                 "Keys without a leader, mean",
-                                "Share of the keys whose shard had no leader, as a mean over time.")
+                                "Share of the keys whose shard had no leader with a quorum, as a mean over time.")
                         .phrased("mean share of keys without a leader"),
                 Measure.share(
                                 LEADERLESS_MAX,
@@ -149,12 +149,12 @@ public final class ShardMeasures {
                 Measure.share(
                                 NO_MAJORITY_MEAN,
                                 "Shards without a majority, mean",
-                                "Share of the shards that had no majority of running replicas, as a mean over time.")
+                                "Share of the shards that had no running and connected majority, as a mean over time.")
                         .phrased("mean share of shards without a majority"),
                 Measure.share(
                                 NO_MAJORITY_MAX,
                                 "Shards without a majority, max",
-                                "Largest share of the shards that had no majority of running replicas at the same time.")
+                                "Largest share of the shards that had no running and connected majority at the same time.")
                         .phrased("largest share of shards without a majority")
                         .stated("up to %s of the shards had no majority")
                         .with(traits -> traits.ifZero("every shard kept its majority"))

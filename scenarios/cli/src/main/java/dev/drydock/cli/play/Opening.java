@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -133,7 +134,7 @@ public final class Opening {
      *
      * @param settings in place of values in the scenario, each {@code key=value}
      */
-    Situation trial(String word, List<String> settings, int variant, int trial, Long atNanos) {
+    Situation trial(String word, List<String> settings, int variant, int trial, Long atNanos, Integer shard) {
         GivenScenario given = GivenScenario.named(word);
         given.checkRecord(protocols);
         return new Situation.OfTrial(
@@ -142,7 +143,9 @@ public final class Opening {
                 Stream.concat(given.settings().stream(), settings.stream()).toList(),
                 variant,
                 trial,
-                atNanos == null ? OptionalLong.empty() : OptionalLong.of(atNanos));
+                atNanos == null ? OptionalLong.empty() : OptionalLong.of(atNanos),
+                Optional.empty(),
+                shard == null ? OptionalInt.empty() : OptionalInt.of(shard));
     }
 
     /** Returns what there is to open, for people who name nothing. */

@@ -118,6 +118,12 @@ public final class PlayCommand implements Callable<Integer> {
             converter = Time.class)
     private Long atNanos;
 
+    @Option(
+            names = "--show-shard",
+            paramLabel = "N",
+            description = "Number of the shard, for a group with shards. Default: that of a violation, or else 1.")
+    private Integer shard;
+
     @Option(names = "--seed", paramLabel = "N", description = "Random seed; overrides the scenario's.")
     private Long seed;
 
@@ -269,7 +275,7 @@ public final class PlayCommand implements Callable<Integer> {
         }
         GivenPrograms.of(GivenScenario.named(source), scenario, protocols).announce(spec.commandLine());
         Player player = new Player(protocols, name -> name);
-        simulate(player, opening.trial(source, scenario.changedValues(seed), variant, trial, atNanos));
+        simulate(player, opening.trial(source, scenario.changedValues(seed), variant, trial, atNanos, shard));
         Session session = new Session(player, screen);
         session.begin("", atNanos != null ? session.at(atNanos) : step == null ? -1 : step);
         if (screen.converses()) {
@@ -307,8 +313,13 @@ public final class PlayCommand implements Callable<Integer> {
         Optional<Situation.OfScript> found =
                 script == null ? opening.script(source) : Optional.of(Opening.commands(script));
         if (found.isPresent()
-                && (trial != 1 || variant != 1 || atNanos != null || seed != null || scenario.changesScenario())) {
-            throw new InputException("--trial, --variant, --at, --seed and --set need a scenario; "
+                && (trial != 1
+                        || variant != 1
+                        || shard != null
+                        || atNanos != null
+                        || seed != null
+                        || scenario.changesScenario())) {
+            throw new InputException("--trial, --variant, --at, --show-shard, --seed and --set need a scenario; "
                     + (script == null ? Opening.named(source) : "--script") + " is none");
         }
         return found;

@@ -83,6 +83,9 @@ final class Session implements ChapterDialogue {
         checkStep(step, player.steps());
         out.print(heading.isEmpty() ? screen.bold((String) player.overview().get("title")) : heading);
         out.print(course.mistake());
+        if (player.overview().get("placement") instanceof String where) {
+            out.print(screen.wrapped(where));
+        }
         if (player.overview().get("notes") instanceof List<?> notes) {
             notes.forEach(note -> out.print(screen.wrapped((String) note)));
         }

@@ -77,6 +77,12 @@ public final class ViewCommand implements Callable<Integer> {
             description = "Show the way of this message of a queue, such as orders/17. Default queue: the first.")
     private String message;
 
+    @Option(
+            names = "--show-shard",
+            paramLabel = "N",
+            description = "Number of the shard, for a group with shards. Default: that of a violation, or else 1.")
+    private Integer shard;
+
     @Option(names = "--seed", paramLabel = "N", description = "Random seed; overrides the scenario's.")
     private Long seed;
 
@@ -104,7 +110,7 @@ public final class ViewCommand implements Callable<Integer> {
         }
         if (source == null && !isWhole()) {
             throw new InputException(
-                    "--trial, --variant, --at, --message, --seed and --set need a scenario or the folder of a run");
+                    "--trial, --variant, --at, --message, --show-shard, --seed and --set need a scenario or the folder of a run");
         }
         LabPage page = LabPage.installed();
         Protocols typed = scenario.protocols();
@@ -115,7 +121,8 @@ public final class ViewCommand implements Callable<Integer> {
                 .map(ViewedRun::of);
         if (script.isPresent() && !isWhole()) {
             throw new InputException(
-                    "--trial, --variant, --at, --message, --seed and --set need a scenario; " + source + " is none");
+                    "--trial, --variant, --at, --message, --show-shard, --seed and --set need a scenario; " + source
+                            + " is none");
         }
         Optional<GivenScenario> given =
                 Optional.ofNullable(source).filter(word -> script.isEmpty()).map(GivenScenario::named);
@@ -167,6 +174,7 @@ public final class ViewCommand implements Callable<Integer> {
     private ViewedRun viewed(GivenScenario given) {
         ViewedRun run =
                 ViewedRun.of(given, scenario, seed, variant == null ? 1 : variant, trial == null ? 1 : trial, atNanos);
+        run = shard == null ? run : run.withShard(shard);
         return message == null ? run : run.withMessage(message);
     }
 
@@ -176,6 +184,7 @@ public final class ViewCommand implements Callable<Integer> {
                 && variant == null
                 && atNanos == null
                 && message == null
+                && shard == null
                 && seed == null
                 && !scenario.changesScenario();
     }

@@ -82,12 +82,20 @@ record ViewedRun(
 
     /** Returns the same trial with the way of a message, such as {@code orders/17}. */
     ViewedRun withMessage(String message) {
+        return with("message", message, "queues: leave out --message");
+    }
+
+    /** Returns the same trial with the nodes of one shard. */
+    ViewedRun withShard(int shard) {
+        return with("shard", shard, "shards: leave out --show-shard");
+    }
+
+    private ViewedRun with(String key, Object value, String notLive) {
         if (live.isPresent()) {
-            throw new InputException(
-                    live.get().folder().path() + " is a live run, which has no queues: leave out --message");
+            throw new InputException(live.get().folder().path() + " is a live run, which has no " + notLive);
         }
         Map<String, Object> chosen = new LinkedHashMap<>(situation);
-        chosen.put("message", message);
+        chosen.put(key, value);
         return new ViewedRun(file, files, chosen, live);
     }
 

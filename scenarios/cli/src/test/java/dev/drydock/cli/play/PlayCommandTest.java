@@ -314,7 +314,7 @@ class PlayCommandTest {
             paxos | there is no protocol, story, scenario or file 'paxos'; did you mean 'synod' (basic Paxos), 'multi-paxos', 'fast-paxos' or 'epaxos'?
             missing.txt | missing.txt: no such file
             missing.yaml | no such file
-            raft --trial 2 | --trial, --variant, --at, --seed and --set need a scenario; raft is none
+            raft --trial 2 | --trial, --variant, --at, --show-shard, --seed and --set need a scenario; raft is none
             --script start --trial 2 | need a scenario; --script is none
             elections-wan --set foo | --set foo: expected key=value
             raft --chapter 2 | the chapter must be 1, not 2

@@ -1,7 +1,9 @@
 package dev.drydock.scenario.run;
 
+import dev.drydock.record.course.MachineLoads;
 import dev.drydock.record.monitor.Monitoring;
 import dev.drydock.scenario.Scenario;
+import dev.drydock.scenario.Shards;
 import dev.drydock.scenario.Variant;
 import java.util.List;
 
@@ -15,6 +17,9 @@ final class KeptTrials {
 
     /** The rest of a trial's record takes as much space as this number of points. */
     private static final int REST = 40;
+
+    /** Shards without a list of machines have one for each replica. */
+    private static final int USUAL_REPLICAS = 3;
 
     private KeptTrials() {}
 
@@ -35,6 +40,12 @@ final class KeptTrials {
         for (Variant variant : variants) {
             Scenario scenario = variant.scenario();
             points += scenario.durationNanos() / scenario.measure().intervalNanos();
+            if (Shards.of(scenario).isPresent()) {
+                // The tracks of a machine take about half a point for each of their intervals.
+                int machines =
+                        scenario.machines().map(all -> all.machines().size()).orElse(USUAL_REPLICAS);
+                points += machines * MachineLoads.columns(machines) / 2;
+            }
         }
         return points;
     }

@@ -59,7 +59,8 @@ final class Continuation {
         refuseOthers(trial);
         spec = trial.cluster().orElseThrow();
         tape = new Tape(spec.group().count() + spares);
-        run = Trials.of(trial, TrialSeeds.of(variant.scenario().seed(), moment.trial()), null, tape);
+        run = Trials.of(
+                trial, TrialSeeds.of(variant.scenario().seed(), moment.trial()), null, tape, null, moment.shard());
         cluster = run.parts().stream()
                 .filter(ClusterRun.class::isInstance)
                 .map(part -> (ClusterRun<?, ?>) part)

@@ -15,11 +15,13 @@ import java.util.Optional;
  * @param settings in place of values in the scenario, as {@code key=value}
  * @param variant of a sweep, from 1
  * @param trial from 1
+ * @param shard from 1; 1 for a group without shards
  * @param step number of steps of nodes that have happened
  */
-public record TrialMoment(String scenario, List<String> settings, int variant, int trial, int step) {
+public record TrialMoment(String scenario, List<String> settings, int variant, int trial, int shard, int step) {
     private static final String COMMAND = "open";
-    private static final List<String> OPTIONS = List.of("--trial", "--seed", "--variant", "--set", "--step");
+    private static final List<String> OPTIONS =
+            List.of("--trial", "--seed", "--variant", "--set", "--show-shard", "--step");
 
     public TrialMoment {
         settings = List.copyOf(settings);
@@ -55,6 +57,7 @@ public record TrialMoment(String scenario, List<String> settings, int variant, i
         List<String> settings = new ArrayList<>();
         int variant = 1;
         int trial = 1;
+        int shard = 1;
         int step = 0;
         for (int i = 1; i < words.size(); i += 2) {
             String option = words.get(i);
@@ -70,10 +73,11 @@ public record TrialMoment(String scenario, List<String> settings, int variant, i
                 case "--seed" -> settings.add("seed=" + value);
                 case "--variant" -> variant = number(option, value);
                 case "--trial" -> trial = number(option, value);
+                case "--show-shard" -> shard = number(option, value);
                 default -> step = number(option, value);
             }
         }
-        return new TrialMoment(words.get(0), settings, variant, trial, step);
+        return new TrialMoment(words.get(0), settings, variant, trial, shard, step);
     }
 
     private static int number(String option, String value) {
@@ -130,7 +134,7 @@ public record TrialMoment(String scenario, List<String> settings, int variant, i
 
     /** Returns another moment of the same trial. */
     TrialMoment at(int other) {
-        return new TrialMoment(scenario, settings, variant, trial, other);
+        return new TrialMoment(scenario, settings, variant, trial, shard, other);
     }
 
     /** Returns the command, without {@code $}. */
@@ -144,6 +148,9 @@ public record TrialMoment(String scenario, List<String> settings, int variant, i
         }
         if (variant != 1) {
             text.append(" --variant ").append(variant);
+        }
+        if (shard != 1) {
+            text.append(" --show-shard ").append(shard);
         }
         return text.append(" --trial ")
                 .append(trial)

@@ -10,6 +10,7 @@ import dev.drydock.record.History;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.workload.WorkloadOperation;
+import java.util.Optional;
 
 /** Finds the step in which a node gave the answer that makes a history not linearizable, or fails the check of a workload. */
 public final class WrongAnswer {
@@ -21,15 +22,16 @@ public final class WrongAnswer {
 
     private WrongAnswer() {}
 
-    /**
-     * Checks the history of a trial as a run does, and adds the report's sentence to the violations of the tape. Does
-     * nothing if there is no wrong answer in the recorded part of the trial.
-     */
-    public static void mark(Tape tape, History history, boolean readsMayBeStale) {
-        if (history.operations().isEmpty()) {
-            return;
-        }
-        HistoryResult result = readsMayBeStale ? StaleReadsCheck.of(history, 0).result() : HistoryResult.of(history);
+    /** Checks the history of a trial as a run does, and returns the result if it has a wrong answer. */
+    public static Optional<HistoryResult> in(History history, boolean readsMayBeStale) {
+        return Optional.of(history)
+                .filter(any -> !history.operations().isEmpty())
+                .map(any -> readsMayBeStale ? StaleReadsCheck.of(history, 0).result() : HistoryResult.of(history))
+                .filter(result -> result.conflict().isPresent());
+    }
+
+    /** Adds the report's sentence to the violations of the tape; does nothing if the tape lacks the wrong answer. */
+    public static void mark(Tape tape, HistoryResult result) {
         result.conflict().ifPresent(conflict -> {
             int row = reply(tape.messages(), conflict.operations().get(conflict.culprit()));
             if (row >= 0) {

@@ -251,7 +251,7 @@ class ContinuationTest {
 
     @Test
     void aMomentKeepsTheQuotesOfItsSettings() {
-        TrialMoment moment = new TrialMoment("my runs/x.yaml", List.of("scenario=\"a  b\"", "about=\"\""), 1, 2, 3);
+        TrialMoment moment = new TrialMoment("my runs/x.yaml", List.of("scenario=\"a  b\"", "about=\"\""), 1, 2, 7, 3);
 
         assertThat(TrialMoment.of(moment.toString())).isEqualTo(moment);
     }

@@ -85,6 +85,11 @@ public final class SharedMachine {
         return processor.cores();
     }
 
+    /** Returns the speed of a core. */
+    public double speed() {
+        return speed;
+    }
+
     /** Returns the processor time of all its nodes together, without that of containers. */
     public long cpuNanos() {
         return earlierNanos + (long) host.group().usedNanos();

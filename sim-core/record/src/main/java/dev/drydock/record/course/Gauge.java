@@ -41,7 +41,7 @@ public final class Gauge {
         value += more;
     }
 
-    long value() {
+    public long value() {
         return value;
     }
 
@@ -55,16 +55,22 @@ public final class Gauge {
         return measured;
     }
 
-    double mean() {
+    /** Returns the mean over the measured time. */
+    public double mean() {
         return measured / (end - warmup);
     }
 
     /** Returns the largest value that lasted for some time. */
-    long max() {
+    public long max() {
         return max;
     }
 
     /** Returns the means of the intervals that had ended at the last change. */
+    public List<Double> means() {
+        return means.means();
+    }
+
+    /** Returns those means as a track. */
     public Track track(String name, String title, String owner) {
         return track(name, title, owner, 1);
     }

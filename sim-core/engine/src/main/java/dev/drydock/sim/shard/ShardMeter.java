@@ -1,0 +1,215 @@
+package dev.drydock.sim.shard;
+
+import dev.drydock.record.ShardMeasures;
+import dev.drydock.record.ShardMeasures.Quantity;
+import dev.drydock.record.course.Gauge;
+import dev.drydock.record.course.MachineLoads;
+import dev.drydock.record.course.Recording;
+import dev.drydock.record.course.Window;
+import dev.drydock.sim.Simulation;
+import dev.drydock.sim.measure.Part;
+import dev.drydock.sim.measure.Sampled;
+import dev.drydock.sim.node.SharedMachine;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
+
+/** Measures the shards of a trial and the load on their machines. It causes no events. */
+public final class ShardMeter implements Part, Sampled {
+
+    private static final long USUAL_INTERVAL = 250_000_000;
+    private static final int FEWEST_INTERVALS = 40;
+    private static final int MOST_INTERVALS = 1_000;
+
+    private final ShardView view;
+    private final Simulation simulation;
+    private final Window window;
+    private final boolean hasLeaders;
+    private final ShardStates states;
+    private final Map<Quantity, double[][]> values = new EnumMap<>(Quantity.class);
+    private final Map<String, Double> measured = new TreeMap<>();
+
+    // Read in each interval.
+    private final Counters answered;
+    private final Counters cpu;
+    private final Counters disk;
+    private final Counters card;
+    private final Counters operations;
+
+    // Read at both ends of the measured time.
+    private final Counters allOperations;
+    private final Counters replicaCpu;
+
+    private int interval;
+
+    /** Null until the load has ended. */
+    private MachineLoads loads;
+
+    /** Numbers that only grow, with their last readings. */
+    private static final class Counters {
+        private final IntToLongFunction source;
+        private final long[] last;
+
+        Counters(int count, IntToLongFunction source) {
+            this.source = source;
+            this.last = new long[count];
+        }
+
+        /** Returns by how much one has grown since its last reading. */
+        double growth(int index) {
+            long before = last[index];
+            last[index] = source.applyAsLong(index);
+            return (double) Math.max(0, last[index] - before);
+        }
+
+        void reset() {
+            Arrays.setAll(last, source);
+        }
+    }
+
+    /** @param hasLeaders false for a protocol without leaders, which then has none of their measures */
+    public ShardMeter(ShardView view, Simulation simulation, Window trial, boolean hasLeaders) {
+        long end = trial.endNanos();
+        long length = Math.min(
+                Math.ceilDiv(end, FEWEST_INTERVALS),
+                USUAL_INTERVAL * Math.ceilDiv(end, USUAL_INTERVAL * MOST_INTERVALS));
+        this.view = view;
+        this.simulation = simulation;
+        this.window = new Window(trial.warmupNanos(), end, length);
+        this.hasLeaders = hasLeaders;
+        states = new ShardStates(view, simulation, window);
+        view.observe(states);
+        for (Quantity each : List.of(Quantity.LOAD, Quantity.BUSY, Quantity.TOP_SHARD)) {
+            values.put(each, new double[view.machines()][(int) Math.ceilDiv(end, length)]);
+        }
+        answered = new Counters(view.machines(), view::answered);
+        cpu = new Counters(view.machines(), machine -> view.machine(machine).cpuNanos());
+        disk = new Counters(view.machines(), machine -> view.machine(machine).diskUsedNanos());
+        card = new Counters(view.machines(), machine -> view.machine(machine).cardNanos());
+        operations = new Counters(view.shards(), view::operations);
+        allOperations = new Counters(view.shards(), view::operations);
+        replicaCpu = new Counters(
+                view.shards() * view.replicas(), i -> view.busyNanos(i / view.replicas(), i % view.replicas()));
+    }
+
+    @Override
+    public void start() {
+        states.start();
+    }
+
+    @Override
+    public List<String> markRunning() {
+        List.of(cpu, disk, card).forEach(Counters::reset);
+        return List.of();
+    }
+
+    @Override
+    public void markWarmup() {
+        allOperations.reset();
+        replicaCpu.reset();
+    }
+
+    @Override
+    public long sampleEveryNanos() {
+        return window.intervalNanos();
+    }
+
+    @Override
+    public void sample() {
+        double nanos = (double) (simulation.now() - interval * window.intervalNanos());
+        states.update();
+        for (int machine = 0; machine < view.machines(); machine++) {
+            double cores = view.machine(machine).cores();
+            double busy = Math.max(
+                    cores > 0 ? cpu.growth(machine) / cores : 0, Math.max(disk.growth(machine), card.growth(machine)));
+            values.get(Quantity.BUSY)[machine][interval] = Math.min(1, busy / nanos);
+            values.get(Quantity.LOAD)[machine][interval] = 1e9 * answered.growth(machine) / nanos;
+        }
+        double[][] top = values.get(Quantity.TOP_SHARD);
+        for (int shard = 0; shard < view.shards(); shard++) {
+            double rate = 1e9 * operations.growth(shard) / nanos;
+            int machine = states.leading(shard);
+            if (machine != ShardView.NOBODY) {
+                top[machine][interval] = Math.max(top[machine][interval], rate);
+            }
+        }
+        interval++;
+    }
+
+    /** A trial that ends early, with its first leader, has no load to measure. */
+    @Override
+    public void markEnd() {
+        if (simulation.now() < window.endNanos()) {
+            return;
+        }
+        sample();
+        values.values()
+                .removeIf(rows ->
+                        Arrays.stream(rows).allMatch(row -> Arrays.stream(row).allMatch(value -> value == 0)));
+        values.put(Quantity.DOWN, means(states.down));
+        if (hasLeaders) {
+            values.put(Quantity.LEADERS, means(states.leaders));
+        }
+        List<SharedMachine> machines =
+                IntStream.range(0, view.machines()).mapToObj(view::machine).toList();
+        double busiest = IntStream.range(0, view.shards() * view.replicas())
+                .mapToDouble(replicaCpu::growth)
+                .reduce(0, Math::max);
+        if (busiest > 0) {
+            measured.put(
+                    ShardMeasures.BUSIEST_REPLICA,
+                    Math.min(1, busiest / (double) (window.endNanos() - window.warmupNanos())));
+            values.put(
+                    Quantity.SIZE,
+                    machines.stream()
+                            .map(machine -> new double[] {machine.cores() * machine.speed()})
+                            .toArray(double[][]::new));
+        }
+        loads = new MachineLoads(machines.stream().map(SharedMachine::name).toList(), window, measureHottest(), values);
+        loads.measure(measured);
+        states.measure(hasLeaders, measured);
+    }
+
+    private static double[][] means(Gauge[] gauges) {
+        return Arrays.stream(gauges)
+                .map(gauge ->
+                        gauge.means().stream().mapToDouble(Double::doubleValue).toArray())
+                .toArray(double[][]::new);
+    }
+
+    /** Returns the number of the hottest shard; 0 if there were no operations. */
+    private int measureHottest() {
+        int hottest = 0;
+        double most = 0;
+        double all = 0;
+        for (int shard = 0; shard < view.shards(); shard++) {
+            double count = allOperations.growth(shard);
+            all += count;
+            if (count > most) {
+                most = count;
+                hottest = shard + 1;
+            }
+        }
+        if (all > 0) {
+            measured.put(ShardMeasures.HOTTEST, most / all);
+        }
+        return hottest;
+    }
+
+    @Override
+    public void measure(Map<String, Double> measures) {
+        measures.putAll(measured);
+    }
+
+    @Override
+    public void record(Recording recording) {
+        if (loads != null) {
+            states.record(hasLeaders, recording);
+            loads.record(recording);
+        }
+    }
+}
