@@ -83,7 +83,7 @@
   in: [kubernetes]
   keys: [nodes.containers.web.cpuLimit]
 - reason: A correct protocol recovers from a torn record as from one that was never written.
-  in: [group, clients, side-by-side, registry]
+  in: [group, clients, side-by-side, registry, shards]
   keys: [faults.torn]
 - reason: A weight or a zone that all servers share distinguishes none of them.
   in: [service, side-by-side, registry]

@@ -33,3 +33,7 @@ group-in-containers:
   workload: { arrivals: { poisson: 20/s } }
 queue:
   queues.jobs: { rabbitmq: {}, publish: { poisson: 60/s }, consumers: { count: 3, work: 30ms } }
+shards:
+  <<: *clients
+  machines: { count: 4 }
+  nodes.group: { protocol: raft, shards: { count: 2 } }

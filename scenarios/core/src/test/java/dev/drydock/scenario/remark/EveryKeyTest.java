@@ -26,7 +26,7 @@ class EveryKeyTest {
     private static final Pattern ONLY = Pattern.compile(System.getProperty("drydock.keys", ""));
     private static final String NO_EFFECT = "has no effect";
     private static final List<KeyCase> CASES = Stream.of(
-                    "group", "services", "containers", "discovery", "connections", "probes", "queues")
+                    "group", "services", "containers", "discovery", "connections", "probes", "queues", "shards")
             .flatMap(name -> KeyCase.in(FOLDER.resolve(name + ".cases.yaml")).stream())
             .toList();
 
