@@ -263,3 +263,13 @@
 - given: { <<: *errors, services.api.caller: { hedge: { after: 5ms } } }
   under: services.api.caller.hedge.budget
   cases: *budgets
+
+- given: { nodes.group.count: 3 }
+  under: services.api.calls
+  cases:
+    - - service: group
+        operations: '-> { read: 20%, write: 40%, cas: 40% }'
+        keys: '{ uniform: 2 } -> { conflicts: 2% }'
+        caller: '-> { timeout: 10us }'
+    - [{ service: group, keys: { zipf: { count: 2 -> 5000, exponent: 0 -> 9 } } }]
+    - [{ service: group, caller: { tell: -> false, retries: { elsewhere: -> false }, hedge: { after: 10us, tied: -> true } } }]

@@ -29,6 +29,7 @@ import dev.drydock.scenario.run.RunPrograms;
 import dev.drydock.scenario.run.RunSetups;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.run.TrialSeeds;
+import dev.drydock.sim.cluster.ClusterSpec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -90,7 +91,12 @@ record TrialReplay(int variant, int trial, TraceFilter filter, Optional<OutputFi
             BooleanSupplier unwanted) {
         checkVariant(variants.size());
         Variant chosen = variants.get(variant - 1);
-        if (history.isPresent() && chosen.scenario().workload().isEmpty()) {
+        if (history.isPresent()
+                && chosen.scenario()
+                        .trial(protocols)
+                        .cluster()
+                        .flatMap(ClusterSpec::workload)
+                        .isEmpty()) {
             throw new InputException("--history needs a group with clients, but this scenario has no workload");
         }
         for (String name : List.of(RunFolder.TRACE, RunFolder.COMPRESSED_TRACE)) {

@@ -76,6 +76,23 @@ class GuestStoryTest {
     }
 
     @Test
+    void theCallsOfAServiceBecomeListedRequests() throws IOException {
+        run(RAFT.replace("arrivals: { poisson: 40/s }, keys: { uniform: 2 }, ", "")
+                        .replace("1ms..5ms", "1ms") + """
+                services:
+                  api:
+                    traffic: { arrivals: { poisson: 40/s }, keys: { uniform: 2 } }
+                    servers: { count: 5 }
+                    balancer: { policy: random }
+                    calls: [{ service: group }]
+                """ + PARTITIONS);
+
+        Scenario story = storyThatFails("linearizable");
+        assertThat(story.services()).isEmpty();
+        assertThat(requests(story)).hasSizeBetween(2, 3);
+    }
+
+    @Test
     void aLostBroadcastNeedsOneRequestOnePartitionAndTwoNodes() throws IOException {
         run(FLOOD + PARTITIONS);
 

@@ -4,6 +4,7 @@ import dev.drydock.scenario.keys.SweepForm;
 import dev.drydock.scenario.text.KeyPath;
 import dev.drydock.sim.network.NamedTopology;
 import dev.drydock.sim.network.Topology;
+import dev.drydock.sim.service.spec.CallSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -81,7 +82,7 @@ final class DefinedNames {
             };
         }
         return switch (key) {
-            case "service" -> servicesAndQueues();
+            case "service" -> callees();
             case "dead-letter-exchange", "deadLetterTopic", "via", "parkIn" ->
                 root.under("queues").keys();
             case "place" -> places();
@@ -92,6 +93,12 @@ final class DefinedNames {
             case "drain", "activate", "upgrade" -> machines();
             default -> section.equals("operator") || path.contains("links") ? nodesAndPlaces() : List.of();
         };
+    }
+
+    private List<String> callees() {
+        List<String> names = servicesAndQueues();
+        root.under("nodes").at("group").ifPresent(any -> names.add(CallSpec.GROUP));
+        return names;
     }
 
     private List<String> nodesAndPlaces() {

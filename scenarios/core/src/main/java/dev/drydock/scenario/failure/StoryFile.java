@@ -17,6 +17,7 @@ import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.YamlPrinter;
 import dev.drydock.sim.fault.FaultSpec;
+import dev.drydock.sim.service.spec.GroupCallers;
 import dev.drydock.sim.workload.ListedRequest;
 import dev.drydock.trial.TrialSpec;
 import java.util.ArrayList;
@@ -54,6 +55,8 @@ final class StoryFile {
             "workload.transactionLength",
             "workload.valueSize");
 
+    private static final List<String> CALLERS = List.of("services", "queues");
+
     private final Scenario failed;
     private final Protocols protocols;
     private final String check;
@@ -70,6 +73,10 @@ final class StoryFile {
         this.form = ScenarioKeys.form(protocols);
         this.template = copy(form.print(failed));
         LEFT_OUT.forEach(key -> remove(template, key));
+        if (GroupCallers.areAmong(failed.services())) {
+            // Their operations are among the listed requests.
+            CALLERS.forEach(template::remove);
+        }
         if (!check.equals(Checks.CONVERGED) && !check.equals(Checks.LOGGED) && !check.equals(Checks.CATCHES_UP)) {
             // A wrong answer is wrong at once.
             remove(template, "workload.quiet");
@@ -138,6 +145,9 @@ final class StoryFile {
         Map<String, Object> tree = copy(template);
         Map<String, Object> all = copy(form.print(failed));
         List.of("seed", "workload", "faults").forEach(key -> tree.compute(key, (same, any) -> all.get(key)));
+        if (GroupCallers.areAmong(failed.services())) {
+            CALLERS.forEach(key -> tree.compute(key, (same, any) -> all.get(key)));
+        }
         return finished(tree, trial);
     }
 

@@ -171,7 +171,8 @@ public record RecordForm<R>(
     /** Returns the key whose map has a key of this name, if there is exactly one. */
     private Optional<String> parentOf(String name) {
         List<String> parents = keys.stream()
-                .filter(key -> key.form() instanceof RecordForm<?> inner
+                .filter(key -> (key.form() instanceof NamedForm<?> named ? named.form() : key.form())
+                                instanceof RecordForm<?> inner
                         && inner.names().contains(name))
                 .<String>map(Key::name)
                 .toList();

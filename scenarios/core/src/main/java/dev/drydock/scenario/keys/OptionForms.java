@@ -42,6 +42,7 @@ import dev.drydock.sim.orchestration.Dependency;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.QueueTarget;
 import dev.drydock.sim.random.Distribution;
+import dev.drydock.sim.service.spec.CallSpec;
 import dev.drydock.sim.service.spec.Noise;
 import dev.drydock.sim.service.spec.ServerFault;
 import dev.drydock.sim.service.spec.ServerSelector;
@@ -78,7 +79,8 @@ final class OptionForms {
             own(ArrivalSpec.Trace.class, TraceForm::new),
             own(Noise.Speeds.class, MeasuredSpeedsForm::new),
             own(ProgramCommand.class, ProgramCommandForm::new),
-            own(CallerFactory.class, () -> OptionKeys.of(CallerOptions.class)),
+            own(CallerFactory.class, () -> new NamedForm<>("caller", OptionKeys.of(CallerOptions.class))),
+            own(CallSpec.class, () -> new NamedForm<>("call", OptionKeys.of(CallSpec.class))),
             own(NodeId.class, () -> NameForms.NODE),
             own(NodeSelector.class, () -> NameForms.SELECTOR),
             own(Place.class, () -> NameForms.PLACE),

@@ -295,7 +295,11 @@ public final class ScenarioKeys {
 
     private static Map<String, ?> presets(YamlValue scenario) {
         Map<String, Object> all = new LinkedHashMap<>(NetworkKeys.preset(scenario));
-        all.putAll(ShardKeys.preset(scenario));
+        Map<String, Object> workload = new LinkedHashMap<>(ShardKeys.preset(scenario));
+        workload.putAll(WorkloadKeys.preset(scenario));
+        if (!workload.isEmpty()) {
+            all.put("workload", workload);
+        }
         return all;
     }
 

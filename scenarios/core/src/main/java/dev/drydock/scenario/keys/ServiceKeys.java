@@ -14,6 +14,7 @@ import dev.drydock.scenario.form.Forms;
 import dev.drydock.scenario.form.ListForm;
 import dev.drydock.scenario.form.MapForm;
 import dev.drydock.scenario.form.MapOf;
+import dev.drydock.scenario.form.NamedForm;
 import dev.drydock.scenario.form.OneOrMoreForm;
 import dev.drydock.scenario.form.RecordForm;
 import dev.drydock.sim.random.Distribution;
@@ -111,7 +112,7 @@ final class ServiceKeys {
                                 : Optional.of(service.balancer()))
                 .optional(
                         "caller",
-                        deferred(() -> OptionKeys.of(CallerOptions.class)),
+                        deferred(() -> new NamedForm<>("caller", OptionKeys.of(CallerOptions.class))),
                         "Timeouts, retries and the like. Default: each request is sent once and waited for.",
                         "{ timeout: 1s, retries: { most: 3 } }",
                         service -> service.caller().map(CallerOptions.class::cast))

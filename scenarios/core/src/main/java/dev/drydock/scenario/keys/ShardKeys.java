@@ -75,14 +75,14 @@ public final class ShardKeys {
         return scenario.under("nodes").flatMap(nodes -> nodes.under("group")).flatMap(group -> group.under("shards"));
     }
 
-    /** Returns the defaults of a scenario that follow from its shards: the keys of its workload. */
+    /** Returns the defaults of a scenario's workload that follow from its shards: the keys. */
     static Map<String, ?> preset(YamlValue scenario) {
         return written(scenario)
                 .filter(any -> scenario.under("workload").isPresent())
                 .map(shards -> shards.under("count").orElse(shards))
                 .filter(YamlValue::isScalar)
                 .flatMap(COUNT::read)
-                .map(count -> Map.of("workload", Map.of("keys", ShardsSpec.usualKeys(count))))
+                .map(count -> Map.of("keys", ShardsSpec.usualKeys(count)))
                 .orElse(Map.of());
     }
 

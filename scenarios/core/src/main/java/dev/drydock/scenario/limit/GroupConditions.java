@@ -105,8 +105,9 @@ final class GroupConditions {
     /** Returns true if the outage took about a timeout of the clients or more, and noticeably longer than an election. */
     private static boolean lastsUntilTimeout(Situation at) {
         double outage = at.mean(Measures.OUTAGE);
-        return at.scenario()
-                        .workload()
+        return at.trial()
+                        .cluster()
+                        .flatMap(ClusterSpec::workload)
                         .filter(clients -> outage > (1 - Situation.NOTICEABLE) * clients.timeoutNanos())
                         .isPresent()
                 && outage - at.mean(Measures.LEADERLESS_LONGEST) > Situation.NOTICEABLE * outage;

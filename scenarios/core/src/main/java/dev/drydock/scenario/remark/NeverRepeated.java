@@ -46,26 +46,6 @@ final class NeverRepeated implements RemarkRule {
                         "retries nothing: it is only for attempts that time out, and there is no timeout",
                         "set caller.timeout"));
             }
-            if (caller.filter(own ->
-                            own.timeoutNanos().isPresent() && own.timeoutNanos().equals(own.deadlineNanos()))
-                    .flatMap(CallerOptions::retries)
-                    .filter(retries -> retries.most() > 0 && retries.on().contains(Ended.TIMED_OUT))
-                    .isPresent()) {
-                view.remark(new Remark(
-                        key + ".caller.deadline",
-                        "equals caller.timeout, so an attempt that times out is never retried",
-                        "raise the deadline, or shorten the timeout"));
-            }
-            if (caller.flatMap(CallerOptions::retries)
-                    .map(retries -> retries.most() == 0)
-                    .orElse(false)) {
-                for (String part : List.of("budget", "atOnce", "backoff", "on", "elsewhere")) {
-                    view.remark(
-                            key + ".caller.retries." + part,
-                            "retries.most is 0, so no request is retried",
-                            "raise retries.most, or remove the key");
-                }
-            }
         }
     }
 

@@ -43,10 +43,10 @@ final class ProxyValues {
         if (service.balancer().health().orElse(null) instanceof HealthOptions health) {
             health.outliers().ifPresent(this::outliers);
         }
-        if (service.caller().orElse(null) instanceof CallerOptions caller) {
-            extraAttempts(caller);
-            refusals(caller);
-        }
+        CallerNeeds.of(service).forEach((key, caller) -> {
+            extraAttempts(key, caller);
+            refusals(key, caller);
+        });
         if (service.servers().admission().orElse(null) instanceof AdmissionOptions admission) {
             admission.limit().ifPresent(limit -> limit(limit, "servers.admission.limit"));
         }
@@ -107,16 +107,16 @@ final class ProxyValues {
                         "Envoy counts thousandths"));
     }
 
-    private void extraAttempts(CallerOptions caller) {
+    private void extraAttempts(String key, CallerOptions caller) {
         caller.retries().ifPresent(retries -> {
-            budget(retries.budget(), retries.most(), "caller.retries");
+            budget(retries.budget(), retries.most(), key + ".retries");
             warnIf(
                     retries.atOnce().isPresent() && retries.budget().orElse(null) instanceof UnderWayBudget.Options,
-                    "caller.retries.atOnce",
+                    key + ".retries.atOnce",
                     AS_WRITTEN + "Envoy ignores max_retries beside a retry budget",
                     "remove one of them");
         });
-        caller.hedge().ifPresent(hedge -> budget(hedge.budget(), hedge.most(), "caller.hedge"));
+        caller.hedge().ifPresent(hedge -> budget(hedge.budget(), hedge.most(), key + ".hedge"));
     }
 
     private void budget(Optional<RetryBudget.Options> budget, int most, String parent) {
@@ -133,19 +133,19 @@ final class ProxyValues {
                 "write at most 4");
     }
 
-    private void refusals(CallerOptions caller) {
+    private void refusals(String key, CallerOptions caller) {
         caller.breaker().ifPresent(breaker -> {
             refusedIf(
                     breaker.waitNanos() < SECOND / 1000,
-                    "caller.breaker.wait",
+                    key + ".breaker.wait",
                     AS_WRITTEN + "resilience4j refuses it",
                     "write at least 1ms");
-            breaker.windowNanos().ifPresent(nanos -> seconds(nanos, "caller.breaker.window", "resilience4j"));
+            breaker.windowNanos().ifPresent(nanos -> seconds(nanos, key + ".breaker.window", "resilience4j"));
         });
         if (caller.throttle().orElse(null) instanceof ThrottleOptions.Successes successes) {
-            seconds(successes.windowNanos(), "caller.throttle.successes.window", "Envoy");
+            seconds(successes.windowNanos(), key + ".throttle.successes.window", "Envoy");
         }
-        caller.limit().ifPresent(limit -> limit(limit.requests(), "caller.limit.requests"));
+        caller.limit().ifPresent(limit -> limit(limit.requests(), key + ".limit.requests"));
     }
 
     private void seconds(long nanos, String key, String system) {

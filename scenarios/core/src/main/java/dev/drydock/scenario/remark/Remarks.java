@@ -68,6 +68,7 @@ public final class Remarks {
                 new UnusedWeights(),
                 new UnusedZones(),
                 new NeverRepeated(),
+                new CallerNeeds(),
                 new UnusedOptions(protocols),
                 new IdlePrecision(),
                 new IdleFaults(),

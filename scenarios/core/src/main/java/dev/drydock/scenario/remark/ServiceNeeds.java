@@ -1,7 +1,5 @@
 package dev.drydock.scenario.remark;
 
-import dev.drydock.balance.caller.CallerOptions;
-import dev.drydock.balance.caller.HedgeOptions;
 import dev.drydock.balance.health.EjectionOptions;
 import dev.drydock.balance.health.FailurePercentage;
 import dev.drydock.balance.health.HealthOptions;
@@ -96,27 +94,6 @@ final class ServiceNeeds implements RemarkRule {
                     "containers are in the zones of their machines",
                     "use machines.zone instead"),
             Need.of(
-                    "caller.tell",
-                    part -> part.caller()
-                            .filter(all -> all.timeoutNanos().isPresent()
-                                    || all.deadlineNanos().isPresent()
-                                    || all.hedge().isPresent())
-                            .isPresent(),
-                    "the caller never gives up an attempt",
-                    "add caller.timeout, caller.deadline or caller.hedge"),
-            Need.of(
-                    "caller.timeout",
-                    part -> part.isBeforeDeadline(CallerOptions::timeoutNanos),
-                    "the deadline always comes first",
-                    "shorten it"),
-            Need.of(
-                    "caller.hedge",
-                    part -> part.isBeforeDeadline(caller -> caller.hedge()
-                            .map(HedgeOptions::after)
-                            .map(after -> after instanceof HedgeOptions.Fixed fixed ? fixed.nanos() : null)),
-                    "the deadline always comes first",
-                    "hedge earlier"),
-            Need.of(
                     "balancer.health.outliers.successRate",
                     part -> part.hasServers(
                             outliers -> outliers.rules().successRate().map(SuccessRate::minimumServers)),
@@ -154,15 +131,6 @@ final class ServiceNeeds implements RemarkRule {
                     .health()
                     .filter(HealthOptions.class::isInstance)
                     .map(HealthOptions.class::cast);
-        }
-
-        Optional<CallerOptions> caller() {
-            return service.caller().filter(CallerOptions.class::isInstance).map(CallerOptions.class::cast);
-        }
-
-        boolean isBeforeDeadline(Function<CallerOptions, Optional<Long>> time) {
-            return caller().flatMap(time).orElse(0L)
-                    <= caller().flatMap(CallerOptions::deadlineNanos).orElse(Long.MAX_VALUE);
         }
 
         /** Containers may become more. */
@@ -222,7 +190,10 @@ final class ServiceNeeds implements RemarkRule {
 
     /** Policies do not declare whether they use keys, so one of a plug-in is assumed to. */
     private static boolean usesKeys(ServiceSpec service) {
-        if (service.broker().isPresent()) {
+        if (service.calls().calls().stream()
+                .anyMatch(call -> call.toGroup() && call.keys().isEmpty())) {
+            return true;
+        } else if (service.broker().isPresent()) {
             return service.broker().get().hashesKeys() && service.broker().get().partitions() > 1;
         }
         PolicySpec<?> policy = service.balancer().policy();

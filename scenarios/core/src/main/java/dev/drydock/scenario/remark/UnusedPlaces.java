@@ -59,10 +59,7 @@ final class UnusedPlaces implements RemarkRule {
                         shards -> shards.machines()
                                 .forEach(each -> ends.add(new End(each.name(), each.place(), each::answersTo))),
                         () -> places.forEach(place -> ends.add(new End("n" + (ends.size() + 1), place))));
-        List<Place> clients = new ArrayList<>();
-        cluster.workload()
-                .map(workload -> workload.clients().places())
-                .ifPresent(own -> clients.addAll(own.isEmpty() ? places : own));
+        List<Place> clients = new ArrayList<>(cluster.clientSites());
         if (!cluster.operator().isEmpty()) {
             clients.add(places.getFirst());
         }

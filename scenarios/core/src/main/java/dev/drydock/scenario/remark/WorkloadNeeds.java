@@ -4,6 +4,8 @@ import dev.drydock.protocol.workload.WorkloadKind;
 import dev.drydock.record.Checks;
 import dev.drydock.record.workload.WorkloadCheck;
 import dev.drydock.scenario.Expect;
+import dev.drydock.sim.cluster.ClusterSpec;
+import dev.drydock.sim.service.spec.GroupCallers;
 import dev.drydock.sim.workload.WorkloadSpec;
 import java.util.List;
 
@@ -30,7 +32,7 @@ final class WorkloadNeeds implements RemarkRule {
                     "counts as write: only the kind lin-kv has compare-and-sets",
                     "add its share to write"),
             Need.of(
-                    "arrivals operations keys valueSize activeKeys writesPerKey transactionLength clients.contact clients.reads",
+                    "arrivals operations keys activeKeys writesPerKey transactionLength",
                     load -> load.requests().isEmpty(),
                     "workload.requests lists every request",
                     "remove workload.requests"),
@@ -55,17 +57,35 @@ final class WorkloadNeeds implements RemarkRule {
                     "each client stays with one node",
                     "set workload.clients.stay to false"));
 
+    /** The clients of calling servers use these keys, whatever the workload sends. */
+    private static final Need<WorkloadSpec> WITHOUT_CALLS = Need.of(
+            "valueSize clients.contact clients.reads",
+            load -> load.requests().isEmpty(),
+            "workload.requests lists every request",
+            "remove workload.requests");
+
+    private static final Need<WorkloadSpec> WITH_CALLS = Need.of(
+            "operations keys",
+            WorkloadSpec::hasArrivals,
+            "it is for direct clients, and only services call the group",
+            "set it in the call, add workload.arrivals");
+
     @Override
     public void check(VariantView view) {
-        view.scenario().workload().ifPresent(load -> {
-            NEEDS.forEach(need -> need.check(load, "workload.", view));
-            List<Expect> expects = view.scenario().expect();
-            for (int i = 0; i < expects.size(); i++) {
-                requireOwn(view, load.kindOrDefault(), "expect[" + i + "]", check(expects.get(i)));
-            }
-            List<String> answer = view.scenario().answer();
-            answer.forEach(name -> requireOwn(view, load.kindOrDefault(), "answer", name));
-        });
+        view.scenario()
+                .workload()
+                .or(() -> view.trial().cluster().flatMap(ClusterSpec::workload))
+                .ifPresent(load -> {
+                    NEEDS.forEach(need -> need.check(load, "workload.", view));
+                    (GroupCallers.areAmong(view.scenario().services()) ? WITH_CALLS : WITHOUT_CALLS)
+                            .check(load, "workload.", view);
+                    List<Expect> expects = view.scenario().expect();
+                    for (int i = 0; i < expects.size(); i++) {
+                        requireOwn(view, load.kindOrDefault(), "expect[" + i + "]", check(expects.get(i)));
+                    }
+                    List<String> answer = view.scenario().answer();
+                    answer.forEach(name -> requireOwn(view, load.kindOrDefault(), "answer", name));
+                });
     }
 
     private static void requireOwn(VariantView view, WorkloadKind kind, String key, String check) {

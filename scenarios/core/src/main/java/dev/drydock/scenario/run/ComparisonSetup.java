@@ -20,6 +20,7 @@ import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.Setting;
 import dev.drydock.scenario.text.YamlValue;
 import dev.drydock.sim.operator.LeaderPolicySpec;
+import dev.drydock.sim.service.spec.GroupCallers;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,6 +122,7 @@ final class ComparisonSetup {
                 .findFirst()
                 .or(() -> Optional.of(ofGroup)
                         .filter(any -> scenario.workload().isPresent()
+                                && !GroupCallers.areAmong(scenario.services())
                                 && !isComparedIn("services.")
                                 && !isComparedIn("queues.")));
         return other.map(usual -> scenario.answer().stream()

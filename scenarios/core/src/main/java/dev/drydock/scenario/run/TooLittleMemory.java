@@ -5,6 +5,7 @@ import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.SeriesInterval;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.form.Quantity;
+import dev.drydock.sim.workload.WorkloadSpec;
 import java.io.Serial;
 import java.util.List;
 import java.util.Locale;
@@ -52,7 +53,7 @@ public final class TooLittleMemory extends EnvironmentException {
         if (seriesBytes(variants, trials) > heap() / 4) {
             return new TooLittleMemory(what, "or " + longerInterval(scenario), cause);
         }
-        String grows = scenario.workload().isPresent()
+        String grows = scenario.workload().filter(WorkloadSpec::hasArrivals).isPresent()
                 ? "keep fewer operations, whose history is kept and checked: a shorter duration, or a lower rate in"
                         + " workload.arrivals"
                 : "simulate less at a time: a shorter duration, or a lower load if requests pile up";

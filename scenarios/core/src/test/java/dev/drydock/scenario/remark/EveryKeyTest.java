@@ -45,7 +45,7 @@ class EveryKeyTest {
     void everyKeyOfTheSchemaHasACase() {
         SchemaKeys schema = new SchemaKeys();
         Set<String> missing = schema.all();
-        assertThat(missing).contains("nodes.raft.heartbeat", "<time>.normal.mean", "services.*.caller.retries.most");
+        assertThat(missing).contains("nodes.raft.heartbeat", "<time>.normal.mean", "<caller>.retries.most");
         CASES.forEach(each -> each.alone().forEach(tree -> missing.removeAll(schema.usedBy(tree))));
 
         assertThat(missing).as("keys without a case in " + FOLDER).isEmpty();

@@ -50,9 +50,15 @@ record ClusterProgress(ClusterSpec spec, Store<?, ?> store, long end) {
      * election.
      */
     private Verdict withPatience(Verdict progress) {
+        if (progress.status() == Verdict.Status.BROKEN && store.clients.wereCutShort()) {
+            return Verdict.notChecked(
+                    ClientProgress.NAME, "not checked: the calling servers did not wait for the last answers");
+        }
         WorkloadSpec load = spec.workload().orElseThrow();
         boolean keepTrying = load.resendsTo(spec.group().protocol().provider()) && !load.stays();
-        long calm = end - store.lastDisturbance();
+        // Servers may stop calling early, as behind an open breaker.
+        long loadEnd = load.hasArrivals() ? end : Math.max(store.clients.lastCall(), store.lastDisturbance());
+        long calm = loadEnd - store.lastDisturbance();
         if (keepTrying
                 || progress.status() != Verdict.Status.BROKEN
                 || store.lastDisturbance() < 0

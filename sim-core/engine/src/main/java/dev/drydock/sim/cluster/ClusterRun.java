@@ -268,7 +268,8 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
         if (compares) {
             quiet.whenOver(() -> {
                 long now = cluster.simulation.now();
-                caughtUp = law.verdict(now, now - Math.max(end, store.lastDisturbance()), cluster.hindrance());
+                long loadEnd = Math.max(end, store.clients.lastCall());
+                caughtUp = law.verdict(now, now - Math.max(loadEnd, store.lastDisturbance()), cluster.hindrance());
             });
         }
         boolean needed = compares || (ofGuests != null && ofGuests.needsQuiet());

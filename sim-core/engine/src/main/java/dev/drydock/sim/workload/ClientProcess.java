@@ -120,12 +120,14 @@ final class ClientProcess extends StoreClient implements GroupEntry.Started {
             setBack(Setback.TIMED_OUT);
         }
         abandon();
+        clients.cutShort = true;
     }
 
     @Override
     public void drop() {
         trace.dropped(world().now());
         abandon();
+        clients.cutShort = true;
     }
 
     @Override
@@ -298,6 +300,7 @@ final class ClientProcess extends StoreClient implements GroupEntry.Started {
 
     @Override
     protected void givenUp(Outcome outcome) {
+        clients.cutShort = false;
         trace.answeredBy(-1);
         end(operation(action, outcome == Outcome.FAIL ? world().now() : Long.MAX_VALUE, outcome), null);
     }

@@ -92,6 +92,12 @@ public final class Clients extends Entity implements GroupEntry {
 
     private long begun;
 
+    /** When a server last began an operation; -1 if none has. */
+    private long lastCall = -1;
+
+    /** True if its caller ended the last operation that got no answer. */
+    boolean cutShort;
+
     /**
      * Creates clients that have not started.
      *
@@ -205,6 +211,16 @@ public final class Clients extends Entity implements GroupEntry {
         return outstanding;
     }
 
+    /** Returns when a server last began an operation, which may be after the load; -1 if none has. */
+    public long lastCall() {
+        return lastCall;
+    }
+
+    /** Returns true if its caller ended the last operation that got no answer, before the client would have. */
+    public boolean wereCutShort() {
+        return cutShort;
+    }
+
     /** Returns the number of operations started. */
     public long begun() {
         return begun;
@@ -269,6 +285,7 @@ public final class Clients extends Entity implements GroupEntry {
 
     @Override
     public Started start(int site, OperationKind kind, int key, Listener listener) {
+        lastCall = simulation.now();
         ClientProcess process = processes.borrow(site, ofCaller);
         process.begin(log.begin(), kind, key, listener);
         ask(process);

@@ -18,7 +18,9 @@ public record WorkloadSpec(
         @About(value = "Where the clients are and which nodes they ask.", byDefault = "{}")
         ClientSpec clients,
 
-        @About(value = "When operations start.", byDefault = "{ poisson: 100/s }")
+        @About(
+                value = "When operations start. If services call the group, there are no others unless this is set.",
+                byDefault = "{ poisson: 100/s }")
         ArrivalSpec arrivals,
 
         @About(

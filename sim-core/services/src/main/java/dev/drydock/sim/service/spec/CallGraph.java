@@ -45,8 +45,7 @@ final class CallGraph {
                 + String.join(", ", byName.keySet());
         Optional<RoutingSpec.Retry> retry = service.routing().retry();
         if (calls(service, target)) {
-            String key = service.queue().isPresent() ? "consumers.calls" : "calls";
-            return new ServiceMistake(service, key, service.name() + " calls the service" + rest);
+            return new ServiceMistake(service, service.callsKey(), service.name() + " calls the service" + rest);
         }
         if (retry.filter(each -> each.via().contains(target)).isPresent()) {
             return new ServiceMistake(service, "retry.via", service.name() + " sends its retries to" + rest);

@@ -55,9 +55,21 @@ public final class GroupCallers {
         return cluster.get().calledFrom(new GroupCallers(services, cluster.get()).places);
     }
 
+    /** Returns true if any of these services, as a file has them, calls the group. */
+    public static boolean areAmong(List<ServiceSpec> services) {
+        return !takeItsName(services)
+                && services.stream()
+                        .flatMap(service -> service.calls().calls().stream())
+                        .anyMatch(call -> call.service().equals(CallSpec.GROUP));
+    }
+
+    private static boolean takeItsName(List<ServiceSpec> services) {
+        return services.stream().anyMatch(service -> service.name().equals(CallSpec.GROUP));
+    }
+
     /** Marks the calls that go to the group, and refuses its keys in all others. */
     static List<ServiceSpec> resolved(List<ServiceSpec> services) {
-        boolean taken = services.stream().anyMatch(service -> service.name().equals(CallSpec.GROUP));
+        boolean taken = takeItsName(services);
         return services.stream().map(service -> resolved(service, taken)).toList();
     }
 
@@ -124,7 +136,6 @@ public final class GroupCallers {
     }
 
     private static ServiceMistake mistake(ServiceSpec service, String what) {
-        return new ServiceMistake(
-                service, service.queue().isPresent() ? "consumers.calls" : "calls", service.name() + " " + what);
+        return new ServiceMistake(service, service.callsKey(), service.name() + " " + what);
     }
 }

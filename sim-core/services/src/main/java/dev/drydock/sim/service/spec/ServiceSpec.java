@@ -172,6 +172,11 @@ public record ServiceSpec(
         return key() + (queue.isPresent() ? ".publish" : ".traffic.arrivals");
     }
 
+    /** Returns the path of its calls in scenario files, below its {@link #key}. */
+    public String callsKey() {
+        return queue.isPresent() ? "consumers.calls" : "calls";
+    }
+
     /** Returns the path of its servers in scenario files. */
     public String serversKey() {
         return key() + (queue.isPresent() ? ".consumers" : ".servers");
