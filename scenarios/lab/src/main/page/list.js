@@ -11,7 +11,7 @@ function questionOf(about) {
 
 const GROUPS = {
   balancing: 'Load balancing', compare: 'Comparing protocols', live: 'Also for live runs', paxos: 'Paxos',
-  placement: 'Containers and placement', queues: 'Message queues', raft: 'Raft',
+  placement: 'Containers and placement', queues: 'Message queues', raft: 'Raft', systems: 'Whole systems',
 };
 
 class ScenarioList {

@@ -4,9 +4,12 @@ import dev.drydock.orchestrator.deployment.DeploymentRun;
 import dev.drydock.record.Measure;
 import dev.drydock.sim.cluster.ClusterRun;
 import dev.drydock.sim.cluster.ClusterSpec;
+import dev.drydock.sim.cluster.ShardsSpec;
 import dev.drydock.sim.measure.Part;
 import dev.drydock.sim.node.Resident;
+import dev.drydock.sim.shard.LeaderBalancer;
 import dev.drydock.sim.shard.ShardMeter;
+import dev.drydock.sim.shard.ShardView;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,7 +39,16 @@ enum GroupKind implements PartKind<ClusterSpec> {
                         trial.simulation(),
                         spec.measure().window(),
                         spec.group().protocol().electsLeader())));
+        run.shards()
+                .ifPresent(shards -> trial.add(balancer(spec.group().shards().orElseThrow(), shards, trial)));
         return run;
+    }
+
+    private static Part balancer(ShardsSpec spec, ShardView shards, Assembly trial) {
+        return new LeaderBalancer(trial.simulation(), shards, spec.leaders(), number -> {
+            ShardsSpec.Machine machine = spec.machines().get(number);
+            return machine.speed() * machine.millicores() / 1_000;
+        });
     }
 
     @Override

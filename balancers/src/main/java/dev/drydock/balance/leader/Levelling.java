@@ -40,19 +40,16 @@ final class Levelling {
         capacities = new double[round.machines()];
         Arrays.setAll(capacities, capacity);
         loads = new double[round.machines()];
-        boolean[] canLead = new boolean[round.machines()];
+
         for (int shard = 0; shard < round.shards(); shard++) {
             if (round.leader(shard) != LeaderRound.UNKNOWN) {
                 loads[round.leader(shard)] += weight.applyAsDouble(shard);
-            }
-            for (int replica = 0; replica < round.replicas(); replica++) {
-                canLead[round.machine(shard, replica)] = true;
             }
         }
         double allLoad = 0;
         double allCapacity = 0;
         for (int machine = 0; machine < loads.length; machine++) {
-            if (canLead[machine] && round.reported(machine)) {
+            if (round.reported(machine)) {
                 allLoad += loads[machine];
                 allCapacity += capacities[machine];
             }

@@ -4,6 +4,7 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.record.Comparing;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
+import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.VariantNames;
 import dev.drydock.scenario.EntryMeasures;
 import dev.drydock.scenario.MeasuredPlaces;
@@ -107,7 +108,7 @@ final class ComparisonSetup {
     private String usualMeasure(Scenario scenario) {
         String ofGroup = scenario.workload().isPresent()
                 ? "all.p99"
-                : Shards.of(scenario).isPresent() ? "shards.leaders.imbalance" : Measures.FIRST_LEADER;
+                : Shards.of(scenario).isPresent() ? ShardMeasures.Quantity.LEADERS.imbalance() : Measures.FIRST_LEADER;
         List<String> entries = scenario.services().stream()
                 .filter(service -> service.traffic().isPresent())
                 .map(ServiceSpec::name)

@@ -22,10 +22,10 @@ public interface LeaderRound {
     /** Returns a machine's name in the scenario, such as {@code m3}. */
     String name(int machine);
 
-    /** Returns a machine's cores times their speed, above 0. Unlimited cores count as one. */
+    /** Returns a machine's cores times their speed, above 0. */
     double capacity(int machine);
 
-    /** Returns false if a machine sent no report, because it was down, paused or cut off. */
+    /** Returns false if a machine sent no report, because it was down, paused or cut off, or has no replica. */
     boolean reported(int machine);
 
     /** Returns the processor time that a machine's replicas used in the interval; 0 without a report. */

@@ -261,7 +261,7 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
         course.keepPresentState();
     }
 
-    private void operates(boolean begins) {
+    void operates(boolean begins) {
         if (condition != null) {
             condition.operates(simulation.now(), begins);
         }

@@ -253,16 +253,16 @@ final class Shards implements ShardView {
     }
 
     @Override
-    public void transfer(int shard, int replica, long giveUpNanos) {
+    public boolean transfer(int shard, int replica, long giveUpNanos, Runnable done) {
         if (group(shard).operator == null) {
             group(shard).addOperator();
         }
-        group(shard)
-                .operator
-                .transfer(
-                        new NodeId(replica + 1),
-                        giveUpNanos,
-                        () -> observers.forEach(observer -> observer.transferEnded(shard, TimelineEvent.Kind.DONE)));
+        return group(shard).operator.transfer(new NodeId(replica + 1), giveUpNanos, how -> {
+            group(shard).recorder.operates(false);
+            if (how == TimelineEvent.Kind.DONE) {
+                done.run();
+            }
+        });
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -38,8 +39,8 @@ public abstract class Operator extends Client {
     private final Deque<AdminRequest> waiting = new ArrayDeque<>();
     private AdminRequest current;
 
-    /** What follows the success of the current request if that is a {@linkplain #transfer balancer's}; otherwise null. */
-    private Runnable transferred;
+    /** Hears the end of the current request if that is a {@linkplain #transfer balancer's}; otherwise null. */
+    private Consumer<Kind> transferred;
 
     private ClientRequest request;
     private long sequence;
@@ -113,18 +114,19 @@ public abstract class Operator extends Client {
     }
 
     /**
-     * Starts a transfer for a balancer of leaders. It is routine and not a task of the scenario, so it is not reported to the observer, is
+     * Starts a transfer for a balancer of leaders. It is routine and not a task of the scenario, so it has no entry in the timeline, is
      * never {@linkplain #missing missing}, and leaves {@link #lastNanos} as it is.
      *
-     * @param done runs if the group confirms the transfer
+     * @param ended hears whether it was done, refused or given up
      * @return false, and does nothing, if the operator is busy
      */
-    public final boolean transfer(NodeId to, long giveUpNanos, Runnable done) {
+    public final boolean transfer(NodeId to, long giveUpNanos, Consumer<Kind> ended) {
         if (current != null) {
             return false;
         }
-        transferred = done;
+        transferred = ended;
         take(new AdminRequest(new Administration.TransferLeadership(Optional.of(to)), giveUpNanos, false));
+        observer.asks(current.command());
         // The target has just reported and knows its leader, whereas the last node that was asked may be down.
         ask(to.number() - 1);
         return true;
@@ -207,8 +209,8 @@ public abstract class Operator extends Client {
         end();
         if (transferred == null) {
             endTask(how, why);
-        } else if (how == Kind.DONE) {
-            transferred.run();
+        } else {
+            transferred.accept(how);
         }
         transferred = null;
         current = null;

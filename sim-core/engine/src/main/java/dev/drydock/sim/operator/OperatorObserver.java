@@ -13,7 +13,7 @@ public interface OperatorObserver {
      */
     void asked(String what);
 
-    /** Called before {@link #asked}, with the command itself. */
+    /** Called before {@link #asked}, with the command itself. For a transfer of a balancer, it is the only call. */
     default void asks(Administration command) {}
 
     /**

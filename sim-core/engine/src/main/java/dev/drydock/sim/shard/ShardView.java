@@ -1,6 +1,5 @@
 package dev.drydock.sim.shard;
 
-import dev.drydock.record.TimelineEvent;
 import dev.drydock.sim.network.Place;
 import dev.drydock.sim.node.SharedMachine;
 import java.util.List;
@@ -20,9 +19,6 @@ public interface ShardView {
 
         /** Called when a replica has started or stopped running, and before a link of its shard is cut or joined. */
         default void changed(int shard) {}
-
-        /** Called when a {@linkplain ShardView#transfer transfer} is done. */
-        default void transferEnded(int shard, TimelineEvent.Kind how) {}
     }
 
     int shards();
@@ -80,8 +76,13 @@ public interface ShardView {
     /** Returns the processor time that the replicas on a machine have used, in nanoseconds. */
     long busyNanos(int machine);
 
-    /** Asks a shard's operator to hand the leadership to a replica, unless it is busy with another transfer. */
-    void transfer(int shard, int replica, long giveUpNanos);
+    /**
+     * Asks a shard's operator to hand the leadership to a replica.
+     *
+     * @param done runs if the shard confirms the transfer
+     * @return false, and does nothing, if another transfer is under way
+     */
+    boolean transfer(int shard, int replica, long giveUpNanos, Runnable done);
 
     /** Adds an observer, before the trial starts. */
     void observe(Observer observer);
