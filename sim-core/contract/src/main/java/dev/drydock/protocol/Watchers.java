@@ -37,6 +37,9 @@ public final class Watchers<S> {
         private int always;
         private int checked;
 
+        /** Null for the last. */
+        private Neighbours<S> next;
+
         Neighbours(int first) {
             this.first = first;
         }
@@ -71,25 +74,27 @@ public final class Watchers<S> {
     }
 
     private final List<Invariant<S>> invariants;
-    private final List<Neighbours<S>> all = new ArrayList<>();
+    private final Neighbours<S> head = new Neighbours<>(0);
     private final Listener listener;
 
     /** Starts to watch a run. */
     public Watchers(List<Invariant<S>> invariants, Listener listener) {
         this.invariants = new ArrayList<>(invariants);
         this.listener = listener;
+        Neighbours<S> last = head;
         for (int place = 0; place < invariants.size(); place++) {
             Optional<WatchedParts<S>> watch = invariants.get(place).watches();
-            if (all.isEmpty() || !all.get(all.size() - 1).takes(place, watch)) {
-                all.add(new Neighbours<>(place));
+            if (!last.takes(place, watch)) {
+                last.next = new Neighbours<>(place);
+                last = last.next;
             }
-            all.get(all.size() - 1).add(place, watch);
+            last.add(place, watch);
         }
     }
 
     /** Checks the state of a node that booted or recovered. */
     public void started(NodeId node, S state) {
-        for (Neighbours<S> some : all) {
+        for (Neighbours<S> some = head; some != null; some = some.next) {
             for (int due = some.checked; due != 0; due &= due - 1) {
                 int place = some.first + Integer.numberOfTrailingZeros(due);
                 report(some, place, node, invariants.get(place).started(node, state));
@@ -99,8 +104,7 @@ public final class Watchers<S> {
 
     /** Checks a step of a node. */
     public void stepped(NodeId node, S before, S after) {
-        for (int i = 0; i < all.size(); i++) {
-            Neighbours<S> some = all.get(i);
+        for (Neighbours<S> some = head; some != null; some = some.next) {
             for (int due = some.due(before, after); due != 0; due &= due - 1) {
                 int place = some.first + Integer.numberOfTrailingZeros(due);
                 report(some, place, node, invariants.get(place).stepped(node, before, after));

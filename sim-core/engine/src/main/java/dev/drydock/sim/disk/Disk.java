@@ -52,6 +52,7 @@ public final class Disk extends Entity {
     /** The numbers of the kept records that are checkpoints, in order. */
     private final Deque<Integer> checkpoints = new ArrayDeque<>(0);
 
+    private int appended;
     private int durable;
 
     /** The number of records that are durable after the write that it has asked for; 0 if there is none. */
@@ -126,7 +127,8 @@ public final class Disk extends Entity {
             journal.add(record);
             occupy(record.bytes());
         }
-        durable = appended();
+        appended = dropped + journal.size();
+        durable = appended;
     }
 
     /**
@@ -148,6 +150,7 @@ public final class Disk extends Entity {
             journalBytes += size;
         }
         journal.add(record);
+        appended++;
         occupy(size);
         return true;
     }
@@ -211,7 +214,7 @@ public final class Disk extends Entity {
 
     /** Returns the number of records that were appended and not lost. */
     public int appended() {
-        return dropped + journal.size();
+        return appended;
     }
 
     /** Returns the number of durable records. */
@@ -445,6 +448,7 @@ public final class Disk extends Entity {
     private void truncate(int records) {
         for (int i = journal.size() - 1; i >= records - dropped; i--) {
             JournalRecord removed = journal.remove(i);
+            appended--;
             occupy(-removed.bytes());
             if (removed instanceof CheckpointRecord) {
                 checkpoints.removeLast();

@@ -87,7 +87,7 @@ public final class Bandwidth {
 
     /** Queues a message at its sender's card; returns false if there is none. */
     boolean queue(Link link, int size, Object message, long delayNanos) {
-        if (link.from >= cards.length) {
+        if (!limited || link.from >= cards.length) {
             return false;
         }
         cards[link.from].send(this, link, size, message, delayNanos);

@@ -2,15 +2,14 @@ package dev.drydock.sim.network;
 
 import dev.drydock.record.course.Cost.OfType;
 import dev.drydock.record.course.Leadership;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Number and size of the messages between nodes, in total and by type. */
 public final class Traffic implements Leadership.Sent {
-    private final List<Count> counts = new ArrayList<>();
-    private Count last = new Count(Object.class);
+    /** The head of the list of counts; null until a message is sent. */
+    private Count newest;
+
     private long messages;
     private long bytes;
 
@@ -20,10 +19,12 @@ public final class Traffic implements Leadership.Sent {
     /** The messages of one class. */
     private static final class Count {
         private final Class<?> type;
+        private final Count older;
         private long messages;
         private long bytes;
 
-        Count(Class<?> type) {
+        Count(Class<?> type, Count older) {
+            this.older = older;
             this.type = type;
         }
     }
@@ -59,7 +60,7 @@ public final class Traffic implements Leadership.Sent {
     /** Returns the traffic by the name of the message type, such as {@code AppendEntries}. */
     public SortedMap<String, OfType> byType() {
         SortedMap<String, OfType> byType = new TreeMap<>();
-        for (Count count : counts) {
+        for (Count count = newest; count != null; count = count.older) {
             byType.merge(
                     count.type.getSimpleName(),
                     new OfType(count.messages, count.bytes),
@@ -69,17 +70,12 @@ public final class Traffic implements Leadership.Sent {
     }
 
     private Count count(Class<?> type) {
-        if (last.type.equals(type)) {
-            return last;
-        }
-        for (Count count : counts) {
+        for (Count count = newest; count != null; count = count.older) {
             if (count.type.equals(type)) {
-                last = count;
                 return count;
             }
         }
-        last = new Count(type);
-        counts.add(last);
-        return last;
+        newest = new Count(type, newest);
+        return newest;
     }
 }

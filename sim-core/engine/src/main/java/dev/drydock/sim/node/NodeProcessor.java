@@ -72,9 +72,9 @@ final class NodeProcessor {
     }
 
     /** Does all further work in a container. */
-    void runIn(NodeHost host, NodeInbox inbox) {
+    void runIn(NodeHost host, NodeInbox inbox, NodeThread.Pool jobs) {
         if (thread == null) {
-            thread = new NodeThread(simulation, node, inbox);
+            thread = new NodeThread(simulation, node, inbox, jobs);
         }
         speed = host.speed();
         work.runsAt(slowness / speed);

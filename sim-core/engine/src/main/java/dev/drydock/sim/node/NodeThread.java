@@ -5,9 +5,7 @@ import dev.drydock.sim.Entity;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.processor.Computation;
 import dev.drydock.sim.processor.ControlGroup;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
 import java.util.PriorityQueue;
 
 /**
@@ -36,6 +34,12 @@ final class NodeThread extends Entity implements Computation {
         int kind;
         long argument;
         Object payload;
+        Job nextUnused;
+    }
+
+    /** Jobs to use again. The threads of one machine share them, so that they stay in the cache of the computer that simulates. */
+    static final class Pool {
+        private Job first;
     }
 
     final LostTime lost;
@@ -49,7 +53,7 @@ final class NodeThread extends Entity implements Computation {
     private final SimNode<?, ?> node;
     private final NodeInbox inbox;
     private final PriorityQueue<Job> late = new PriorityQueue<>(1, BY_MARK);
-    private final List<Job> unused = new ArrayList<>();
+    private final Pool unused;
     private long sequence;
 
     private ControlGroup group;
@@ -68,8 +72,9 @@ final class NodeThread extends Entity implements Computation {
     /** The mark at which all work is done. */
     private long freeAt;
 
-    NodeThread(Simulation simulation, SimNode<?, ?> node, NodeInbox inbox) {
+    NodeThread(Simulation simulation, SimNode<?, ?> node, NodeInbox inbox, Pool unused) {
         super(simulation);
+        this.unused = unused;
         this.simulation = simulation;
         this.node = node;
         this.inbox = inbox;
@@ -190,7 +195,8 @@ final class NodeThread extends Entity implements Computation {
     }
 
     private Job job(long mark, long idealAt, int kind, long argument, Object payload) {
-        Job job = unused.isEmpty() ? new Job() : unused.removeLast();
+        Job job = unused.first == null ? new Job() : unused.first;
+        unused.first = job.nextUnused;
         job.mark = mark;
         job.sequence = sequence++;
         job.idealAt = idealAt;
@@ -209,6 +215,7 @@ final class NodeThread extends Entity implements Computation {
         ownWaits.add(job.ownWait, simulation.now());
         inbox.handle(job.kind, job.argument, job.payload, delay);
         job.payload = null;
-        unused.add(job);
+        job.nextUnused = unused.first;
+        unused.first = job;
     }
 }

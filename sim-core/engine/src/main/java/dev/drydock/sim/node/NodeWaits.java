@@ -16,7 +16,12 @@ public final class NodeWaits extends Wait {
     private final SimNode<?, ?> node;
     private final NodeProcessor cpu;
 
-    /** The messages in the processor's queue. */
+    /** When the first message in the processor's queue arrived, and how many it has. */
+    private long firstQueuedAt;
+
+    private int queuedMessages;
+
+    /** The messages behind the first. */
     private final WaitQueue queued = new WaitQueue();
 
     /** The steps whose writes are not durable. */
@@ -152,12 +157,20 @@ public final class NodeWaits extends Wait {
 
     /** Notes that a message enters the processor's queue, this long after its arrival. */
     void queues(long waited) {
-        queued.add().at = simulation.now() - waited;
+        if (queuedMessages++ == 0) {
+            firstQueuedAt = simulation.now() - waited;
+        } else {
+            queued.add().at = simulation.now() - waited;
+        }
     }
 
     /** Takes the first message from the processor's queue, and returns how long ago it arrived. */
     long dequeue() {
-        return simulation.now() - queued.remove().at;
+        long waited = simulation.now() - firstQueuedAt;
+        if (--queuedMessages > 0) {
+            firstQueuedAt = queued.remove().at;
+        }
+        return waited;
     }
 
     /**
@@ -267,6 +280,7 @@ public final class NodeWaits extends Wait {
     void goesDown() {
         heldSince = NONE;
         queued.clear();
+        queuedMessages = 0;
         writes.clear();
         queuedWrites = 0;
         plainWrite = NONE;

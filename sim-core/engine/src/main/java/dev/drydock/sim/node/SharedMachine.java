@@ -20,6 +20,7 @@ public final class SharedMachine {
     /** The CPU shares that Linux gives by default. */
     private static final long WEIGHT = 1024;
 
+    final NodeThread.Pool jobs = new NodeThread.Pool();
     NodeHost host;
 
     private final String name;

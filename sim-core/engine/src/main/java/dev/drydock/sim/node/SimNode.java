@@ -289,7 +289,7 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
 
     /** Lets the node compute in a container from now on. */
     public void runIn(NodeHost host) {
-        processor.runIn(host, inbox);
+        processor.runIn(host, inbox, machine == null ? new NodeThread.Pool() : machine.jobs);
     }
 
     void runOn(SharedMachine shared) {
