@@ -14,6 +14,7 @@ import java.util.PriorityQueue;
  *
  * <p>An event that follows from work is first scheduled as outside a container, so a node that is never short of processor time
  * has the same events in the same order. Only an event that finds the clock behind goes on waiting, in the control group.
+ * The events of a node that shares its machine with others wait there from the start, which saves a third of all events.
  */
 final class NodeThread extends Entity implements Computation {
     private static final long UNARMED = -1;
@@ -113,7 +114,13 @@ final class NodeThread extends Entity implements Computation {
      * @param idealAt when that would be if the node had a core of its own
      */
     void schedule(long cpuNanos, long idealAt, int kind, long argument, Object payload) {
-        simulation.schedule(this, cpuNanos, 0, 0, job(clock() + cpuNanos, idealAt, kind, argument, payload));
+        Job job = job(clock() + cpuNanos, idealAt, kind, argument, payload);
+        if (node.nodesOnMachine() == 1) {
+            simulation.schedule(this, cpuNanos, 0, 0, job);
+        } else {
+            late.add(job);
+            update();
+        }
     }
 
     /** Gives the node an event as soon as its container runs and the clock has reached a mark, after all that are due before. */

@@ -14,8 +14,8 @@ import dev.drydock.sim.node.RequestObserver;
 import dev.drydock.sim.node.Surroundings;
 import dev.drydock.sim.trace.Tracing;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.ObjIntConsumer;
 
 /** One group or shard as its clients see it: what they know of its leader, and the way of their requests and its replies. */
@@ -29,7 +29,7 @@ public final class Destination implements Network.Receiver, RequestObserver {
     private final BitSet answering = new BitSet();
 
     /** By process: the writes in its session when it last turned to another shard. */
-    private final Map<Integer, Long> writes = new TreeMap<>();
+    private final Map<Integer, Long> writes = new LinkedHashMap<>();
 
     private final NodeSessions sessions;
     private final ConnectionResets resets;
