@@ -68,7 +68,7 @@ class SharedMachineTest {
 
         assertThat(simulation.now()).isCloseTo(15 * MILLI, within(10_000L));
         assertThat(machine.cpuNanos()).isCloseTo(30 * MILLI, within(10_000L));
-        assertThat(simulation.events()).isLessThan(2 * 3_000);
+        assertThat(simulation.events()).as("the work and the answer of each").isEqualTo(2 * 3_000);
     }
 
     @Test
