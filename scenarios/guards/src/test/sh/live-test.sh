@@ -126,6 +126,24 @@ monitoring_works policies
 mv ranking.txt "$work/out"
 prints '^Sojourn time, mean +simulated +measured' '^random( +[0-9.]+ m?s){2} ' '^least-outstanding( +[0-9.]+ m?s){2} '
 
+cat >whole.yaml <<'YAML'
+scenario: Requests pass two services and end at the group, and a server is killed with operations in flight
+duration: 7s
+nodes: { group: { protocol: raft, count: 1 } }
+workload: { clients: { latency: 100ms } }
+services:
+  web: { traffic: { arrivals: { constant: 20/s } }, work: 1ms, servers: { count: 1 }, balancer: { policy: random }, calls: [ { service: api } ] }
+  api:
+    work: 1ms
+    servers: { count: 1, faults: [ { at: 4s, crash: s1, for: 100ms } ] }
+    balancer: { policy: random }
+    calls: [ { service: group, operations: { write: 70%, read: 30% }, keys: { uniform: 20 } } ]
+measure: { warmup: 1s }
+YAML
+# In Docker such a crash only closes the server's port.
+[ "$fleet" = docker ] || lives "($group_worked)"' and (.variants[0].measures | .goodput.min > 0 and ."api.goodput".min > 0 and ."outage.requests".min > 0)' \
+  drydock live whole.yaml --fleet local --no-compare --no-report --out whole
+
 plugins
 cat >plugged.yaml <<'YAML'
 scenario: A protocol and a policy of my own

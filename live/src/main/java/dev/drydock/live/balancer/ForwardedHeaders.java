@@ -16,7 +16,9 @@ final class ForwardedHeaders {
     /** Copies the headers of a client's request. */
     static void request(Headers from, HeaderText to) {
         from.forEach((name, value) -> {
-            boolean described = name.equals(WorkHeaders.KEY) || name.equals(WorkHeaders.PRIORITY);
+            boolean described = name.equals(WorkHeaders.KEY)
+                    || name.equals(WorkHeaders.PRIORITY)
+                    || name.equals(WorkHeaders.REQUEST);
             if (described || isForTheOtherEnd(name, from)) {
                 to.pass(name, value);
             }

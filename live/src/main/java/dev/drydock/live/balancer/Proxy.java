@@ -7,6 +7,7 @@ import dev.drydock.engine.balance.TimelineNotes;
 import dev.drydock.live.discovery.Unserved;
 import dev.drydock.live.http.Draws;
 import dev.drydock.live.http.Exchange;
+import dev.drydock.live.http.HashKeys;
 import dev.drydock.live.http.HeaderText;
 import dev.drydock.live.http.Headers;
 import dev.drydock.live.http.HttpException;
@@ -200,6 +201,9 @@ final class Proxy extends Dispatcher<ProxyRequest, ProxyAttempt> implements Auto
         HeaderText headers = new HeaderText();
         request.attemptWork.pass(attempt.number(), headers);
         ForwardedHeaders.request(request.exchange.headers(), headers);
+        if (attempt.number() > 0) {
+            headers.with(WorkHeaders.ATTEMPT, attempt.number());
+        }
         if (attempt.deadline() != Long.MAX_VALUE) {
             headers.with(WorkHeaders.DEADLINE, attempt.deadline());
         }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.regex.Pattern;
 
 /**
  * Fits the keys of a scenario that describe disks, processors, network and services to the measurements of a live run.
@@ -199,7 +200,7 @@ public final class Calibration {
                 "service times of requests, on a core of speed 1",
                 FEWEST);
         List<Sampled> proxies = live.sampled().stream()
-                .filter(each -> each.kind() == Kind.PROXY && each.subject().startsWith(name + "-"))
+                .filter(each -> each.kind() == Kind.PROXY && each.subject().matches(Pattern.quote(name) + "-b\\d+"))
                 .map(each -> each.stretched(0.5))
                 .toList();
         fit(

@@ -8,6 +8,7 @@ import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.FleetProcessSpec;
 import dev.drydock.live.fleet.ProcessAddress;
 import dev.drydock.live.fleet.ProcessFleet;
+import dev.drydock.live.load.CallLog;
 import dev.drydock.live.outcome.ControllerAction;
 import dev.drydock.live.outcome.ControllerAction.What;
 import dev.drydock.live.outcome.MachineUse;
@@ -180,6 +181,7 @@ public final class Conductor {
         private final ProcessWatch watch;
         private final ProcessOutput output;
         private final Generators generators;
+        private final CallingServers callers;
         private final Control control;
         private final List<String> nodes;
         private final RunLog logbook;
@@ -194,6 +196,7 @@ public final class Conductor {
         private final MachineLoad load = new MachineLoad();
         private OptionalLong stopped = OptionalLong.empty();
         private Map<String, List<String>> results = Map.of();
+        private Map<String, CallLog> calls = Map.of();
 
         Execution(
                 RunPlan plan,
@@ -212,6 +215,7 @@ public final class Conductor {
             this.output = output;
             this.registry = plan.registry().map(each -> new RegistryRun(plan, each, processes));
             this.nodes = plan.group().map(Group::names).orElse(List.of());
+            this.callers = new CallingServers(processes, plan.members());
             this.generators = new Generators(processes, control, runLog, plan.members());
         }
 
@@ -219,6 +223,7 @@ public final class Conductor {
             end.require(this::awaitAll);
             long start = System.nanoTime() + LEAD;
             end.require(() -> begin(plan.members().stream().map(Member::name).toList(), start));
+            end.require(() -> callers.begin(start));
             long loadEnds = start + plan.window().durationNanos();
             if (!end.goThrough(() -> runLoad(start)) && System.nanoTime() < loadEnds) {
                 if (System.nanoTime() <= start + plan.window().warmupNanos()) {
@@ -233,6 +238,7 @@ public final class Conductor {
             events = output.all();
             actions = logbook.actions();
             starts = processes.starts();
+            end.collect(() -> calls = callers.end(output));
             boolean proven = !plan.proof() || nodes.isEmpty() || end.goThrough(this::testDurability);
             if (!proven || stopped.isPresent()) {
                 // Frees processors for the load generators, which still have to deliver their results.
@@ -352,7 +358,7 @@ public final class Conductor {
 
         /** Waits until the load generators have no operation in progress, at the latest until this time. */
         private void awaitLoad(RunWorld world, long latest) throws InterruptedException {
-            while (world.now() < latest && !generators.areIdle()) {
+            while (world.now() < latest && !(generators.areIdle() && callers.areIdle())) {
                 world.runUntil(Math.min(latest, world.now() + SECOND / 5));
             }
         }
@@ -398,7 +404,10 @@ public final class Conductor {
                     logbook.addNote(whyNotReady(node) + ".");
                 }
             }
-            generators.readEverything();
+            generators.readEverything(calls.values().stream()
+                    .flatMap(CallLog::writtenKeys)
+                    .distinct()
+                    .toList());
         }
 
         private RunResults results(long start) throws InterruptedException {
@@ -425,6 +434,7 @@ public final class Conductor {
                     events,
                     actions,
                     results,
+                    calls,
                     counting.counted(),
                     live,
                     use,

@@ -1,6 +1,8 @@
 package dev.drydock.live.conduct;
 
 import dev.drydock.live.fleet.FleetException;
+import dev.drydock.live.load.LoadProcesses;
+import dev.drydock.live.plan.ServerPart;
 import dev.drydock.live.plan.StoreLoadPart;
 import dev.drydock.sim.node.Membership;
 import java.io.BufferedReader;
@@ -23,8 +25,7 @@ final class Generators {
     private final Control control;
     private final RunLog runLog;
     private final List<Member> members;
-    /** Held while members are sent, so that an older list never arrives after a newer one. */
-    private final Object sending = new Object();
+    private final List<String> storeClients;
 
     private volatile Map<String, Object> latest = Map.of();
 
@@ -35,17 +36,20 @@ final class Generators {
         this.processes = processes;
         this.control = control;
         this.runLog = runLog;
+        this.storeClients = members.stream()
+                .filter(member -> member.part() instanceof StoreLoadPart
+                        || (member.part() instanceof ServerPart server
+                                && server.calls().store().isPresent()))
+                .map(Member::name)
+                .toList();
         this.members = members.stream()
                 .filter(member -> member.kind() == Member.Kind.LOAD)
                 .toList();
     }
 
-    /** Returns the names of the clients of the group of nodes. */
+    /** Returns the names of the clients of the group of nodes, with the servers that call it. */
     List<String> storeClients() {
-        return members.stream()
-                .filter(member -> member.part() instanceof StoreLoadPart)
-                .map(Member::name)
-                .toList();
+        return storeClients;
     }
 
     /** Sends the group's current members to its clients, without waiting for them. */
@@ -54,13 +58,9 @@ final class Generators {
                 .mapToObj(index -> index + 1)
                 .toList();
         latest = Map.of("members", numbers, "changing", membership.isChanging());
-        storeClients().forEach(name -> processes.beside(() -> sendMembers(name)));
-    }
-
-    private void sendMembers(String generator) {
-        synchronized (sending) {
-            processes.commands().send(generator, "/control/members", latest);
-        }
+        storeClients()
+                .forEach(name ->
+                        processes.beside(() -> processes.commands().setAnew(name, "/control/members", () -> latest)));
     }
 
     /** Returns true if no generator has an operation in progress or will start one. */
@@ -84,22 +84,28 @@ final class Generators {
 
     /** Waits until the clients of a real store have connected and compiled their code. */
     void warmUp() {
-        for (Member member : members) {
-            if (member.part() instanceof StoreLoadPart) {
-                try {
-                    read(member.name(), "/control/warm-up", true).close();
-                } catch (IOException | Control.ControlException e) {
-                    throw new FleetException(member.name() + " did not warm up: " + e.getMessage(), e);
-                }
+        for (String name : storeClients) {
+            try {
+                read(name, "/control/warm-up", true).close();
+            } catch (IOException | Control.ControlException e) {
+                throw new FleetException(name + " did not warm up: " + e.getMessage(), e);
             }
         }
     }
 
     /** Makes the generators read every key that was ever written. */
-    void readEverything() {
+    void readEverything(List<Integer> writtenByServers) {
         for (Member member : members) {
-            try (BufferedReader answer = read(member.name(), "/control/final-reads", true)) {
-                answer.lines().forEach(line -> {});
+            if (!(member.part() instanceof StoreLoadPart)) {
+                continue;
+            }
+            try {
+                processes
+                        .commands()
+                        .call(member.name(), "/control/also-read", new LoadProcesses.Keys(writtenByServers));
+                try (BufferedReader answer = read(member.name(), "/control/final-reads", true)) {
+                    answer.lines().forEach(line -> {});
+                }
             } catch (IOException | Control.ControlException e) {
                 if (!Thread.currentThread().isInterrupted()) {
                     runLog.addNote("The durability test is incomplete: final reads by " + member.name() + " failed: "

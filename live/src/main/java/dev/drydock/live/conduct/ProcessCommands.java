@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 
 /** Sends commands, faults and settings to the control ports of a run's processes. Thread-safe. */
@@ -18,7 +19,7 @@ final class ProcessCommands {
 
     /** The settings of one process. */
     private static final class Settings {
-        private final Map<String, Object> byPath = new TreeMap<>();
+        private final Map<String, Supplier<?>> byPath = new TreeMap<>();
 
         /** Held while settings are sent, so that the process receives the latest last. */
         private final Lock sending = new ReentrantLock();
@@ -71,18 +72,23 @@ final class ProcessCommands {
 
     /** Sends a setting to a process, and keeps it for {@link #resendSettings}. */
     void set(String name, String path, Object body) {
+        setAnew(name, path, () -> body);
+    }
+
+    /** Like {@link #set}, with a body that is made each time it is sent. */
+    void setAnew(String name, String path, Supplier<?> body) {
         withSettings(name, byPath -> {
             byPath.put(path, body);
-            inject(name, path, body);
+            inject(name, path, body.get());
         });
     }
 
     /** Sends all its settings again to a process that has restarted or resumed. */
     void resendSettings(String name) {
-        withSettings(name, byPath -> byPath.forEach((path, body) -> inject(name, path, body)));
+        withSettings(name, byPath -> byPath.forEach((path, body) -> inject(name, path, body.get())));
     }
 
-    private void withSettings(String name, Consumer<Map<String, Object>> action) {
+    private void withSettings(String name, Consumer<Map<String, Supplier<?>>> action) {
         Settings own = settings.computeIfAbsent(name, any -> new Settings());
         own.sending.lock();
         try {

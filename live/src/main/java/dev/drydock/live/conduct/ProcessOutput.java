@@ -1,9 +1,12 @@
 package dev.drydock.live.conduct;
 
 import dev.drydock.live.plan.Plans;
+import dev.drydock.live.process.Events;
 import dev.drydock.live.process.LiveEvent;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 
@@ -13,10 +16,16 @@ final class ProcessOutput {
     private static final int MOST_OTHER_LINES = 100;
 
     private final List<LiveEvent> events = new ArrayList<>();
+    private final Map<String, List<String>> results = new HashMap<>();
     private final List<String> otherLines = new ArrayList<>();
 
     /** Adds a line of a process. Returns the event in it, if it is one. */
     synchronized Optional<LiveEvent> add(String process, String line) {
+        Optional<String> result = Events.resultIn(line);
+        if (result.isPresent()) {
+            results.computeIfAbsent(process, any -> new ArrayList<>()).add(result.get());
+            return Optional.empty();
+        }
         if (line.startsWith("{")) {
             try {
                 LiveEvent event = Plans.json().readValue(line, LiveEvent.class);
@@ -42,5 +51,10 @@ final class ProcessOutput {
     /** Returns the lines that are not events, such as messages of a failing Java machine. */
     synchronized List<String> otherLines() {
         return List.copyOf(otherLines);
+    }
+
+    /** Returns the {@linkplain Events#result results} of a process so far. */
+    synchronized List<String> results(String process) {
+        return List.copyOf(results.getOrDefault(process, List.of()));
     }
 }

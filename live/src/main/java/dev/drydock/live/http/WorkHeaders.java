@@ -13,6 +13,10 @@ public final class WorkHeaders {
     public static final String KEY = "x-drydock-key";
     /** In a request: its priority; 0 is served first. */
     public static final String PRIORITY = "x-drydock-priority";
+    /** In a request: a whole number from which its calls are drawn, and by which they are found after the run. */
+    public static final String REQUEST = "x-drydock-request";
+    /** In an attempt after the first: its number, from 0. */
+    public static final String ATTEMPT = "x-drydock-attempt";
     /** In an attempt: when its caller stops waiting, by {@link System#nanoTime}. */
     public static final String DEADLINE = "x-drydock-deadline";
     /** In an attempt: 1 if the server is to report when it begins. */

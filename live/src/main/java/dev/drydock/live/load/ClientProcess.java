@@ -31,6 +31,12 @@ final class ClientProcess extends StoreClient {
     /** What is known about the last attempt if it times out. */
     private How silence;
 
+    /** When the last attempt was sent. */
+    private long sentAt;
+
+    /** True if the last attempt has timed out. */
+    private boolean timedOut;
+
     ClientProcess(StoreClients clients, int number, int loop) {
         super(clients.loop, number, clients.part.patience().timeoutNanos(), clients.search, clients.random);
         this.clients = clients;
@@ -45,14 +51,14 @@ final class ClientProcess extends StoreClient {
      */
     StartedOperation begin(Kind kind, int key, long intended, long until) {
         current = new StartedOperation(
-                number(), ++operations, kind, key, new StartedOperation.Times(intended, Math.max(intended, now())));
+                inRun(), ++operations, kind, key, new StartedOperation.Times(intended, Math.max(intended, now())));
         if (kind == Kind.CAS) {
             current.seen = clients.known(key);
         }
         boolean read = kind == Kind.READ;
         KeyValueRequest request = new KeyValueRequest(
                 kind,
-                clients.part.firstSession() + number(),
+                clients.part.firstSession() + inRun(),
                 nextSequence(read),
                 StartedOperation.name(key),
                 current.seen,
@@ -69,6 +75,32 @@ final class ClientProcess extends StoreClient {
         ask(asked.anyNode(), current.kind == Kind.CAS, asked.giveUpAt());
     }
 
+    /** Returns its number among the clients of all processes. */
+    int inRun() {
+        return clients.firstProcess + number();
+    }
+
+    /** Gives up the operation, because its caller's time is over. */
+    void expire() {
+        expire(current.intended, sentAt);
+    }
+
+    /** Gives up the operation, because its server has crashed. */
+    void drop() {
+        current.failed(How.GONE, target(), now());
+        abandon();
+    }
+
+    /** Returns true if an operation that has just been given up lacked time. */
+    boolean ranOutOfTime() {
+        return timedOut || left() <= 0;
+    }
+
+    @Override
+    protected int first() {
+        return clients.firstProcess > 0 ? firstThatAnswers() : super.first();
+    }
+
     private long now() {
         return world().now();
     }
@@ -80,7 +112,9 @@ final class ClientProcess extends StoreClient {
             giveUp();
             return;
         }
-        current.attempt(now());
+        sentAt = now();
+        timedOut = false;
+        current.attempt(sentAt);
         silence = How.TIMED_OUT;
         int sent = current.attempts;
         Attempt attempt = asked;
@@ -102,6 +136,7 @@ final class ClientProcess extends StoreClient {
             case REFUSED -> How.REFUSED;
             case CLOSED -> How.CLOSED;
         };
+        timedOut = setback == Setback.TIMED_OUT;
         current.failed(how, target(), now());
     }
 

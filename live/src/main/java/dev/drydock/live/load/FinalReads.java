@@ -4,6 +4,7 @@ import dev.drydock.live.load.StoreLoad.Read;
 import dev.drydock.live.plan.StoreScript.Kind;
 import java.util.ArrayDeque;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -35,9 +36,9 @@ final class FinalReads {
     }
 
     /** Starts the reads. The result is complete at the deadline, a time since the start of the run, or earlier. */
-    CompletableFuture<Read> start(long until) {
+    CompletableFuture<Read> start(long until, List<Integer> writtenByOthers) {
         deadline = until;
-        SortedSet<Integer> written = new TreeSet<>();
+        SortedSet<Integer> written = new TreeSet<>(writtenByOthers);
         for (StartedOperation operation : clients.operations()) {
             if (operation.kind != Kind.READ) {
                 written.add(operation.key);

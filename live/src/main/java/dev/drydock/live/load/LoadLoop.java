@@ -18,7 +18,7 @@ final class LoadLoop implements World, AutoCloseable {
     private static final HttpLimits ANSWERS = new HttpLimits(1, 1, 8_192, 2 << 20, 1);
     private static final int SIGNIFICANT_DIGITS = 3;
 
-    private final Loop loop = new Loop("load", InternalErrors::report);
+    private final Loop loop;
     private final Histogram lateness = new Histogram(SIGNIFICANT_DIGITS);
     private final World streams;
     final Connections connections;
@@ -30,6 +30,12 @@ final class LoadLoop implements World, AutoCloseable {
      * @param seed for random numbers
      */
     LoadLoop(LoadBounds bounds, long seed) {
+        this(new Loop("load", InternalErrors::report), bounds, seed);
+    }
+
+    /** Shares the thread of a server. */
+    LoadLoop(Loop loop, LoadBounds bounds, long seed) {
+        this.loop = loop;
         streams = new LoopWorld(loop, seed);
         connections = new Connections(loop, bounds.connections(), ANSWERS);
     }

@@ -1,5 +1,6 @@
 package dev.drydock.live.load;
 
+import dev.drydock.live.plan.Plans;
 import dev.drydock.live.plan.StoreLoadPart;
 import dev.drydock.live.plan.TrafficPart;
 import dev.drydock.live.process.ControlPort;
@@ -8,6 +9,7 @@ import io.prometheus.metrics.model.registry.MultiCollector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -36,24 +38,41 @@ public final class LoadProcesses {
         StoreLoad load = new StoreLoad(part);
         ControlPort control = context.control();
         registerCommon(context, load);
-        control.register("/control/warm-up", body -> {
-            load.warmUp();
+        registerClients(control, load.clients);
+        control.register("/control/also-read", body -> {
+            load.alsoRead(Plans.json().treeToValue(body, Keys.class).keys());
             return null;
         });
         control.register("/control/final-reads", body -> load.finalReads());
-        control.register("/control/members", body -> {
-            load.members(numbers(body, "members"), body.path("changing").asBoolean(false));
-            return null;
-        });
         control.register("/control/cut", body -> {
-            load.cut(new java.util.TreeSet<>(numbers(body, "to")));
-            return null;
-        });
-        control.register("/control/impair", body -> {
-            load.impair(amount(body, "loss", 0), amount(body, "slower", 1));
+            load.cut(new TreeSet<>(numbers(body, "to")));
             return null;
         });
         return load;
+    }
+
+    /** The body of {@code /control/also-read}: keys that servers tried to write, for the final reads. */
+    public record Keys(List<Integer> keys) {}
+
+    /** Registers the commands for all clients of a store, also those in servers. */
+    static void registerClients(ControlPort control, StoreClients clients) {
+        control.register("/control/warm-up", body -> {
+            clients.warmUp();
+            return null;
+        });
+        control.register(
+                "/control/members",
+                body -> clients.loop.call(() -> {
+                    clients.members(
+                            numbers(body, "members"), body.path("changing").asBoolean(false));
+                    return null;
+                }));
+        control.register(
+                "/control/impair",
+                body -> clients.loop.call(() -> {
+                    clients.network.impair(amount(body, "loss", 0), amount(body, "slower", 1));
+                    return null;
+                }));
     }
 
     /** Starts the traffic of a service. */

@@ -131,44 +131,46 @@ public record LoadResults(
             }
             switch (line) {
                 case ResultLine.Head first -> head = first;
-                case ResultLine.Ran ran -> (ran.proof() ? finalReads : operations).add(attempted(ran));
+                case ResultLine.Ran ran ->
+                    (ran.proof() ? finalReads : operations).add(attempted(ran, head.valueBytes()));
                 case ResultLine.Arrived arrived -> requests.add(answered(arrived));
                 case ResultLine.Latencies some -> latencies.put(some.of(), LatencyTable.histogram(some.histogram()));
             }
         }
+    }
 
-        private Attempted attempted(ResultLine.Ran ran) {
-            long completed = ran.outcome() == Outcome.INFO ? Long.MAX_VALUE : ran.ended();
-            Operation operation =
-                    new Operation(ran.process(), action(ran), ran.intended(), ran.invoked(), completed, ran.outcome());
-            return new Attempted(
-                    operation, ran.ended(), ran.attempts(), ran.failures() == null ? List.of() : ran.failures());
-        }
+    static Attempted attempted(ResultLine.Ran ran, int valueBytes) {
+        long completed = ran.outcome() == Outcome.INFO ? Long.MAX_VALUE : ran.ended();
+        Operation operation = new Operation(
+                ran.process(), action(ran, valueBytes), ran.intended(), ran.invoked(), completed, ran.outcome());
+        return new Attempted(
+                operation, ran.ended(), ran.attempts(), ran.failures() == null ? List.of() : ran.failures());
+    }
 
-        private Action action(ResultLine.Ran ran) {
-            String key = StartedOperation.name(ran.key());
-            String seen = ran.seen() == null ? ran.text() : WrittenValue.kept(ran.seen(), head.valueBytes());
-            String written = WrittenValue.kept(ran.process(), ran.number(), head.valueBytes());
-            return switch (ran.kind()) {
-                case READ ->
-                    new Action.Read(key, ran.outcome() == Outcome.OK ? Optional.ofNullable(seen) : Optional.empty());
-                case WRITE -> new Action.Write(key, written);
-                case CAS -> new Action.Cas(key, seen, written);
-            };
-        }
+    private static Action action(ResultLine.Ran ran, int valueBytes) {
+        String key = StartedOperation.name(ran.key());
+        String seen = ran.seen() == null ? ran.text() : WrittenValue.kept(ran.seen(), valueBytes);
+        String written = WrittenValue.kept(ran.process(), ran.number(), valueBytes);
+        return switch (ran.kind()) {
+            case READ ->
+                new Action.Read(key, ran.outcome() == Outcome.OK ? Optional.ofNullable(seen) : Optional.empty());
+            case WRITE -> new Action.Write(key, written);
+            case CAS -> new Action.Cas(key, seen, written);
+        };
+    }
 
-        private static Answered answered(ResultLine.Arrived line) {
-            long ended = line.ended() < 0 ? Long.MAX_VALUE : line.ended();
-            return new Answered(
-                    new Request(
-                            line.arrived(),
-                            ended,
-                            line.how(),
-                            line.waited(),
-                            line.attempts(),
-                            Optional.ofNullable(line.symptom())),
-                    Optional.ofNullable(line.server()),
-                    line.balancer());
-        }
+    static Answered answered(ResultLine.Arrived line) {
+        long ended = line.ended() < 0 ? Long.MAX_VALUE : line.ended();
+        return new Answered(
+                new Request(
+                        line.arrived(),
+                        ended,
+                        line.how(),
+                        line.waited(),
+                        line.attempts(),
+                        Optional.ofNullable(line.symptom()),
+                        line.id()),
+                Optional.ofNullable(line.server()),
+                line.balancer());
     }
 }

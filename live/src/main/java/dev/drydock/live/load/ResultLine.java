@@ -114,6 +114,7 @@ sealed interface ResultLine {
      * @param server the server that answered, according to the answer; null if missing
      * @param balancer number of the balancer that received it
      * @param symptom null if it succeeded
+     * @param id under which its calls are reported
      */
     record Arrived(
             long arrived,
@@ -124,7 +125,8 @@ sealed interface ResultLine {
             int attempts,
             String server,
             int balancer,
-            Symptom symptom)
+            Symptom symptom,
+            long id)
             implements ResultLine {}
 
     /**

@@ -26,6 +26,10 @@ final class StoreClients {
     final Randomness random;
     final MemberLatencies memberLatencies;
     final ClientNetwork network;
+
+    /** The number in the run of its process 0; above 0 for the clients of a server. */
+    int firstProcess;
+
     /** By the number of the node; empty unless the store is a real system. */
     private final Map<Integer, SystemCalls> system = new HashMap<>();
 
@@ -57,6 +61,14 @@ final class StoreClients {
         part.system()
                 .ifPresent(plan ->
                         part.nodes().forEach((number, node) -> system.put(number, SystemCalls.to(plan, node, loop))));
+    }
+
+    /** Limits the clients to these nodes from now on. */
+    void members(List<Integer> numbers, boolean changing) {
+        if (numbers.isEmpty() || !part.nodes().keySet().containsAll(numbers)) {
+            throw new IllegalArgumentException("members must not be empty, and each needs an address, not " + numbers);
+        }
+        memberLatencies.members(numbers, changing);
     }
 
     /** Runs {@link SystemWarmup}. */
@@ -91,6 +103,11 @@ final class StoreClients {
     /** Begins an operation of a process, see {@link ClientProcess#begin}. */
     void begin(ClientProcess process, Kind kind, int key, long intended, long giveUpAt) {
         operations.add(process.begin(kind, key, intended, giveUpAt));
+        ask(process);
+    }
+
+    /** Sends the operation that a process has begun. */
+    void ask(ClientProcess process) {
         outstanding++;
         process.ask();
     }

@@ -19,13 +19,16 @@ import java.util.stream.IntStream;
 public final class StoreLoad extends Generator {
     private final StoreLoadPart part;
     private final StoreScript script;
-    private final StoreClients clients;
+    final StoreClients clients;
     private final List<ClientProcess> processes = new ArrayList<>();
     private final IdleClients<ClientProcess> idle;
     /** Delayed arrivals: indices into the script. */
     private final ArrayDeque<Integer> waiting = new ArrayDeque<>();
     /** Position in each sequence of the script. */
     private final long[] positions;
+
+    /** The keys that the clients of servers tried to write. */
+    private volatile List<Integer> writtenByOthers = List.of();
 
     private long failed;
     private FinalReads proof;
@@ -57,22 +60,6 @@ public final class StoreLoad extends Generator {
         }
     }
 
-    /** Prepares the clients of a real system that has a leader; returns when they are ready. */
-    void warmUp() {
-        clients.warmUp();
-    }
-
-    /** Limits the clients to these nodes from now on. */
-    public void members(List<Integer> numbers, boolean changing) {
-        if (numbers.isEmpty() || !part.nodes().keySet().containsAll(numbers)) {
-            throw new IllegalArgumentException("members must not be empty, and each needs an address, not " + numbers);
-        }
-        loop.call(() -> {
-            clients.memberLatencies.members(numbers, changing);
-            return null;
-        });
-    }
-
     /** Drops all messages to and from these nodes from now on. */
     public void cut(Set<Integer> nodes) {
         loop.call(() -> {
@@ -81,14 +68,9 @@ public final class StoreLoad extends Generator {
         });
     }
 
-    /**
-     * Replaces the additional loss on all links between clients and nodes, and the factor for their delays, at least 1.
-     */
-    public void impair(double loss, double slower) {
-        loop.call(() -> {
-            clients.network.impair(loss, slower);
-            return null;
-        });
+    /** Adds keys to the {@link #finalReads}. */
+    void alsoRead(List<Integer> keys) {
+        writtenByOthers = keys;
     }
 
     @Override
@@ -195,7 +177,7 @@ public final class StoreLoad extends Generator {
             endArrivals();
             beforeProof = clients.operations().size();
             proof = new FinalReads(clients, loop, () -> newProcess(0));
-            return proof.start(loop.now() + part.patience().proofNanos());
+            return proof.start(loop.now() + part.patience().proofNanos(), writtenByOthers);
         });
         return over.join();
     }

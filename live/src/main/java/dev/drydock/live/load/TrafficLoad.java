@@ -1,13 +1,12 @@
 package dev.drydock.live.load;
 
 import dev.drydock.live.http.HeaderText;
-import dev.drydock.live.http.Headers;
 import dev.drydock.live.load.ResultLine.Arrived;
-import dev.drydock.live.outcome.Symptom;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.Longs;
 import dev.drydock.live.plan.TrafficPart;
 import dev.drydock.protocol.balance.Ended;
+import dev.drydock.protocol.hash.SplitMix;
 import dev.drydock.record.Outcome;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.ArrayDeque;
@@ -76,34 +75,9 @@ public final class TrafficLoad extends Generator {
         HeaderText headers = WorkWire.headers(
                 works(number), script.keys().around(number), script.priorities().around(number));
         long latest = due.intended() + part.patienceNanos();
-        loop.connections.send(
-                to, new OutgoingRequest("POST", "/work", headers, OutgoingRequest.NOTHING, loop.machineTime(latest)) {
-                    @Override
-                    public void answered(int status, Headers told, byte[] body) {
-                        WorkWire.WorkAnswer answer = WorkWire.read(status, told);
-                        end(
-                                due,
-                                new Arrived(
-                                        due.intended(),
-                                        now,
-                                        Math.max(now, loop.now()),
-                                        answer.how(),
-                                        answer.waited(),
-                                        answer.attempts(),
-                                        answer.server(),
-                                        balancer,
-                                        answer.how() == Ended.OK ? null : WorkWire.symptom(status, told)));
-                    }
-
-                    @Override
-                    public void failed(boolean refused) {
-                        long at = Math.max(now, loop.now());
-                        boolean late = at >= latest;
-                        Ended how = late ? Ended.TIMED_OUT : Ended.FAILED;
-                        Symptom symptom = new Symptom(0, null, late ? null : Symptom.Broken.of(refused));
-                        end(due, new Arrived(due.intended(), now, late ? -1 : at, how, 0, 0, null, balancer, symptom));
-                    }
-                });
+        WorkRequest.Sent sent = new WorkRequest.Sent(
+                SplitMix.mix(part.service().hashCode()) + number, balancer, due.intended(), now, latest);
+        loop.connections.send(to, new WorkRequest(loop, sent, headers, how -> end(due, how)));
     }
 
     private String works(long number) {

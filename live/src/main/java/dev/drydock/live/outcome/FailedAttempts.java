@@ -15,6 +15,8 @@ public record FailedAttempts(How how, int node, long untilNanos, int retries) {
         LOST,
         /** It timed out after the connection was refused or reset. */
         BROKEN,
+        /** The server in which the client ran has crashed. */
+        GONE,
         REDIRECTED,
         REFUSED,
         /** The connection to a real system was refused or reset, and the client went on at once. */

@@ -47,8 +47,7 @@ public final class LiveOutcome {
         this.costs = new GroupCosts(counts, data.nodes());
         this.replay = new Replay(data, costs);
         for (int i = 0; i < data.services().size(); i++) {
-            services.add(new ServiceOutcome(
-                    data.services().get(i), counts, data.actions(), window, DisplayNames.prefix(data, i)));
+            services.add(new ServiceOutcome(data.services().get(i), counts, data, DisplayNames.prefix(data, i)));
         }
         this.trial = outcome();
     }
@@ -110,7 +109,8 @@ public final class LiveOutcome {
         Recording recording = new Recording();
         replay.operations.ifPresent(operations -> operations.record(data.operationsOffered(), 0, recording));
         replay.causes.ifPresent(causes -> causes.record(replay.operations.orElseThrow(), recording));
-        services.forEach(service -> service.record(data, recording));
+        Map<String, RequestCauses> ofRequests = requestCauses();
+        services.forEach(service -> service.record(ofRequests, recording));
         data.lists().ifPresent(lists -> lists.tracks().forEach(recording::add));
         List<Verdict> verdicts = verdicts(endings);
         recording.accounted().ifPresent(verdict -> verdicts.add(verdicts.size() - 1, verdict));
@@ -136,6 +136,18 @@ public final class LiveOutcome {
                 recording.causes(),
                 recording.times());
         return new TrialOutcome(record, history(), latencies(), counted(), recording.withUnanswered());
+    }
+
+    private Map<String, RequestCauses> requestCauses() {
+        Map<String, RequestCauses> causes = new TreeMap<>();
+        for (TrialData.Served served : data.services()) {
+            CallCauses calls = new CallCauses(
+                    served,
+                    causes::get,
+                    operation -> replay.attempts.orElseThrow().times(operation));
+            causes.put(served.service(), new RequestCauses(served, data, calls));
+        }
+        return causes;
     }
 
     /** Returns what protocols and policies counted in the measured time. */
@@ -167,6 +179,9 @@ public final class LiveOutcome {
         replay.operations
                 .filter(operations -> !data.layout().closedLoop())
                 .ifPresent(operations -> operations.measureOverload(replay.course.bands(window.endNanos()), measures));
+        if (!services.isEmpty() && measures.containsKey(Measures.OVERLOADED)) {
+            measures.put(Measures.OVERLOADED_OPERATIONS, measures.remove(Measures.OVERLOADED));
+        }
         services.forEach(service -> service.measure(measures));
         TenantUse.measure(data.tenants(), measures);
         return measures;
@@ -193,6 +208,7 @@ public final class LiveOutcome {
         keepMeasured(times);
         data.lists().ifPresent(lists -> times.putAll(lists.censored()));
         replay.operations.ifPresent(operations -> operations.censored(window.endNanos(), measures, times));
+        services.forEach(service -> service.censored(times));
         return times;
     }
 
@@ -207,10 +223,9 @@ public final class LiveOutcome {
     }
 
     private List<SeriesPoint> series() {
-        if (replay.operations.isPresent()) {
-            return replay.operations.get().series(window.endNanos());
-        }
-        return services.isEmpty() ? List.of() : services.getFirst().series();
+        return services.isEmpty()
+                ? replay.operations.map(each -> each.series(window.endNanos())).orElse(List.of())
+                : services.getFirst().series();
     }
 
     private List<ServerLoad> loads() {

@@ -4,14 +4,18 @@ import dev.drydock.live.outcome.TrialData.Attempted;
 import dev.drydock.record.Action;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
+import dev.drydock.record.cause.Term;
 import dev.drydock.record.course.GroupCondition;
 import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.OperationCauses;
 import dev.drydock.record.course.Setbacks;
 import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Supplier;
@@ -23,6 +27,9 @@ final class OperationReplay {
     private final Supplier<Optional<String>> fault;
     private final Queue<Step> steps = new ArrayDeque<>();
     private final IdentityHashMap<Attempted, Setbacks> underWay = new IdentityHashMap<>();
+
+    /** The times of the operations that did more than wait for an answer. */
+    private final IdentityHashMap<Attempted, Map<OperationCause, Long>> heldUp = new IdentityHashMap<>();
 
     private record Step(Attempted of, FailedAttempts attempts) {}
 
@@ -67,6 +74,8 @@ final class OperationReplay {
     private OperationCause ofTimeout(FailedAttempts attempt) {
         if (attempt.how() == FailedAttempts.How.LOST) {
             return OperationCause.MESSAGE_LOST;
+        } else if (attempt.how() == FailedAttempts.How.GONE) {
+            return OperationCause.CLIENT_GONE;
         }
         long until = attempt.untilNanos();
         OperationCause silence = condition.silence(attempt.node(), until - causes.timeoutNanos(), until);
@@ -104,8 +113,26 @@ final class OperationReplay {
             setbacks.giveUp(now);
         }
         setbacks.count(operation);
+        Map<OperationCause, Long> times = new EnumMap<>(OperationCause.class);
+        setbacks.report(null, now, times::put);
+        times.remove(OperationCause.NO_FREE_CLIENT);
+        if (times.keySet().stream().anyMatch(cause -> cause != OperationCause.ANSWER)) {
+            heldUp.put(attempted, times);
+        }
         if (causes.takes(operation)) {
             setbacks.split();
         }
+    }
+
+    /** Returns where the time of an operation went, after the trial; never empty. */
+    Map<Term, Long> times(Attempted attempted) {
+        Map<Term, Long> times = new LinkedHashMap<>();
+        heldUp.getOrDefault(
+                        attempted,
+                        Map.of(
+                                OperationCause.ANSWER,
+                                attempted.endedNanos() - attempted.operation().intendedNanos()))
+                .forEach((cause, nanos) -> times.merge(causes.term(cause), nanos, Long::sum));
+        return times;
     }
 }

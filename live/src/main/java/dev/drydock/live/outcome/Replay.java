@@ -35,7 +35,7 @@ final class Replay {
     final TimelineRecorder course = new TimelineRecorder();
     private final LiveLayout layout;
     private final GroupCondition condition;
-    private final Optional<OperationReplay> attempts;
+    final Optional<OperationReplay> attempts;
     private final boolean[] up;
     private final Map<String, Integer> bands = new HashMap<>();
     private final Map<String, Integer> cuts = new HashMap<>();

@@ -2,6 +2,7 @@ package dev.drydock.live.outcome;
 
 import dev.drydock.live.outcome.TrialData.Request;
 import dev.drydock.live.outcome.TrialData.Served;
+import dev.drydock.live.process.LiveEvent;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.record.Cause;
 import dev.drydock.record.CauseCount;
@@ -18,37 +19,64 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Why the requests to a live service were lost, from what their clients saw and the faults of the servers at that time. */
 final class RequestCauses {
-    private static final int QUEUE = 0;
-    private static final int REST = 1;
+
+    /** With which a server answers when its calls have failed. */
+    private static final int SERVER_ERROR = 500;
 
     private final Served served;
+    private final CallCauses calls;
 
     /** By server: its states in the order of time. */
     private final List<List<Change>> changes = new ArrayList<>();
 
     private record Change(long nanos, ServerState state) {}
 
-    RequestCauses(Served served, TrialData data) {
+    RequestCauses(Served served, TrialData data, CallCauses calls) {
+        this.calls = calls;
         this.served = served;
 
         for (TrialData.Server server : served.servers()) {
             changes.add(data.actions().stream()
                     .filter(action -> action.what() == ControllerAction.What.CONDITION
                             && action.subject().equals(server.process()))
-                    .map(action -> new Change(action.nanos() - data.beganNanos(), ServerState.valueOf(action.text())))
+                    .map(action -> new Change(inEffect(action, data), ServerState.valueOf(action.text())))
                     .sorted(Comparator.comparingLong(Change::nanos))
                     .toList());
         }
+    }
+
+    /** Returns when a change took effect. A server that was killed is not well before its new process is ready. */
+    private static long inEffect(ControllerAction change, TrialData data) {
+        long asked = change.nanos() - data.beganNanos();
+        Optional<Long> down = data.actions().stream()
+                .filter(action -> action.what() == ControllerAction.What.DOWN
+                        && action.subject().equals(change.subject()))
+                .map(ControllerAction::nanos)
+                .filter(nanos -> nanos <= change.nanos())
+                .max(Long::compare);
+        if (down.isEmpty() || ServerState.valueOf(change.text()) != ServerState.WELL) {
+            return asked;
+        }
+        return data.events().stream()
+                .filter(event -> event.what() == LiveEvent.What.READY || event.what() == LiveEvent.What.STARTED)
+                .filter(event -> event.process().equals(change.subject()) && event.nanos() > down.get())
+                .mapToLong(event -> Math.max(asked, event.nanos() - data.beganNanos()))
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     /** Adds the causes and the times of the requests that are measured. */
     void record(List<Request> measured, String prefix, Recording recording) {
         Population of = new Population(served.service(), "request");
         TimeSplit times = new TimeSplit();
+        Term rest = RequestKind.REST.of(
+                served.service(), served.workload().isPresent() ? RequestKind.IN_CONTAINERS.of() : Term.NOTHING);
+        List<Term> parts = new ArrayList<>();
         Map<Term, Cause> worded = new LinkedHashMap<>();
         for (Request request : measured) {
             long arrived = request.arrivedNanos();
@@ -58,23 +86,38 @@ final class RequestCauses {
                         of,
                         ended ? Fate.FAILED : Fate.UNANSWERED,
                         prefix + (ended ? Measures.ERRORS : Measures.UNFINISHED),
-                        worded.computeIfAbsent(ended ? ofFailure(request) : ofSilence(request), Cause::of),
+                        worded.computeIfAbsent(loss(request), Cause::of),
                         1,
                         measured.size(),
                         arrived));
             } else if (times.takes(arrived, request.endedNanos() - arrived)) {
-                long waited = Math.min(request.waitedNanos(), request.endedNanos() - arrived);
-                times.add(QUEUE, waited);
-                times.add(REST, request.endedNanos() - arrived - waited);
+                times(request, rest).forEach((part, nanos) -> {
+                    if (!parts.contains(part)) {
+                        parts.add(part);
+                    }
+                    times.add(parts.indexOf(part), nanos);
+                });
             }
         }
-        times.record(of, prefix + Measures.SOJOURN, this::part, recording);
+        times.record(of, prefix + Measures.SOJOURN, part -> Cause.of(parts.get(part)), recording);
     }
 
-    private Cause part(int part) {
-        String service = served.service();
-        Term more = served.workload().isPresent() ? RequestKind.IN_CONTAINERS.of() : Term.NOTHING;
-        return Cause.of(part == QUEUE ? RequestKind.QUEUE.of(service) : RequestKind.REST.of(service, more));
+    /** Returns where the time of a request went: into the queue, its calls, and this rest. */
+    Map<Term, Long> times(Request request, Term rest) {
+        long all = request.awaitedUntil() - request.arrivedNanos();
+        long waited = Math.min(request.waitedNanos(), all);
+        Map<Term, Long> times = new LinkedHashMap<>();
+        times.put(RequestKind.QUEUE.of(served.service()), waited);
+        times.putAll(calls.times(request, all - waited));
+        times.put(rest, all - CallCauses.sum(times));
+        return times;
+    }
+
+    /** Returns why a request failed or was never answered. */
+    Term loss(Request request) {
+        return request.endedNanos() == Long.MAX_VALUE
+                ? calls.delay(request).map(RequestKind.STUCK::of).orElseGet(() -> ofSilence(request))
+                : ofFailure(request);
     }
 
     private Term ofSilence(Request request) {
@@ -101,10 +144,19 @@ final class RequestCauses {
         } else if (request.ended() == Ended.REJECTED && request.attempts() == 0) {
             return RequestKind.SHED_BY_CALLER.of();
         } else if (request.ended() == Ended.REJECTED && server >= 0) {
-            return RequestKind.SHED.of();
+            return calls.heldQueue(server, request).map(RequestKind.NO_ROOM::of).orElse(RequestKind.SHED.of());
         } else if (request.ended() == Ended.TIMED_OUT && server >= 0) {
-            return RequestKind.TOO_SLOW.of();
+            return calls.delay(request)
+                    .or(() -> calls.heldQueue(server, request))
+                    .map(RequestKind.TIMEOUT::of)
+                    .orElse(RequestKind.TOO_SLOW.of());
         }
+        return calls.failure(request)
+                .filter(any -> symptom.status() == SERVER_ERROR)
+                .orElseGet(() -> ofStatus(request, symptom));
+    }
+
+    private Term ofStatus(Request request, Symptom symptom) {
         return whileFaulty(
                 request,
                 symptom.status() == 0
@@ -142,7 +194,7 @@ final class RequestCauses {
 
     /** Returns the worst state of a server while a request was under way. */
     private ServerState worst(int server, Request request) {
-        long until = Math.min(request.endedNanos(), request.arrivedNanos() + Served.PATIENCE_NANOS);
+        long until = request.awaitedUntil();
         ServerState worst = ServerState.WELL;
         for (Change change : changes.get(server)) {
             if (change.nanos() <= request.arrivedNanos()

@@ -43,14 +43,17 @@ final class ServiceOutcome {
     /**
      * @param prefix of the names of measures: empty, or the service's name and a dot
      */
-    ServiceOutcome(Served served, CounterTotals counts, List<ControllerAction> actions, Window window, String prefix) {
+    ServiceOutcome(Served served, CounterTotals counts, TrialData data, String prefix) {
         this.served = served;
         this.counts = counts;
-        this.window = window;
+        this.window = data.window();
         this.prefix = prefix;
-        this.hasServerTimes = !wasPaused(served, actions);
+        this.hasServerTimes = !wasPaused(served, data.actions());
         this.stats = new ServiceStats(window);
         this.calls = new CallStats(window);
+        if (data.services().stream().anyMatch(each -> each.calls().toGroup())) {
+            stats.watchOutages();
+        }
         steps().forEach(this::replay);
         calls.wasted(window.warmupNanos(), Math.round(growth(this::isServer, CounterReading.WASTED)));
     }
@@ -147,8 +150,12 @@ final class ServiceOutcome {
         }
     }
 
-    void record(TrialData data, Recording recording) {
-        new RequestCauses(served, data)
+    void censored(Map<String, Double> times) {
+        stats.censored(prefix, times);
+    }
+
+    void record(Map<String, RequestCauses> causes, Recording recording) {
+        causes.get(served.service())
                 .record(served.requests().stream().filter(this::isMeasured).toList(), prefix, recording);
         stats.record(served.service(), prefix, served.offered(), recording);
     }

@@ -169,6 +169,7 @@ public record TrialData(
      * @param balancers names of the balancers' processes
      * @param offered number of requests that were to be sent
      * @param workload whose replicas its servers are, if they are containers
+     * @param calls of its servers
      */
     public record Served(
             String service,
@@ -176,13 +177,14 @@ public record TrialData(
             List<Server> servers,
             List<String> balancers,
             long offered,
-            Optional<String> workload) {
+            Optional<String> workload,
+            Calls calls) {
         /** How long clients wait for an answer. */
         public static final long PATIENCE_NANOS = 30_000_000_000L;
 
         /** Creates the requests of clients that sent all that they were to. */
         public Served(String service, List<Request> requests, List<Server> servers, List<String> balancers) {
-            this(service, requests, servers, balancers, requests.size(), Optional.empty());
+            this(service, requests, servers, balancers, requests.size(), Optional.empty(), Calls.NONE);
         }
 
         public Served {
@@ -201,6 +203,7 @@ public record TrialData(
      * @param waitedNanos how long it waited at servers, according to their answers
      * @param attempts number of attempts sent to servers
      * @param symptom empty if it succeeded
+     * @param id by which its calls refer to it
      */
     public record Request(
             long arrivedNanos,
@@ -208,10 +211,27 @@ public record TrialData(
             Ended ended,
             long waitedNanos,
             int attempts,
-            Optional<Symptom> symptom) {
+            Optional<Symptom> symptom,
+            long id) {
+        /** Creates a request without calls. */
+        public Request(
+                long arrivedNanos,
+                long endedNanos,
+                Ended ended,
+                long waitedNanos,
+                int attempts,
+                Optional<Symptom> symptom) {
+            this(arrivedNanos, endedNanos, ended, waitedNanos, attempts, symptom, 0);
+        }
+
         /** Creates a request without a symptom. */
         public Request(long arrivedNanos, long endedNanos, Ended ended, long waitedNanos, int attempts) {
             this(arrivedNanos, endedNanos, ended, waitedNanos, attempts, Optional.empty());
+        }
+
+        /** Returns when it ended, or its client stopped waiting. */
+        long awaitedUntil() {
+            return Math.min(endedNanos, arrivedNanos + Served.PATIENCE_NANOS);
         }
     }
 
@@ -222,4 +242,16 @@ public record TrialData(
      * @param cores number of requests that it works on at the same time
      */
     public record Server(String process, int cores) {}
+
+    /**
+     * The calls of a service's servers.
+     *
+     * @param made in any order; operations are the same objects as among those of the trial
+     * @param holdsCore true if a core waits for them
+     * @param toGroup true if the service is to call the group
+     */
+    public record Calls(List<MadeCall> made, boolean holdsCore, boolean toGroup) {
+        /** No calls. */
+        public static final Calls NONE = new Calls(List.of(), false, false);
+    }
 }

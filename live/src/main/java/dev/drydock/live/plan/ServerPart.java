@@ -26,6 +26,7 @@ import java.util.Optional;
  * @param limits for its network input
  * @param seed for its random numbers
  * @param registry in which it registers; empty if balancers have a fixed list
+ * @param calls to other services and the group
  */
 public record ServerPart(
         String service,
@@ -43,7 +44,8 @@ public record ServerPart(
         List<Address> balancers,
         HttpLimits limits,
         long seed,
-        Optional<RegistryLink> registry)
+        Optional<RegistryLink> registry,
+        CallsPlan calls)
         implements ProcessPart {
     /** Maximum, because a server has a thread for each core. */
     public static final int MOST_CORES = 256;
@@ -78,7 +80,7 @@ public record ServerPart(
         }
     }
 
-    /** Creates a server without a registry. */
+    /** Creates a server without a registry and without calls. */
     public ServerPart(
             String service,
             int number,
@@ -111,7 +113,8 @@ public record ServerPart(
                 balancers,
                 limits,
                 seed,
-                Optional.empty());
+                Optional.empty(),
+                CallsPlan.NONE);
     }
 
     /** Returns its name in its service; {@code s1} is the first. */

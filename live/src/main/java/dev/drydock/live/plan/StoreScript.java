@@ -22,6 +22,9 @@ public record StoreScript(Longs arrivals, Longs thinks, List<Longs> operations) 
     private static final int KIND_BITS = 2;
     private static final int KIND_MASK = (1 << KIND_BITS) - 1;
 
+    /** No operations. */
+    public static final StoreScript NONE = new StoreScript(Longs.NONE, Longs.NONE, List.of(Longs.NONE));
+
     public StoreScript {
         operations = List.copyOf(operations);
         if (operations.isEmpty()) {

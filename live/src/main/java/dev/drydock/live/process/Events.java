@@ -5,6 +5,7 @@ import dev.drydock.live.process.LiveEvent.What;
 import dev.drydock.record.TraceEvent;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +17,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * event never blocks: when the queue is full, the event is counted and dropped. Thread-safe.
  */
 public final class Events implements AutoCloseable {
+    /** Stands before and after a result, so that a line which a kill has cut short is not taken for one. */
+    private static final String MARK = "\t|";
+
     private static final int CAPACITY = 1 << 16;
     private static final long PATIENCE_MILLIS = 50;
 
@@ -60,6 +64,20 @@ public final class Events implements AutoCloseable {
      */
     public void trace(TraceEvent.What traced, String peer, String detail) {
         offer(new LiveEvent(System.nanoTime(), process, What.TRACE, detail, 0, traced, peer));
+    }
+
+    /** Writes a result that must outlast the process, in JSON on one line, before this method returns. */
+    public void result(String json) {
+        byte[] line = (MARK + json + MARK + "\n").getBytes(StandardCharsets.UTF_8);
+        out.write(line, 0, line.length);
+        out.flush();
+    }
+
+    /** Returns the {@link #result} in a line of output, if it is one. */
+    public static Optional<String> resultIn(String line) {
+        return line.length() > 2 * MARK.length() && line.startsWith(MARK) && line.endsWith(MARK)
+                ? Optional.of(line.substring(MARK.length(), line.length() - MARK.length()))
+                : Optional.empty();
     }
 
     private void offer(LiveEvent event) {

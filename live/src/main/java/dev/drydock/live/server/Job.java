@@ -20,6 +20,12 @@ final class Job {
     /** True for a health check. */
     boolean check;
 
+    /** Null if it makes none. */
+    JobCalls calls;
+
+    /** How long its work took, without its calls. */
+    long worked;
+
     long begun;
     long waited;
     State state = State.WAITING;
@@ -28,6 +34,10 @@ final class Job {
     enum State {
         WAITING,
         IN_SERVICE,
+        /** Waits for its calls, and keeps its core. */
+        CALLING,
+        /** Waits for its calls, and no longer counts as at the server. */
+        AWAY,
         /** Accepted and never answered. */
         HELD,
         GONE

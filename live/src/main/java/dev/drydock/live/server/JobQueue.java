@@ -133,13 +133,31 @@ final class JobQueue {
     }
 
     private void done(Job job) {
+        job.worked = world.now() - job.begun;
+        if (job.calls != null && part.calls().holdsCore()) {
+            job.state = Job.State.CALLING;
+            job.calls.start(ended -> finish(job, ended));
+        } else {
+            finish(job, Ended.OK);
+        }
+    }
+
+    private void finish(Job job, Ended ended) {
         List<Job> refused = release(job);
         exit(job);
         intake.served(job.arrived, world.now());
         if (condition.losesAnswer(random)) {
             job.state = Job.State.HELD;
+        } else if (job.calls != null && !part.calls().holdsCore()) {
+            job.state = Job.State.AWAY;
+            job.calls.start(called -> {
+                if (job.state == Job.State.AWAY) {
+                    job.state = Job.State.GONE;
+                    leave(job, called);
+                }
+            });
         } else {
-            leave(job, Ended.OK);
+            leave(job, ended);
         }
         refused.forEach(each -> leave(each, Ended.REJECTED));
     }
@@ -198,6 +216,12 @@ final class JobQueue {
                     exit(job);
                 }
             }
+            case CALLING -> {
+                job.calls.abandon();
+                refused = release(job);
+                exit(job);
+            }
+            case AWAY -> job.state = Job.State.GONE;
             case GONE -> {}
         }
         refused.forEach(each -> leave(each, Ended.REJECTED));

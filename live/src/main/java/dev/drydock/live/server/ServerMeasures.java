@@ -48,12 +48,12 @@ final class ServerMeasures {
         waited.forget();
     }
 
-    void left(Job job, Ended how, long now) {
+    void left(Job job, Ended how) {
         ended.merge(how, 1L, Long::sum);
         if (how == Ended.OK) {
-            worked.add(now - job.begun);
+            worked.add(job.worked);
             waited.add(job.waited);
-            workNanos += now - job.begun;
+            workNanos += job.worked;
         }
     }
 

@@ -5,12 +5,16 @@ import dev.drydock.engine.server.Condition;
 import dev.drydock.live.discovery.Registrant;
 import dev.drydock.live.http.Draws;
 import dev.drydock.live.http.Exchange;
+import dev.drydock.live.http.HashKeys;
 import dev.drydock.live.http.HeaderText;
+import dev.drydock.live.http.Headers;
 import dev.drydock.live.http.HttpException;
 import dev.drydock.live.http.HttpPort;
 import dev.drydock.live.http.Loop;
 import dev.drydock.live.http.LoopWorld;
 import dev.drydock.live.http.WorkHeaders;
+import dev.drydock.live.load.Callees;
+import dev.drydock.live.load.Demand;
 import dev.drydock.live.plan.Plans;
 import dev.drydock.live.plan.ServerPart;
 import dev.drydock.live.process.Events;
@@ -43,6 +47,10 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
     private final IdleNotices notices;
     private final byte[] signature;
     private final Events events;
+
+    /** Empty if it makes no calls. */
+    private final Optional<Callees> callees;
+
     private Optional<Registrant> registrant = Optional.empty();
     private int open;
     private volatile HttpPort port;
@@ -66,6 +74,8 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
         measures.begin(queue, loop.now());
         this.pacer = new Pacer(loop, part.pace(), queue);
         this.notices = new IdleNotices(loop, part, context.plan().token(), draws.split(), queue);
+        this.callees =
+                part.calls().calls().isEmpty() ? Optional.empty() : Optional.of(new Callees(loop, context, part));
         this.signature = ("{\"server\":\"" + name + "\"}").getBytes(StandardCharsets.UTF_8);
     }
 
@@ -126,6 +136,9 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
                 exchange.headers().number(WorkHeaders.BEGUN, 0, 0, 1) == 1,
                 exchange.arrived());
         job.check = exchange.path().equals("/healthz");
+        if (callees.isPresent() && !job.check) {
+            job.calls = calls(job, callees.get());
+        }
         if (open >= part.limits().requests()) {
             throw new HttpException(
                     503, "this server has reached its limit of " + part.limits().requests() + " requests");
@@ -133,10 +146,35 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
         open++;
         exchange.onDisconnect(() -> {
             open--;
-            measures.withdrawn(job.state == Job.State.IN_SERVICE ? loop.now() - job.begun : 0);
+            measures.withdrawn(
+                    switch (job.state) {
+                        case IN_SERVICE, CALLING, AWAY -> onCore(job);
+                        default -> 0;
+                    });
             queue.withdraw(job);
         });
         queue.arrive(job);
+    }
+
+    private JobCalls calls(Job job, Callees others) throws HttpException {
+        Headers headers = job.exchange.headers();
+        Demand demand = new Demand(
+                headers.number(WorkHeaders.REQUEST, draws.nextLong(), Long.MIN_VALUE, Long.MAX_VALUE),
+                part.calls().drawsAttempts() ? (int) headers.number(WorkHeaders.ATTEMPT, 0, 0, Integer.MAX_VALUE) : 0,
+                HashKeys.of(headers.value(WorkHeaders.KEY), draws),
+                job.priority);
+        return new JobCalls(part.calls(), (call, number, then) -> {
+            if (queue.condition().down()) {
+                then.accept(Ended.FAILED);
+            } else {
+                others.send(demand, call, number, then);
+            }
+        });
+    }
+
+    /** Returns how long a job that has begun has had its core. */
+    private long onCore(Job job) {
+        return job.state == Job.State.IN_SERVICE || part.calls().holdsCore() ? loop.now() - job.begun : job.worked;
     }
 
     private void load(Exchange exchange) throws HttpException {
@@ -166,15 +204,14 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
     @Override
     public void left(Job job, Ended ended) {
         open--;
-        long now = loop.now();
-        measures.left(job, ended, now);
+        measures.left(job, ended);
         HeaderText headers = HeaderText.json();
         if (queue.condition().speaks()) {
             WorkHeaders.writeLoad(queue.load(), headers);
         }
         headers.with(WorkHeaders.WAITED, job.waited);
         switch (ended) {
-            case OK -> job.exchange.answer(200, headers.with(WorkHeaders.WORKED, now - job.begun), signature);
+            case OK -> job.exchange.answer(200, headers.with(WorkHeaders.WORKED, onCore(job)), signature);
             case REJECTED -> job.exchange.answer(503, headers, signature);
             default -> job.exchange.answer(500, headers, signature);
         }
@@ -192,6 +229,7 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
             condition(next);
             if (next.down() && !down) {
                 port.close();
+                callees.ifPresent(Callees::crash);
             }
             return down;
         });

@@ -353,7 +353,8 @@ class StoreLoadTest {
             assertThat(LoadResults.of(load).operations())
                     .noneMatch(each -> each.operation().outcome() == Outcome.INFO);
             assertThatThrownBy(() -> load.begin(0)).isInstanceOf(IllegalArgumentException.class);
-            assertThatThrownBy(() -> load.members(List.of(9), false)).isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> load.clients.members(List.of(9), false))
+                    .isInstanceOf(IllegalArgumentException.class);
         }
     }
 

@@ -38,6 +38,8 @@ class LiveCausesTest {
     private final List<LiveEvent> events = new ArrayList<>();
     private final List<ControllerAction> actions = new ArrayList<>();
 
+    private final List<TrialData.Served> services = new ArrayList<>();
+
     private void action(long at, ControllerAction.What what, String subject, String text) {
         actions.add(new ControllerAction(BEGAN + at * MILLI, what, subject, text));
     }
@@ -80,7 +82,7 @@ class LiveCausesTest {
                         events,
                         actions,
                         Optional.of(List.of(operations)),
-                        List.of(),
+                        services,
                         List.of(),
                         List.of(),
                         operations.length,
@@ -215,5 +217,66 @@ class LiveCausesTest {
         TimeSpent time = trial.times().getFirst();
         assertThat(time.slowestNanos()).isCloseTo(50.0 * MILLI, within(1.0));
         assertThat(time.largest().cause().name()).isEqualTo("api-queue");
+    }
+
+    private static Request request(long id, long from, long until, Ended ended, int status) {
+        return new Request(from * MILLI, until * MILLI, ended, 0, 1, Optional.of(new Symptom(status, "s1", null)), id);
+    }
+
+    private void calling(String name, List<MadeCall> calls, Request... requests) {
+        services.add(new TrialData.Served(
+                name,
+                List.of(requests),
+                List.of(new TrialData.Server(name + "-s1", 1)),
+                List.of(),
+                requests.length,
+                Optional.empty(),
+                new TrialData.Calls(calls, true, true)));
+    }
+
+    @Test
+    void causesFollowCallsThroughAServiceIntoTheGroup() {
+        action(1_000, ControllerAction.What.DOWN, "n1", "");
+        leads(3_000, "n2", 2);
+        Attempted lost = write(1_100, 1_100, 1_600, Outcome.INFO, failed(How.BROKEN, 0, 1_600, 0));
+        Attempted late = write(2_000, 2_000, 3_010, Outcome.OK, failed(How.REDIRECTED, 1, 3_000, 1));
+        Request failing = request(11, 1_090, 1_610, Ended.FAILED, 500);
+        Request slow = request(12, 1_990, 3_020, Ended.OK, 200);
+        calling(
+                "web",
+                List.of(new MadeCall.ToService(1, 0, "api", failing), new MadeCall.ToService(2, 0, "api", slow)),
+                request(1, 1_080, 1_620, Ended.FAILED, 500),
+                request(2, 1_980, 2_500, Ended.TIMED_OUT, 504),
+                request(3, 1_300, 1_301, Ended.REJECTED, 503),
+                request(4, 9_000, 9_001, Ended.REJECTED, 503));
+        calling("api", List.of(new MadeCall.ToGroup(11, 0, lost), new MadeCall.ToGroup(12, 0, late)), failing, slow);
+
+        TrialRecord trial = group(lost, late);
+
+        assertThat(trial.causes())
+                .filteredOn(count -> count.measure().equals(Measures.ERRORS))
+                .extracting(count -> count.cause().name())
+                .containsExactlyInAnyOrder(
+                        "api-group-election", "timeout-api-group-election", "no-room-web-queue", "shed");
+        assertThat(trial.times())
+                .filteredOn(time -> time.measure().equals("api.sojourn"))
+                .flatExtracting(time -> time.parts())
+                .extracting(part -> part.cause().name(), part -> Math.round(part.slowestNanos() / MILLI))
+                .containsExactlyInAnyOrder(
+                        tuple("api-group-election", 1_000L), tuple("api-group-answer", 10L), tuple("api-rest", 20L));
+        assertThat(trial.measures()).containsEntry("api." + Measures.OUTAGE_REQUESTS, 1_930.0 * MILLI);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2500, crashed-server", "3500, connection-refused"})
+    void aKilledServerCountsAsCrashedUntilItIsReady(long at, String cause) {
+        action(1_010, ControllerAction.What.DOWN, "api-s2", "");
+        events.add(new LiveEvent(BEGAN + 3_000 * MILLI, "api-s2", LiveEvent.What.READY, "", 0));
+        Optional<Symptom> refused = Optional.of(new Symptom(503, "s2", Symptom.Broken.REFUSED));
+
+        TrialRecord trial =
+                service(ServerState.CRASHED, new Request(at * MILLI, (at + 1) * MILLI, Ended.REJECTED, 0, 1, refused));
+
+        assertThat(trial.causes()).extracting(count -> count.cause().name()).containsExactly(cause);
     }
 }

@@ -48,6 +48,10 @@ final class GroupMembers {
     }
 
     private void require() {
+        if (spec.group().shards().isPresent()) {
+            throw new InputException(
+                    "live runs do not support shards: remove nodes.group.shards, or simulate them with drydock run");
+        }
         if (spec.group().hasGuests()) {
             throw new InputException("live runs do not support libraries and programs, such as "
                     + spec.group().protocol().provider().name() + ": simulate them with drydock run");

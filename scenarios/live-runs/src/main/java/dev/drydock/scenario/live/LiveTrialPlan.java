@@ -34,6 +34,7 @@ import dev.drydock.trial.PartSpec;
 import dev.drydock.trial.TrialSpec;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,10 +70,11 @@ final class LiveTrialPlan {
                 throw new InputException(why);
             });
         }
-        this.containers = spec.deployment().map(deployment -> new ContainerMembers(spec, seed, options));
+
         RandomStream random = new RandomStream(seed);
         this.group =
                 spec.cluster().map(cluster -> new GroupMembers(cluster, options.limits(), options.trace(), random));
+        this.containers = spec.deployment().map(deployment -> new ContainerMembers(spec, seed, options));
         this.registry = spec.services().stream()
                 .flatMap(all -> all.services().stream())
                 .map(ServiceSpec::balancer)
@@ -83,14 +85,17 @@ final class LiveTrialPlan {
         this.load = spec.cluster()
                 .filter(cluster -> cluster.workload().isPresent())
                 .map(cluster -> new StoreLoadPlan(cluster, seed, options.limits(), store));
+        // The first service with traffic has the measures without a prefix.
         spec.services()
-                .ifPresent(all -> all.services()
+                .ifPresent(all -> all.services().stream()
+                        .sorted(Comparator.comparing(
+                                service -> service.traffic().isEmpty()))
                         .forEach(service -> services.add(
                                 new ServiceMembers(service, all.measure(), seed, options, registry, containers))));
-        if (services.size() > 1
-                && (options.system().isPresent() || !services.stream().allMatch(ServiceMembers::isInContainers))) {
+        if (services.size() > 1 && (registry.isPresent() || proxy().isPresent())) {
             throw new InputException(
-                    "live runs support only one service, unless all run in containers and without --system: remove the others");
+                    "live runs with a real registry or proxy support only one service: remove the others, or "
+                            + (registry.isPresent() ? "balancer.discovery" : "--system"));
         }
         options.system().flatMap(SystemChoice::proxy).ifPresent(proxy -> {
             if (services.isEmpty()) {
@@ -159,7 +164,8 @@ final class LiveTrialPlan {
                 .or(() -> store.map(real -> real.at(addresses, nodes)))
                 .orElseGet(() -> nodes.at(addresses, Security.of(options.security())))));
         load.ifPresent(clients -> members.add(clients.at(addresses, addresses.get(members.size()))));
-        services.forEach(service -> members.addAll(service.at(addresses, members.size())));
+        CallPlans calls = calls(addresses, members.size());
+        services.forEach(service -> members.addAll(service.at(addresses, members.size(), calls)));
         containers.ifPresent(neighbours -> members.addAll(neighbours.at(addresses, members.size())));
         MeasureSpec measure = measure();
         RandomStreams streams = new RandomStreams(seed);
@@ -177,11 +183,23 @@ final class LiveTrialPlan {
                 containers.map(ContainerMembers::tenancy).orElse(Tenancy.NONE));
     }
 
+    /** @param first the index of the first service's first address */
+    private CallPlans calls(List<ProcessAddress> addresses, int first) {
+        Map<String, List<Address>> entrances = new TreeMap<>();
+        int next = first;
+        for (ServiceMembers service : services) {
+            entrances.put(service.name(), service.entrances(addresses, next));
+            next += service.processes();
+        }
+        return new CallPlans(spec, seed, entrances, site -> load.orElseThrow().ofCaller(addresses, site));
+    }
+
     private long grace() {
+        long ofRequests = TrialData.Served.PATIENCE_NANOS;
         return spec.cluster()
                 .flatMap(ClusterSpec::workload)
-                .map(clients -> clients.giveUpNanos() + 2_000_000_000L)
-                .orElse(30_000_000_000L);
+                .map(clients -> Math.max(clients.giveUpNanos() + 2_000_000_000L, services.isEmpty() ? 0 : ofRequests))
+                .orElse(ofRequests);
     }
 
     private MeasureSpec measure() {
@@ -190,9 +208,9 @@ final class LiveTrialPlan {
                 .orElseGet(() -> spec.services().orElseThrow().measure());
     }
 
-    /** Reads by clients after all nodes were killed at once; empty if the run has no such check. */
-    List<Attempted> finalReads(RunResults collected) {
-        return load.map(clients -> clients.results(collected).finalReads()).orElse(List.of());
+    /** Reads the operations and the calls of a run. */
+    ClientReports reports(RunResults collected) {
+        return new ClientReports(spec, load, collected, lastedNanos(collected));
     }
 
     /** Host measurements, together with the load generators' own notes and lateness. */
@@ -249,10 +267,9 @@ final class LiveTrialPlan {
     }
 
     /** Collects everything that goes into the record of the run. */
-    TrialData material(int number, RunResults collected) {
+    TrialData material(int number, RunResults collected, ClientReports reports) {
         MeasureSpec measure = measure();
-        Optional<List<Attempted>> operations =
-                load.map(clients -> clients.results(collected).operations());
+        Optional<List<Attempted>> operations = load.map(clients -> reports.operations);
         var window = new dev.drydock.record.course.Window(
                 measure.warmupNanos(), lastedNanos(collected), measure.intervalNanos());
         return new TrialData(
@@ -269,10 +286,12 @@ final class LiveTrialPlan {
                         .filter(action -> !RegistryMembers.isAgent(action.subject()))
                         .toList(),
                 operations,
-                services.stream().map(service -> service.served(collected)).toList(),
+                services.stream()
+                        .map(service -> service.served(collected, reports))
+                        .toList(),
                 collected.missing(),
                 collected.counted(),
-                load.map(clients -> clients.offered(operations.orElseThrow())).orElse(0L),
+                reports.offered(),
                 services.stream().findFirst().flatMap(service -> service.lists(collected, window)),
                 spec.cluster()
                         .map(cluster -> new TrialData.Layout(

@@ -108,7 +108,8 @@ public final class LiveTrials implements TrialRunner {
     }
 
     /** Notes what is missing in a trial that was stopped. Returns true if anything is. */
-    private synchronized boolean isCut(int number, LiveTrialPlan plan, RunResults collected) {
+    private synchronized boolean isCut(
+            int number, LiveTrialPlan plan, RunResults collected, List<Attempted> finalReads) {
         if (collected.stoppedNanos().isPresent()) {
             cut = String.format(
                     Locale.ROOT,
@@ -116,7 +117,7 @@ public final class LiveTrials implements TrialRunner {
                             + " then counts as of unknown outcome.",
                     number,
                     plan.lastedNanos(collected) / 1e9);
-        } else if (stopped && plan.testsDurability() && !isComplete(plan.finalReads(collected))) {
+        } else if (stopped && plan.testsDurability() && !isComplete(finalReads)) {
             cut = "Trial " + number + " was stopped after its load, before every key was read back.";
         }
         return !cut.isEmpty();
@@ -139,13 +140,14 @@ public final class LiveTrials implements TrialRunner {
             RunPlan placed = plan.plan(conductor.open(plan.processes())).with(plan.programs());
             RunResults collected = conductor.run(placed, monitor.of(seen.variant(spec), number));
             seen.configured(spec, plan.configurations(placed));
-            boolean isCut = isCut(number, plan, collected);
-            TrialData material = plan.material(number, collected);
+            ClientReports reports = plan.reports(collected);
+            boolean isCut = isCut(number, plan, collected, reports.finalReads);
+            TrialData material = plan.material(number, collected, reports);
             if (options.trace()) {
                 seen.trace(material);
             }
             LiveOutcome measured = LiveOutcome.of(material);
-            TrialOutcome outcome = withFinalReads(measured.trial(), plan.finalReads(collected));
+            TrialOutcome outcome = withFinalReads(measured.trial(), reports.finalReads);
             seen.noted(plan.systemNotes(collected));
             seen.ran(plan.realSystem(collected));
             seen.warned(plan.warnings());

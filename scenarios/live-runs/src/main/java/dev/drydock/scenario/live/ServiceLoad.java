@@ -49,17 +49,22 @@ final class ServiceLoad {
 
     /** Work of the second and later attempts, for as many attempts as a request may have and the plan can hold. */
     private List<Longs> furtherWorks(TrafficScript script) {
-        int attempts = spec.workPer() == WorkPer.ATTEMPT
+        int attempts = worksPerRequest(spec);
+        int room = Math.max(2, 1 + Longs.MOST / Math.max(1, script.size()));
+        return IntStream.range(1, Math.min(attempts, room))
+                .mapToObj(attempt -> Longs.of(script.works(attempt)))
+                .toList();
+    }
+
+    /** Returns how many attempts of a request can have their own work. */
+    static int worksPerRequest(ServiceSpec spec) {
+        return spec.workPer() == WorkPer.ATTEMPT
                 ? spec.caller()
                         .filter(CallerOptions.class::isInstance)
                         .map(CallerOptions.class::cast)
                         .map(CallerOptions::mostAttempts)
                         .orElse(1)
                 : 1;
-        int room = Math.max(2, 1 + Longs.MOST / Math.max(1, script.size()));
-        return IntStream.range(1, Math.min(attempts, room))
-                .mapToObj(attempt -> Longs.of(script.works(attempt)))
-                .toList();
     }
 
     /** Returns the number of requests that were to be sent; in a closed loop, those that were. */

@@ -31,7 +31,6 @@ import dev.drydock.sim.random.RandomStreams;
 import dev.drydock.sim.service.balancer.Zones;
 import dev.drydock.sim.service.fault.ServerFaults;
 import dev.drydock.sim.service.spec.BalancerSpec;
-import dev.drydock.sim.service.spec.CallsSpec;
 import dev.drydock.sim.service.spec.ContainerServers;
 import dev.drydock.sim.service.spec.InformationSpec;
 import dev.drydock.sim.service.spec.PolicySpec;
@@ -52,7 +51,10 @@ final class ServiceMembers {
 
     private final ServiceSpec spec;
     private final List<ServerSpec> specs;
-    private final ServiceLoad load;
+
+    /** Empty if only other services call it. */
+    private final Optional<ServiceLoad> load;
+
     private final long seed;
     private final Member.Limits limits;
     private final ServerPart.Manner manner;
@@ -115,14 +117,20 @@ final class ServiceMembers {
                     + " balancer.maxconn from " + spec.name());
         }
         // A real proxy sends every attempt with the headers of the first.
-        this.load = new ServiceLoad(proxy.isPresent() ? spec.withWorkPer(WorkPer.REQUEST) : spec, measure, seed);
+        this.load = spec.traffic()
+                .map(any ->
+                        new ServiceLoad(proxy.isPresent() ? spec.withWorkPer(WorkPer.REQUEST) : spec, measure, seed));
     }
 
     private void require() {
-        if (spec.fanOut().isPresent() || !spec.calls().equals(CallsSpec.NONE)) {
+        if (spec.fanOut().isPresent()) {
+            throw new InputException("live runs do not support requests to several servers: remove " + spec.key()
+                    + ".fanOut, or let another service call " + spec.name() + " with a fanOut");
+        }
+        if (spec.calls().toGroup() && registry.isPresent()) {
             throw new InputException(
-                    "live runs do not support requests to several servers or to other services: remove fanOut and"
-                            + " calls from " + spec.name());
+                    "live runs do not support calls to a group that is also the registry: remove balancer.discovery, or the call from "
+                            + spec.name());
         }
         if (spec.balancer().policies().stream().anyMatch(policy -> policy.provider() instanceof GrpcProvider)) {
             throw new InputException("live runs do not support the policy grpc-java, which runs only in virtual time;"
@@ -136,9 +144,7 @@ final class ServiceMembers {
             throw new InputException("live runs do not support servers.keepAliveTimeout: remove it from " + spec.name()
                     + ", or simulate it with drydock run");
         }
-        if (spec.traffic().isEmpty()) {
-            throw new InputException("live runs need traffic at every service: add it to " + spec.name());
-        }
+
         if (spec.servers().servers().stream()
                 .map(ServerSpec::changes)
                 .anyMatch(changes ->
@@ -171,7 +177,7 @@ final class ServiceMembers {
 
     /** Number of processes: servers, balancers, their agents, and a load generator. */
     int processes() {
-        return (hasAgents() ? 2 : 1) * machines().size() + 1;
+        return (hasAgents() ? 2 : 1) * machines().size() + (load.isPresent() ? 1 : 0);
     }
 
     private boolean hasAgents() {
@@ -199,8 +205,15 @@ final class ServiceMembers {
         return spec.name() + "-load";
     }
 
+    /** Where other services reach its balancers, if its processes are at the addresses of the run from this index on. */
+    List<Address> entrances(List<ProcessAddress> all, int first) {
+        return all.subList(first + specs.size(), first + machines().size()).stream()
+                .map(ProcessAddress::client)
+                .toList();
+    }
+
     /** The processes of the service, at the addresses of the run from this index on. */
-    List<Member> at(List<ProcessAddress> all, int first) {
+    List<Member> at(List<ProcessAddress> all, int first, CallPlans calls) {
         List<String> names = machines();
         List<Member> agents = new ArrayList<>();
         List<ProcessAddress> addresses = new ArrayList<>();
@@ -224,7 +237,7 @@ final class ServiceMembers {
             Optional<Member> agent = hasAgents() ? Optional.of(agents.get(i)) : Optional.empty();
             Optional<RegistryLink> link = registry.map(each -> each.link(kind, agent, all));
             ProcessPart part = kind == Member.Kind.SERVER
-                    ? server(i, at.client(), entrances, link)
+                    ? server(i, at.client(), entrances, link, calls)
                     : proxy.isPresent()
                             ? proxy.get().part(i - servers.size(), at, servers)
                             : balancer(i - servers.size(), at.client(), servers, link);
@@ -232,12 +245,13 @@ final class ServiceMembers {
             Member.Limits own = kind == Member.Kind.SERVER && isInContainers() ? limits.anyProcessors() : limits;
             members.add(new Member(names.get(i), kind, part, at, own, agent.map(Member::name)));
         }
-        members.add(new Member(
-                loadName(), Member.Kind.LOAD, load.part(entrances), all.get(first + members.size()), limits));
+        load.ifPresent(clients -> members.add(new Member(
+                loadName(), Member.Kind.LOAD, clients.part(entrances), all.get(first + members.size()), limits)));
         return members;
     }
 
-    private ServerPart server(int number, Address at, List<Address> balancers, Optional<RegistryLink> link) {
+    private ServerPart server(
+            int number, Address at, List<Address> balancers, Optional<RegistryLink> link, CallPlans calls) {
         ServersSpec servers = spec.servers();
         ServerSpec server = specs.get(number);
         boolean idle = policy().hears().contains(Hears.IDLENESS);
@@ -257,7 +271,8 @@ final class ServiceMembers {
                 idle ? balancers : List.of(),
                 HttpLimits.DEFAULT,
                 RandomStream.mix(seed + number),
-                link);
+                link,
+                calls.of(spec, number, specs.size()));
     }
 
     private BalancerPart balancer(int number, Address at, List<ProcessAddress> servers, Optional<RegistryLink> link) {
@@ -392,18 +407,22 @@ final class ServiceMembers {
         });
     }
 
-    TrialData.Served served(RunResults collected) {
+    TrialData.Served served(RunResults collected, ClientReports reports) {
         List<TrialData.Server> servers = new ArrayList<>();
         for (int i = 0; i < serverNames().size(); i++) {
             servers.add(new TrialData.Server(serverNames().get(i), specs.get(i).cores()));
         }
-        List<TrialData.Request> requests = load.requests(collected.results().get(loadName()));
+        List<TrialData.Request> direct = load.map(
+                        clients -> clients.requests(collected.results().get(loadName())))
+                .orElse(List.of());
+        List<TrialData.Request> called = reports.to(spec.name());
         return new TrialData.Served(
                 spec.name(),
-                requests,
+                Stream.concat(direct.stream(), called.stream()).toList(),
                 servers,
                 balancerNames(),
-                load.offered(requests),
-                spec.servers().containers().map(ContainerServers::workload));
+                load.map(clients -> clients.offered(direct)).orElse(0L) + called.size(),
+                spec.servers().containers().map(ContainerServers::workload),
+                reports.of(spec));
     }
 }

@@ -64,25 +64,33 @@ final class StoreLoadPlan {
 
     /** The load generator at its address; the nodes are at the first of {@code addresses}. */
     Member at(List<ProcessAddress> addresses, ProcessAddress own) {
+        StoreLoadPart part = part(addresses, script(spec.measure().durationNanos()), spec.usualSites());
+        return new Member(NAME, Member.Kind.LOAD, part, own, limits);
+    }
+
+    /** The clients of a server at one of the sites of callers. */
+    StoreLoadPart ofCaller(List<ProcessAddress> addresses, int site) {
+        return part(addresses, StoreScript.NONE, List.of(spec.callers().get(site)));
+    }
+
+    private StoreLoadPart part(List<ProcessAddress> addresses, StoreScript script, List<Place> places) {
         SortedMap<Integer, Address> nodes = new TreeMap<>();
         for (NodeId node : spec.group().nodes()) {
             nodes.put(node.number(), addresses.get(node.number() - 1).client());
         }
-        long until = spec.measure().durationNanos();
-        StoreLoadPart part = new StoreLoadPart(
-                script(until),
-                until,
+        return new StoreLoadPart(
+                script,
+                spec.measure().durationNanos(),
                 workload.valueBytes(),
                 nodes,
                 spec.group().replicas().stream().map(NodeId::number).toList(),
-                sites(),
+                sites(places),
                 contact(),
                 new StoreLoadPart.Patience(workload.timeoutNanos(), workload.giveUpNanos(), PROOF_NANOS),
                 LoadBounds.DEFAULT,
                 0,
                 seed,
                 store.map(StoreMembers::plan));
-        return new Member(NAME, Member.Kind.LOAD, part, own, limits);
     }
 
     private StoreScript script(long until) {
@@ -101,10 +109,10 @@ final class StoreLoadPlan {
         return Longs.of(codes);
     }
 
-    private List<StoreLoadPart.Site> sites() {
+    private List<StoreLoadPart.Site> sites(List<Place> places) {
         ClientSpec clients = workload.clients();
         List<Place> nodes = spec.group().places();
-        List<Place> places = clients.places().isEmpty() ? nodes : clients.places();
+
         Endpoints endpoints = new Endpoints(nodes, places, clients.oneWay());
         // Where the real network stands in for the scenario's, it does so for clients too. Short delays are busy waits.
         boolean direct = store.isPresent()

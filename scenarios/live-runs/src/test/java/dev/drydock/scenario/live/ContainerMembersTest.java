@@ -204,8 +204,7 @@ class ContainerMembersTest {
                 .hasMessageContaining("remove nodes.changes");
         assertThatThrownBy(() -> trial(docker, "count: 1", web, API + ", " + service("cart", "containers: web")))
                 .hasMessageContaining("several services in one workload");
-        assertThatThrownBy(() -> trial(docker, "count: 1", web, API + ", " + service("cart", "count: 1")))
-                .hasMessageContaining("only one service");
+
         assertThatThrownBy(() -> new LiveTrialPlan(
                         LiveTrialPlans.spec(
                                 "measure: { start: cold }",

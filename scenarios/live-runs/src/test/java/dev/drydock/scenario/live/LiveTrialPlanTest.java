@@ -10,6 +10,7 @@ import dev.drydock.live.fleet.ProcessAddress;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.BalancerPart;
 import dev.drydock.live.plan.BalancerPart.BoardPlan;
+import dev.drydock.live.plan.CallsPlan;
 import dev.drydock.live.plan.NodePart;
 import dev.drydock.live.plan.Plans;
 import dev.drydock.live.plan.ProcessPlan;
@@ -146,5 +147,40 @@ class LiveTrialPlanTest {
                         "nodes: { group: { protocol: raft } }",
                         "faults: [{ at: 1s, lyingDisk: n1 }, { at: 1s, restart: n1 }]")))
                 .hasMessageContaining("remove lyingDisk");
+    }
+
+    private static RunPlan system(String group, String call) {
+        return planned(LiveTrialPlans.spec(
+                "nodes: { group: { protocol: raft, count: 3" + group + " } }",
+                "services:",
+                "  db: { work: 3ms, servers: { count: 1 }, balancer: { policy: random }, calls: [ { service: group } ] }",
+                "  api: { traffic: { arrivals: { poisson: 5/s } }, work: 1ms, servers: { count: 1 },",
+                "    balancer: { policy: random }, calls: [ { service: db" + call + " } ] }"));
+    }
+
+    @Test
+    void callsGoToTheBalancersOfAServiceAndToTheNodes() {
+        List<Member> members = system("", "").members();
+
+        assertThat(members)
+                .extracting(Member::name)
+                .containsExactly("n1", "n2", "n3", "load", "api-s1", "api-b1", "api-load", "db-s1", "db-b1");
+        CallsPlan.Call toDb =
+                ((ServerPart) members.get(4).part()).calls().calls().getFirst();
+        assertThat(toDb.draw(5)).isEqualTo(3_000_000);
+        assertThat(((CallsPlan.ToService) toDb.target()).balancers())
+                .containsExactly(members.getLast().at().client());
+        assertThat(((ServerPart) members.get(7).part())
+                        .calls()
+                        .store()
+                        .orElseThrow()
+                        .nodes())
+                .containsEntry(1, members.getFirst().at().client());
+    }
+
+    @Test
+    void shardsAndHugeCallsAreRefused() {
+        assertThatThrownBy(() -> system(", shards: 4", "")).hasMessageContaining("remove nodes.group.shards");
+        assertThatThrownBy(() -> system("", ", fanOut: 600")).hasMessageContaining("at most 512, not 600");
     }
 }

@@ -22,4 +22,11 @@ public final class SplitMix {
         mixed = (mixed ^ (mixed >>> 27)) * SECOND_MULTIPLIER;
         return mixed ^ (mixed >>> 31);
     }
+
+    /** Undoes {@link #mix}. */
+    public static long unmix(long z) {
+        z = (z ^ (z >>> 31) ^ (z >>> 62)) * 0x319642b2d24d8ec3L;
+        z = (z ^ (z >>> 27) ^ (z >>> 54)) * 0x96de1b173f119089L;
+        return z ^ (z >>> 30) ^ (z >>> 60);
+    }
 }

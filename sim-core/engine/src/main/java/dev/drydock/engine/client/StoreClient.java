@@ -112,6 +112,23 @@ public abstract class StoreClient extends Client {
         return search.firstThatAnswers(number, near, world().now());
     }
 
+    /**
+     * Gives up an operation whose caller's time is over.
+     *
+     * @param began when the operation began
+     * @param sentAt when its last attempt was sent
+     */
+    protected final void expire(long began, long sentAt) {
+        long now = world().now();
+        if (isAwaiting() && 2 * (now - sentAt) >= now - began) {
+            timeOut();
+        } else if (isAwaiting()) {
+            // The node has had too little of the time to count as silent.
+            setBack(Setback.TIMED_OUT);
+        }
+        abandon();
+    }
+
     @Override
     protected final long left() {
         return giveUpAt - world().now();

@@ -46,9 +46,7 @@ public final class RandomStream implements Randomness {
 
     /** Returns the number of which this is the {@link #mix}. */
     public static long unmix(long z) {
-        z = (z ^ (z >>> 31) ^ (z >>> 62)) * 0x319642b2d24d8ec3L;
-        z = (z ^ (z >>> 27) ^ (z >>> 54)) * 0x96de1b173f119089L;
-        return z ^ (z >>> 30) ^ (z >>> 60);
+        return SplitMix.unmix(z);
     }
 
     /** Uniform over all 64-bit values. */

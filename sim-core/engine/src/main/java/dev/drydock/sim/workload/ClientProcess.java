@@ -112,14 +112,7 @@ final class ClientProcess extends StoreClient implements GroupEntry.Started {
 
     @Override
     public void expire() {
-        long now = world().now();
-        if (isAwaiting() && 2 * (now - trace.sentAt()) >= now - began) {
-            timeOut();
-        } else if (isAwaiting()) {
-            // The node has had too little of the time to count as silent.
-            setBack(Setback.TIMED_OUT);
-        }
-        abandon();
+        expire(began, trace.sentAt());
         clients.cutShort = true;
     }
 

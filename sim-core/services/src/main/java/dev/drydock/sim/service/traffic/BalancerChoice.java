@@ -1,6 +1,6 @@
 package dev.drydock.sim.service.traffic;
 
-import dev.drydock.protocol.hash.SplitMix;
+import dev.drydock.protocol.hash.KeyHash;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.service.spec.Assignment;
 import dev.drydock.sim.service.spec.ServiceSpec;
@@ -27,8 +27,7 @@ public final class BalancerChoice {
         return switch (assignment) {
             case RANDOM -> random.nextInt(count);
             case ROUND_ROBIN -> (int) (turns++ % count);
-            // Uses other bits than policies that hash the key.
-            case BY_KEY -> (int) Math.unsignedMultiplyHigh(key * SplitMix.GOLDEN_GAMMA, count);
+            case BY_KEY -> KeyHash.balancer(key, count);
         };
     }
 }

@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.traffic;
 
+import dev.drydock.protocol.hash.KeyHash;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.random.Zipf;
 import dev.drydock.sim.workload.KeySpec;
@@ -48,12 +49,11 @@ public final class KeySource {
 
     /** Returns the hash of a key by its rank, from 0. */
     public static long hash(int rank) {
-        return RandomStream.mix(RandomStream.mix(rank + 1L));
+        return KeyHash.of(rank);
     }
 
     /** Returns the rank of a key by its {@linkplain #hash hash}; -1 for the key of a request that has its own. */
     public static int rank(long key) {
-        long rank = RandomStream.unmix(RandomStream.unmix(key)) - 1;
-        return rank >= 0 && rank < Integer.MAX_VALUE ? (int) rank : -1;
+        return KeyHash.rank(key);
     }
 }

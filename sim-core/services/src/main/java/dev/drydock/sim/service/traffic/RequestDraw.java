@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.traffic;
 
+import dev.drydock.protocol.hash.KeyHash;
 import dev.drydock.protocol.hash.SplitMix;
 
 /** The random properties of a request to a service. One object is reused for all requests. */
@@ -20,6 +21,6 @@ public final class RequestDraw {
 
     /** Returns the key of a part: the first has the key of the whole, the others have their own. */
     public static long keyOfPart(long key, int number) {
-        return number == 0 ? key : SplitMix.mix(key + number * SplitMix.GOLDEN_GAMMA);
+        return KeyHash.ofPart(key, number);
     }
 }

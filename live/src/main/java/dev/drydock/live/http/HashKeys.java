@@ -1,10 +1,10 @@
-package dev.drydock.live.balancer;
+package dev.drydock.live.http;
 
 import dev.drydock.protocol.balance.Randomness;
 import java.nio.charset.StandardCharsets;
 
 /** Converts the key of a request to the number that policies hash. */
-final class HashKeys {
+public final class HashKeys {
     private static final long OFFSET = 0xcbf29ce484222325L;
     private static final long PRIME = 0x100000001b3L;
 
@@ -16,7 +16,7 @@ final class HashKeys {
      *
      * @param text null if there is no key
      */
-    static long of(String text, Randomness random) {
+    public static long of(String text, Randomness random) {
         if (text == null) {
             return random.nextLong();
         }

@@ -1,0 +1,61 @@
+package dev.drydock.live.load;
+
+import dev.drydock.live.http.HeaderText;
+import dev.drydock.live.http.Headers;
+import dev.drydock.live.http.WorkHeaders;
+import dev.drydock.live.load.ResultLine.Arrived;
+import dev.drydock.live.outcome.Symptom;
+import dev.drydock.protocol.balance.Ended;
+import java.util.function.Consumer;
+
+/** A request to a balancer, from a load generator or from a server that calls another service. */
+final class WorkRequest extends OutgoingRequest {
+    private final LoadLoop loop;
+    private final Sent sent;
+    private final Consumer<Arrived> then;
+
+    /**
+     * What is known of a request when it is sent. Times are since the start of the run.
+     *
+     * @param id see {@link WorkHeaders#REQUEST}
+     * @param latest when it is given up
+     */
+    record Sent(long id, int balancer, long intended, long at, long latest) {}
+
+    WorkRequest(LoadLoop loop, Sent sent, HeaderText headers, Consumer<Arrived> then) {
+        super("POST", "/work", headers.with(WorkHeaders.REQUEST, sent.id()), NOTHING, loop.machineTime(sent.latest()));
+        this.loop = loop;
+        this.sent = sent;
+        this.then = then;
+    }
+
+    @Override
+    public void answered(int status, Headers told, byte[] content) {
+        WorkWire.WorkAnswer answer = WorkWire.read(status, told);
+        end(Math.max(sent.at(), loop.now()), answer, answer.how() == Ended.OK ? null : WorkWire.symptom(status, told));
+    }
+
+    @Override
+    public void failed(boolean refused) {
+        long at = Math.max(sent.at(), loop.now());
+        boolean late = at >= sent.latest();
+        end(
+                late ? -1 : at,
+                new WorkWire.WorkAnswer(late ? Ended.TIMED_OUT : Ended.FAILED, 0, 0, null),
+                new Symptom(0, null, late ? null : Symptom.Broken.of(refused)));
+    }
+
+    private void end(long at, WorkWire.WorkAnswer answer, Symptom symptom) {
+        then.accept(new Arrived(
+                sent.intended(),
+                sent.at(),
+                at,
+                answer.how(),
+                answer.waited(),
+                answer.attempts(),
+                answer.server(),
+                sent.balancer(),
+                symptom,
+                sent.id()));
+    }
+}
