@@ -12,14 +12,14 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The one shard of a trial whose nodes the player shows.
+ * The one shard of a trial whose nodes the player or a trace shows.
  *
  * @param number from 1
  */
-record ShownShard(ShardView all, int number) {
+public record ShownShard(ShardView all, int number) {
 
     /** Returns a shard of a trial; empty if it has none. */
-    static Optional<ShownShard> of(TrialRun run, int number) {
+    public static Optional<ShownShard> of(TrialRun run, int number) {
         return run.parts().stream()
                 .filter(ClusterRun.class::isInstance)
                 .findFirst()
@@ -28,7 +28,7 @@ record ShownShard(ShardView all, int number) {
     }
 
     /** Returns the number of the shard with the earliest violation; those without a moment come last. */
-    static Optional<Integer> broken(List<Verdict> verdicts) {
+    public static Optional<Integer> broken(List<Verdict> verdicts) {
         return verdicts.stream()
                 .map(Verdict::violation)
                 .filter(violation -> violation != null && violation.shard() > 0)
@@ -51,7 +51,7 @@ record ShownShard(ShardView all, int number) {
     }
 
     /** Says which shard this is, and where its nodes are. */
-    String note() {
+    public String note() {
         List<String> machines = machines();
         return "Shard " + number + " of " + all.shards() + ": "
                 + String.join(

@@ -68,6 +68,13 @@ public final class ReplayCommand implements Callable<Integer> {
             description = "Number of the variant, for a sweep. Default: 1.")
     private int variant;
 
+    @Option(
+            names = "--show-shard",
+            paramLabel = "N",
+            description =
+                    "With nodes.group.shards: the shard whose nodes are traced. Default: the one that failed in the run, or 1.")
+    private Integer shard;
+
     @Option(names = "--seed", paramLabel = "N", description = "Random seed, for scenarios; overrides the scenario's.")
     private Long seed;
 
@@ -108,7 +115,8 @@ public final class ReplayCommand implements Callable<Integer> {
                 Optional.ofNullable(history).map(file -> OutputFile.of(OutputKind.HISTORY, file, spec.commandLine()));
         historyFile.ifPresent(
                 file -> RunInputs.paths(read).forEach(input -> file.checkApartFrom(input, "an input of the scenario")));
-        TrialReplay replay = new TrialReplay(variant, trial, filter, historyFile, spec.commandLine());
+        TrialReplay replay =
+                new TrialReplay(variant, trial, Optional.ofNullable(shard), filter, historyFile, spec.commandLine());
         boolean asItWas = given.run().isPresent() && seed == null && !scenario.changesScenario();
         if (asItWas) {
             GivenRun run = simulated(given.run().get());

@@ -111,6 +111,7 @@ final class SimulatedRun {
             TrialReplay replay = new TrialReplay(
                     options.variant,
                     options.trial,
+                    Optional.empty(),
                     TraceFilter.of(options.logStderr),
                     Optional.empty(),
                     spec.commandLine());

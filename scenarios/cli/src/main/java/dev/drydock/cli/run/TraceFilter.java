@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
 /** Options that select which events of a trace are printed. */
@@ -52,9 +51,13 @@ final class TraceFilter implements Predicate<TraceEvent> {
                 .filter(node -> !seen.contains(node))
                 .findFirst()
                 .map(node -> "--node: unknown node or client '" + node + "'; this trial has "
-                        + seen.stream()
-                                .filter(each -> each.charAt(0) == node.charAt(0))
-                                .collect(Collectors.joining(", ")));
+                        + String.join(", ", like(node)));
+    }
+
+    /** Returns the names that begin with the same letter, or else those of the nodes. */
+    private List<String> like(String name) {
+        char letter = seen.stream().anyMatch(each -> name.startsWith(each.substring(0, 1))) ? name.charAt(0) : 'n';
+        return seen.stream().filter(each -> each.charAt(0) == letter).toList();
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.drydock.cli.output.OutputFile;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.cli.terminal.Interruption;
+import dev.drydock.player.ShownShard;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.Checks;
 import dev.drydock.record.RunRecord;
@@ -22,6 +23,7 @@ import dev.drydock.report.history.OperationDiagram;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.wording.Places;
 import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.Shards;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.run.Records;
 import dev.drydock.scenario.run.ReplayedTrial;
@@ -30,6 +32,9 @@ import dev.drydock.scenario.run.RunSetups;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.run.TrialSeeds;
 import dev.drydock.sim.cluster.ClusterSpec;
+import dev.drydock.sim.measure.TrialRun;
+import dev.drydock.trial.TrialSpec;
+import dev.drydock.trial.Trials;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -43,9 +48,16 @@ import picocli.CommandLine;
  *
  * @param variant of a sweep, starting at 1
  * @param trial starting at 1
+ * @param shard whose nodes are traced, starting at 1; empty for the one that failed in the recorded trial, or else the first
  * @param history file for the operations of all clients; empty if they are not wanted
  */
-record TrialReplay(int variant, int trial, TraceFilter filter, Optional<OutputFile> history, CommandLine command) {
+record TrialReplay(
+        int variant,
+        int trial,
+        Optional<Integer> shard,
+        TraceFilter filter,
+        Optional<OutputFile> history,
+        CommandLine command) {
 
     TrialReplay {
         if (trial < 1) {
@@ -102,6 +114,12 @@ record TrialReplay(int variant, int trial, TraceFilter filter, Optional<OutputFi
         for (String name : List.of(RunFolder.TRACE, RunFolder.COMPRESSED_TRACE)) {
             history.ifPresent(file -> file.checkApartFrom(folder.file(name), "the file of the trace"));
         }
+        if (shard.isPresent() && Shards.of(chosen.scenario()).isEmpty()) {
+            throw new InputException("this scenario has no shards (nodes.group.shards): leave out --show-shard");
+        }
+        int traced = shard.or(() ->
+                        run.flatMap(this::recorded).map(TrialRecord::verdicts).flatMap(ShownShard::broken))
+                .orElse(1);
         TrialOutcome outcome;
         Path trace;
         try (PendingFolder pending = PendingFolder.in(folder, warning -> Console.warn(command, warning));
@@ -109,8 +127,13 @@ record TrialReplay(int variant, int trial, TraceFilter filter, Optional<OutputFi
             TracePrinter printer = new TracePrinter(command.getOut(), filter);
             Consumer<TraceEvent> both = writer.andThen(printer);
             long seed = TrialSeeds.of(chosen.scenario().seed(), trial);
-            outcome = ReplayedTrial.run(
-                    chosen.scenario().trial(protocols), seed, trial, both, unwanted, history.isPresent());
+            TrialSpec spec = chosen.scenario().trial(protocols);
+            TrialRun created = Trials.of(spec, seed, both, null, null, traced);
+            ShownShard.of(created, traced)
+                    .ifPresent(one -> command.getOut()
+                            .print(line(one.note()
+                                    + " Only its nodes are traced; drydock replay --show-shard chooses another.")));
+            outcome = ReplayedTrial.run(spec, seed, trial, created, unwanted, history.isPresent());
             writer.commit();
             pending.commit(RunFile.TRACE::has);
             trace = folder.path().resolve(writer.path().getFileName());

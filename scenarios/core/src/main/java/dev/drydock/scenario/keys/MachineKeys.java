@@ -112,6 +112,11 @@ final class MachineKeys {
                     example = "[a, b, c]")
             Optional<List<String>> zones) {
         Group {
+            if (zones.filter(all -> all.size() == 1 && all.getFirst().matches("[0-9]+"))
+                    .isPresent()) {
+                throw new IllegalArgumentException("zones must be a list of names such as [a, b, c], not the number "
+                        + zones.get().getFirst());
+            }
             if (zones.isPresent() && !machine.zone().isEmpty()) {
                 throw new IllegalArgumentException("machines must have either zone or zones, not both");
             }

@@ -66,7 +66,11 @@ final class UnusedPlaces implements RemarkRule {
         if (GroupNeeds.isRegistry(view)) {
             clients.addAll(places);
         }
-        clients.forEach(place -> ends.add(new End("", place)));
+        clients.forEach(place -> ends.add(new End(
+                "",
+                place,
+                name -> cluster.group().shards().isPresent()
+                        && (name.equals("zone/" + place.zone()) || name.equals("region/" + place.region())))));
         return ends;
     }
 

@@ -30,22 +30,17 @@ public final class ReplayedTrial {
      */
     public static TrialOutcome run(
             TrialSpec spec, long seed, int number, Consumer<TraceEvent> trace, BooleanSupplier unwanted) {
-        return run(spec, seed, number, trace, unwanted, true);
+        return run(spec, seed, number, Trials.of(spec, seed, trace), unwanted, true);
     }
 
     /**
-     * Like the other method.
+     * Like the other method, for a trial that was created from this specification and seed and has not started.
      *
      * @param wholeHistory false to keep only the beginning of a long history
      */
     public static TrialOutcome run(
-            TrialSpec spec,
-            long seed,
-            int number,
-            Consumer<TraceEvent> trace,
-            BooleanSupplier unwanted,
-            boolean wholeHistory) {
-        TrialRun run = TrialChecks.limited(Trials.of(spec, seed, trace), spec, wholeHistory ? Integer.MAX_VALUE : 0);
+            TrialSpec spec, long seed, int number, TrialRun created, BooleanSupplier unwanted, boolean wholeHistory) {
+        TrialRun run = TrialChecks.limited(created, spec, wholeHistory ? Integer.MAX_VALUE : 0);
         CheckedTrial trial = TrialChecks.of(TrialChecks.withStaleReads(run.run(seed, number, unwanted), spec));
         return new TrialOutcome(trial.record(), trial.history(), trial.latencies());
     }

@@ -133,11 +133,13 @@ class ShardKeysTest {
         ClusterSpec without = all.ofShard(new int[] {0, 1, 2});
 
         assertThat(all.clientSites()).extracting(Place::zone).containsExactly("a", "b", "c");
+        assertThat(all.clientPlaces()).hasSize(3);
+        assertThat(cluster().clientPlaces()).isEmpty();
         assertThat(with.group().places()).extracting(Place::zone).containsExactly("c", "b", "a");
         assertThat(with.group().leaders()).containsExactly(new NodeId(2));
         assertThat(with.network().links())
                 .extracting(link -> link.from() + link.to())
-                .containsExactly("n2n3");
+                .containsExactly("n2here/a");
         assertThat(without.group().leaders()).isEmpty();
         assertThat(without.network().links()).isEmpty();
     }
@@ -151,6 +153,7 @@ class ShardKeysTest {
             group.count=7                                 | machines                | need 7 machines, not 6
             machines.count=501                            | machines                | 1 to 500 machines
             machines.cpu=0                                | machines                | above 0
+            machines.zones=3                              | machines                | list of names
             machines.zone=a                               | machines                | either zone or zones
             network.topology=ibm-cloud-2024               | machines                | each machine needs one
             group.place=[x, y, z]                         | nodes.group.place       | where their machines are

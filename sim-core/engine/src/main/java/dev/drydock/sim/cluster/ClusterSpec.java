@@ -9,6 +9,7 @@ import dev.drydock.sim.measure.MeasureSpec;
 import dev.drydock.sim.network.LinkSpec;
 import dev.drydock.sim.network.NetworkSpec;
 import dev.drydock.sim.network.Place;
+import dev.drydock.sim.network.Topology;
 import dev.drydock.sim.node.ClockSpec;
 import dev.drydock.sim.node.CpuSpec;
 import dev.drydock.sim.operator.OperatorSpec;
@@ -172,10 +173,11 @@ public record ClusterSpec(
      * @param machines of its replicas, as a row of {@link ShardsSpec#layout}
      */
     public ClusterSpec ofShard(int[] machines) {
+        ShardsSpec shards = group.shards().orElseThrow();
         List<LinkSpec> links = new ArrayList<>();
         for (LinkSpec link : network.links()) {
-            for (String from : ends(link.from(), machines)) {
-                for (String to : ends(link.to(), machines)) {
+            for (String from : shards.ends(link.from(), machines)) {
+                for (String to : shards.ends(link.to(), machines)) {
                     links.add(new LinkSpec(from, to, link.oneWay(), link.loss(), link.bitsPerSecond()));
                 }
             }
@@ -194,13 +196,6 @@ public record ClusterSpec(
                         network.connections());
         return new ClusterSpec(
                 group.ofShard(machines), own, disk, cpu, clock, workload, List.of(), List.of(), measure, callers);
-    }
-
-    private List<String> ends(String name, int[] machines) {
-        ShardsSpec shards = group.shards().orElseThrow();
-        return shards.meansMachines(name)
-                ? shards.nodesAt(name, machines).stream().map(NodeId::toString).toList()
-                : List.of(name);
     }
 
     /** Returns the smallest number of members that the operator's tasks can leave, whichever of them succeed. */
@@ -307,13 +302,21 @@ public record ClusterSpec(
 
     /** Returns the places that the clients take in turn, as in {@link dev.drydock.record.History#places}. */
     public List<String> clientPlaces() {
-        if (workload.isEmpty()) {
+        if (workload.isEmpty() || zonesOnlyPlaceReplicas()) {
             return List.of();
         }
         List<Place> sites = clientSites();
         return sites.stream().allMatch(sites.getFirst()::equals)
                 ? List.of()
                 : sites.stream().map(Place::toString).toList();
+    }
+
+    /** True if clients are only in several zones because the machines of shards are, and all are equally far apart. */
+    private boolean zonesOnlyPlaceReplicas() {
+        return group.hosts().size() > group.count()
+                && network.topology() instanceof Topology.Anywhere
+                && network.links().isEmpty()
+                && workload.orElseThrow().clients().places().isEmpty();
     }
 
     /** Returns the places of clients that have none of their own. */

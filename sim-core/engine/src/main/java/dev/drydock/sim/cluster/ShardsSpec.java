@@ -125,10 +125,25 @@ public record ShardsSpec(
         return found;
     }
 
-    /** Returns true if the end of a link is meant as machines, and not as a place, which may also have clients. */
+    /** Returns true if the end of a link is named as machines are, and not as a place of the network. */
     boolean meansMachines(String end) {
         return end.matches("all|[mn][0-9]+|(zone|rack|region)/.*")
                 || machines.stream().anyMatch(machine -> machine.name().equals(end));
+    }
+
+    /** Returns the end of a link as the shard on these machines names it. A zone or a region includes the clients there. */
+    List<String> ends(String end, int[] ofShard) {
+        if (end.startsWith("zone/") || end.startsWith("region/")) {
+            return machines.stream()
+                    .filter(machine -> machine.answersTo(end))
+                    .map(Machine::place)
+                    .map(place -> end.startsWith("zone/") ? place.region() + "/" + place.zone() : place.region())
+                    .distinct()
+                    .toList();
+        }
+        return meansMachines(end)
+                ? nodesAt(end, ofShard).stream().map(NodeId::toString).toList()
+                : List.of(end);
     }
 
     /** Returns the nodes of a shard that are on the machines which a word means, given the machines of all its nodes. */
