@@ -143,7 +143,10 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
                         .filter(limit -> limit.name().equals(subject))
                         .map(LimitNotes::sentence)
                         .toList();
-            case SLOW_OPERATIONS -> said(finding, "some operations outlasted the outage: " + measured(finding));
+            case SLOW_OPERATIONS ->
+                said(
+                        finding,
+                        "some " + finding.summary().measure().noun() + "s outlasted the outage: " + measured(finding));
             case MEMBER_BEHIND ->
                 said(finding, behind(ForgetfulDisks.behind(finding.variant()).orElseThrow()));
             case UNTESTED_LIES ->

@@ -109,7 +109,7 @@ final class Questions {
                                                 run.variants().getFirst(), measure.name())
                                         .filter(each -> each.max() > 0)
                                         .isEmpty())))
-                .limit(1)
+                .limit(lost.isPresent() && ShownMeasures.usersHadOutage(run) ? 2 : 1)
                 .toList();
     }
 

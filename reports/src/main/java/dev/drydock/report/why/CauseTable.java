@@ -79,6 +79,8 @@ final class CauseTable {
                         (List<CauseSummary> row) -> row.getFirst().fate().isLoss()
                                 ? Fate.FAILED
                                 : row.getFirst().fate())
+                .thenComparing(
+                        row -> Variants.isBehindService(run, row.getFirst().of()))
                 .thenComparing(row -> !row.getFirst().cause().shortage())
                 .thenComparingDouble(row -> -sum(row, CauseSummary::amount)));
         return rows;

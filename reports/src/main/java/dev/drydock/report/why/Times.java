@@ -2,11 +2,13 @@ package dev.drydock.report.why;
 
 import dev.drydock.record.Cause;
 import dev.drydock.record.Measures;
+import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.Population;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TimeSpent;
 import dev.drydock.record.TimeSpent.Band;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -29,13 +31,14 @@ record Times(Population of, String measure, List<Cause> parts) {
         Map<List<Object>, List<TimeSpent>> all = new LinkedHashMap<>();
         run.variants().stream()
                 .flatMap(variant -> variant.times().stream())
-                .filter(time -> time.place().isEmpty())
+                .filter(time -> !(time.of().owner().isEmpty() && time.measure().startsWith(PlaceMeasures.FROM)))
                 .forEach(time -> all.computeIfAbsent(List.of(time.of(), time.measure()), key -> new ArrayList<>())
                         .add(time));
         return all.values().stream()
                 .map(Times::of)
                 .sorted(Comparator.comparing(
-                        times -> Measures.serviceOf(times.measure + ".mean").isPresent()))
+                        times -> Measures.serviceOf(times.measure + ".mean").isPresent()
+                                || Variants.isBehindService(run, times.of)))
                 .toList();
     }
 

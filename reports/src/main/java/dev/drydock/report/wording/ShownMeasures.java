@@ -23,6 +23,9 @@ import java.util.stream.Stream;
 public final class ShownMeasures {
     private static final int MAX_MATRICES = 4;
 
+    /** A time of this many median latencies is no ordinary wait. */
+    private static final int UNUSUAL = 10;
+
     private static final String TAIL = Measures.SOJOURN + ".p99";
 
     private static final List<String> OF_ELECTIONS = List.of(Measures.FIRST_LEADER, Measures.ELECTIONS, Measures.SPLIT);
@@ -184,6 +187,7 @@ public final class ShownMeasures {
                 .filter(measure -> !measure.name().equals(WorkloadMeasures.SERVER_MESSAGES)
                         || Variants.keylessChecks(run).contains(Checks.CONVERGED))
                 .filter(measure -> !calm || !measure.name().equals(Measures.OUTAGE))
+                .filter(measure -> !measure.name().equals(Measures.OUTAGE_REQUESTS) || usersHadOutage(run))
                 .filter(measure -> !measure.name().equals(Measures.LEADERLESS_LONGEST)
                         || lostALeader(run)
                         || (run.variants().size() == 1 && !everPositive(run, measure)));
@@ -196,6 +200,21 @@ public final class ShownMeasures {
                 .flatMap(each -> each)
                 .distinct()
                 .toList();
+    }
+
+    /** Returns true if users of a service had an outage that is no ordinary wait, and that their tail latency does not dwarf. */
+    public static boolean usersHadOutage(RunRecord run) {
+        return run.variants().stream()
+                        .anyMatch(variant -> Variants.summary(variant, Measures.OUTAGE_REQUESTS)
+                                .filter(outage -> exceeds(outage, 0.5, variant, TAIL)
+                                        && exceeds(outage, UNUSUAL, variant, Measures.SOJOURN + ".p50"))
+                                .isPresent())
+                && !Harmless.isCalm(run);
+    }
+
+    private static boolean exceeds(MeasureSummary time, double factor, VariantRecord variant, String latency) {
+        return Variants.summary(variant, latency).stream()
+                .allMatch(other -> time.mean().value() > factor * other.mean().value());
     }
 
     /** Returns false if the only time without a leader is that before the first. */

@@ -1,8 +1,11 @@
 package dev.drydock.scenario;
 
+import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureCatalogue;
+import dev.drydock.record.course.CalledGroupMeasures;
 import dev.drydock.record.course.MessageMeasures;
 import dev.drydock.sim.service.Services;
+import dev.drydock.sim.service.spec.CallSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,14 +35,21 @@ public final class EntryMeasures {
                 .findFirst();
     }
 
-    /** Returns a catalogue in which the measures of these queues speak of messages. */
+    /** Returns a catalogue in which the measures of these queues speak of messages, and those of a called group name it. */
     public static MeasureCatalogue withQueues(List<ServiceSpec> services, MeasureCatalogue measures) {
         String entry = entry(services).orElse("");
         List<String> owners = services.stream()
                 .filter(each -> each.queue().isPresent())
                 .map(each -> each.name().equals(entry) ? "" : each.name())
                 .toList();
-        return measures.reworded(measure -> owners.contains(measure.owner()) ? MessageMeasures.of(measure) : measure);
+        boolean called = services.stream().noneMatch(each -> each.name().equals(CallSpec.GROUP))
+                && services.stream()
+                        .flatMap(each -> each.calls().calls().stream())
+                        .anyMatch(call -> call.service().equals(CallSpec.GROUP));
+        return measures.reworded(declared -> {
+            Measure measure = called ? CalledGroupMeasures.of(declared) : declared;
+            return owners.contains(measure.owner()) ? MessageMeasures.of(measure) : measure;
+        });
     }
 
     /** Returns the name under which a measure is recorded. A workload with the same name keeps its own measures. */

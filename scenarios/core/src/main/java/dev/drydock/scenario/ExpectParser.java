@@ -145,6 +145,10 @@ public final class ExpectParser {
             throw new IllegalArgumentException("unknown measure '" + text + "'; after from.PLACE must come one of "
                     + String.join(", ", PlaceMeasures.plainNames()));
         }
+        if (name.endsWith("." + Measures.OUTAGE)) {
+            throw new IllegalArgumentException("unknown measure '" + text
+                    + "'; write outage for the group, or outage.requests for a service that waits for it");
+        }
         List<String> names = measures.all().stream().map(Measure::name).toList();
         throw new IllegalArgumentException("unknown measure '" + text + "'"
                 + Nearest.to(text, names)

@@ -18,7 +18,7 @@ public final class PlaceMeasures {
     /** The statistics of each kind. */
     public static final List<String> FIGURES = List.of("mean", "p50", "p90", "p99", "p999");
 
-    static final String FROM = "from.";
+    public static final String FROM = "from.";
     private static final List<String> LOSSES = List.of(Measures.LOST_OPERATIONS, "lost.reads", "lost.writes");
     private static final List<String> PLAIN = Stream.concat(
                     KINDS.stream().flatMap(kind -> FIGURES.stream().map(figure -> kind + "." + figure)),

@@ -10,6 +10,7 @@ import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.cause.CauseTrait;
 import dev.drydock.record.course.QueueMeasures;
 import dev.drydock.verdict.Finding.Kind;
 import java.util.List;
@@ -101,14 +102,27 @@ record CauseRules(Question question) {
         boolean raised = (Overload.raises(measure) || Overload.isMeasure(measure))
                 && delay.map(found -> Bottleneck.overloads(found.variant())).orElse(true);
         return limits(variant -> raised
-                && (Overload.isOfGroup(variant) || !measure.traits().ownable())
+                && (Overload.isOfGroup(variant) || !measure.traits().ownable() || spendsMostInGroup(delay))
                 && Bottleneck.overloads(variant));
+    }
+
+    private static boolean spendsMostInGroup(Optional<Delay> delay) {
+        return delay.filter(found -> Variants.waitsForGroup(found.variant())
+                        && found.part().cause().is(CauseTrait.CALLEE_FAULT))
+                .isPresent();
+    }
+
+    /** In a retry storm, what is saturated would have room for the load. */
+    private static boolean hasStorm(VariantRecord variant) {
+        return Blame.ofLosses(List.of(variant))
+                .filter(blame -> blame.cause().cause().is(CauseTrait.STORM))
+                .isPresent();
     }
 
     /** Finds the limits of the curves that have such a variant. */
     private Stream<Finding> limits(Predicate<VariantRecord> which) {
         List<VariantRecord> found = Bottleneck.curves(question.explained()).stream()
-                .filter(curve -> curve.stream().anyMatch(which))
+                .filter(curve -> curve.stream().anyMatch(which.and(variant -> !hasStorm(variant))))
                 .flatMap(List::stream)
                 .toList();
         return found.isEmpty() ? Stream.empty() : Stream.of(Finding.of(Kind.GROUP_LIMIT, "", found));
@@ -148,7 +162,9 @@ record CauseRules(Question question) {
                         .anyMatch(variant -> LeftOut.of(measure, variant)
                                 .filter(out -> out.share() > LateShare.allowed(measure) / 2)
                                 .isPresent());
-        if (breakBound || measure.plainName().equals(QueueMeasures.DEAD_LETTERS)) {
+        // If requests fail during an outage, the slowest successes may come from another time.
+        if (breakBound
+                || List.of(QueueMeasures.DEAD_LETTERS, Measures.OUTAGE_REQUESTS).contains(measure.plainName())) {
             return 0;
         }
         return !question.chosen() || Delay.isOutage(measure) || Losses.lower(measure) ? LeftOut.MANY : MOST;
@@ -163,11 +179,22 @@ record CauseRules(Question question) {
     }
 
     private Stream<Finding> losses(double above) {
-        return Blame.ofLosses(question.explained()).filter(blame -> blame.whole() > above).map(this::finding).stream();
+        return Blame.ofLosses(question.explained())
+                .filter(blame -> blame.whole() > above)
+                .filter(this::concernsQuestion)
+                .map(this::finding)
+                .stream();
     }
 
     private Stream<Finding> repetitions() {
-        return Blame.ofRepetitions(question.explained()).map(this::finding).stream();
+        return Blame.ofRepetitions(question.explained()).filter(this::concernsQuestion).map(this::finding).stream();
+    }
+
+    /** What the operations of a called group cost its users is among the causes of their own requests. */
+    private boolean concernsQuestion(Blame blame) {
+        return !Variants.isBehindService(question.run(), blame.cause().of())
+                || question.measures().stream()
+                        .noneMatch(measure -> measure.traits().ownable());
     }
 
     /** The variant in which a tier comes closest to keeping up weighs most. */

@@ -8,6 +8,7 @@ import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.SearchRecord;
+import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.cause.CauseTrait;
@@ -112,6 +113,8 @@ record CaveatRules(Question question, VariantRecord variant) {
                 .map(MeasureSummary::measure)
                 .filter(lost -> List.of(Measures.LOST, Measures.LOST_OPERATIONS).contains(lost.plainName())
                         && !Variants.isCountedElsewhere(question.run(), lost))
+                // Calls that were given up are either among the users' losses, or were made good by retries.
+                .filter(lost -> !lost.name().equals(Measures.LOST_OPERATIONS) || !Variants.waitsForGroup(variant))
                 .flatMap(lost ->
                         LeftOut.named(lost.plainName(), name -> Variants.summary(variant, lost.sibling(name))).stream())
                 .filter(lost ->
@@ -225,10 +228,13 @@ record CaveatRules(Question question, VariantRecord variant) {
     }
 
     private Stream<Finding> slowOperations() {
-        return Variants.summary(variant, Measures.OUTAGE).filter(any -> isOfOutages()).stream()
+        boolean ofUsers = stated().anyMatch(each -> each.measure().name().equals(Measures.OUTAGE_REQUESTS));
+        List<String> tails = ofUsers ? List.of(Measures.SOJOURN + ".p99") : List.of("write.p99", "read.p99");
+        return Variants.summary(variant, ofUsers ? Measures.OUTAGE_REQUESTS : Measures.OUTAGE)
+                .filter(any -> isOfOutages())
+                .stream()
                 .flatMap(outage -> unstated()
-                        .filter(each -> List.of("write.p99", "read.p99")
-                                        .contains(each.measure().name())
+                        .filter(each -> tails.contains(each.measure().name())
                                 && each.mean().value() > LONGER * outage.mean().value() + NOTICEABLE_NANOS))
                 .map(each -> found(Kind.SLOW_OPERATIONS, each));
     }
@@ -236,7 +242,11 @@ record CaveatRules(Question question, VariantRecord variant) {
     private Stream<Finding> sideEffects() {
         return Stream.concat(
                 unstated()
-                        .filter(each -> each.measure().name().equals(Measures.LEADER_ELSEWHERE) && !isMovedOnRequest())
+                        .filter(each -> each.measure().name().equals(Measures.LEADER_ELSEWHERE)
+                                && !isMovedOnRequest()
+                                && (!Variants.waitsForGroup(variant)
+                                        || stated().anyMatch(
+                                                        asked -> asked.measure().is(Traits.Kind.LATENCY))))
                         .map(each -> found(Kind.LEADER_ELSEWHERE, each)),
                 unstated()
                         .filter(each -> SIDE_EFFECTS.contains(each.measure().plainName())

@@ -73,7 +73,7 @@ public record Delay(
     }
 
     static boolean isOutage(Measure measure) {
-        return OF_OUTAGES.contains(measure.name());
+        return OF_OUTAGES.contains(measure.name()) || measure.plainName().equals(Measures.OUTAGE_REQUESTS);
     }
 
     /** Returns the requests that decide the measure. */

@@ -50,7 +50,8 @@ public final class Harmless {
         return Optional.of(Finding.of(Finding.Kind.HARMLESS_FAULTS, unnoticed ? "" : Measures.OUTAGE, run.variants()))
                 .filter(found -> unnoticed
                         || (question.measures().stream()
-                                        .anyMatch(each -> each.name().equals(Measures.OUTAGE))
+                                        .anyMatch(each -> List.of(Measures.OUTAGE, Measures.OUTAGE_REQUESTS)
+                                                .contains(each.name()))
                                 && isCalm(run)));
     }
 
@@ -77,7 +78,8 @@ public final class Harmless {
                 && Variants.summary(variant, Measures.OPERATIONS_OK).isPresent()
                 && LeftOut.lost(variant).isEmpty()
                 && (!hasFaults(variant)
-                        || Variants.summary(variant, Measures.OUTAGE)
+                        || Variants.summary(variant, Measures.OUTAGE_REQUESTS)
+                                .or(() -> Variants.summary(variant, Measures.OUTAGE))
                                 .filter(outage -> isOrdinary(outage.max()))
                                 .isPresent());
     }

@@ -50,6 +50,7 @@ public record LeftOut(MeasureSummary summary) {
     /** Returns all that the clients of a variant lost: requests to its service, or else operations; empty if nothing. */
     public static Optional<LeftOut> lost(VariantRecord variant) {
         return Stream.of(Measures.LOST, Measures.LOST_OPERATIONS)
+                .limit(Variants.waitsForGroup(variant) ? 1 : 2)
                 .flatMap(name -> named(name, plain -> Variants.summary(variant, plain)).stream())
                 .findFirst();
     }

@@ -6,6 +6,7 @@ import dev.drydock.record.FaultBand;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
+import dev.drydock.record.Population;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
@@ -119,6 +120,16 @@ public final class Variants {
     public static boolean isOfServices(RunRecord run) {
         return run.variants().stream()
                 .anyMatch(variant -> summary(variant, Measures.ARRIVALS).isPresent());
+    }
+
+    /** Returns true if the service that gets the traffic waits for the group, so that its users are the clients that count. */
+    public static boolean waitsForGroup(VariantRecord variant) {
+        return summary(variant, Measures.OUTAGE_REQUESTS).isPresent();
+    }
+
+    /** Returns true for the operations of a group that is behind the service of the users, and so comes after it. */
+    public static boolean isBehindService(RunRecord run, Population things) {
+        return things.owner().isEmpty() && run.variants().stream().anyMatch(Variants::waitsForGroup);
     }
 
     /** Returns what the run's clients send: {@code request}, {@code message} or {@code operation}. */

@@ -5,9 +5,11 @@ import dev.drydock.record.BlockStore;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureCatalogue;
 import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.Measures;
 import dev.drydock.record.Traits;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.stats.Summaries;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -128,11 +130,14 @@ final class SampleTally {
         return measure.is(Traits.Kind.PERIOD) ? durationNanos : measure.unit().most();
     }
 
-    /** Summaries of all measures that any trial has, in the order of tables. */
+    /** Summaries of all measures that any trial has, in the order of tables; those of a called group follow its callers'. */
     List<MeasureSummary> summaries() {
+        boolean called = samples.containsKey(Measures.OUTAGE_REQUESTS);
         return catalogue
                 .sorted(samples.values().stream().map(all -> all.measure).toList())
                 .stream()
+                .sorted(Comparator.comparing(measure -> called
+                        && !(measure.traits().ownable() && measure.owner().isEmpty())))
                 .flatMap(measure -> summary(measure.name()).stream())
                 .toList();
     }

@@ -112,6 +112,7 @@ final class ClientProcess extends StoreClient implements GroupEntry.Started {
 
     @Override
     public void expire() {
+        trace.expired(world().now());
         expire(began, trace.sentAt());
         clients.cutShort = true;
     }

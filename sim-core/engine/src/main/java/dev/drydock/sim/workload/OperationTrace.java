@@ -196,6 +196,11 @@ final class OperationTrace {
         return current.sent;
     }
 
+    /** Notes that the calling service gives the operation up. */
+    void expired(long now) {
+        diagnosis.causes.expired(now - began);
+    }
+
     /** Handles the crash or isolation of the client, which ends the operation. */
     void dropped(long now) {
         earlier = null;

@@ -6,7 +6,7 @@ public enum CauseTrait {
     WORK,
     /** Time that is lost to a CPU limit, or to other threads on the machine. */
     LACK_OF_CPU,
-    /** A fault or a pause of a called service. */
+    /** A fault or a pause of a called service, or a wait in a called group. */
     CALLEE_FAULT,
     /** A partition or a queue has no working consumer. */
     PAUSE,
@@ -19,5 +19,7 @@ public enum CauseTrait {
     /** Keeps an autoscaler from adding replicas that are needed. */
     SHORTAGE,
     /** Outlasts the trouble that began it, so that even a small share of the time is a surprise. */
-    AFTERMATH
+    AFTERMATH,
+    /** Retries keep up an overload that the load alone would not cause. */
+    STORM
 }

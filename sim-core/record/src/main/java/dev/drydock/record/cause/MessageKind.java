@@ -89,6 +89,7 @@ public enum MessageKind implements CauseKind {
     UNCONSUMED("the queue has no consumers", "consumers"),
     SPEEDS("; the slowest consumer is {factor} times slower", ""),
     CALLS_FAILED("calls to {callees:service} failed", "calls"),
+    FAILED_IN("calls failed in {callee}", ""),
     CALLEE_DOWN("{callee} was down", ""),
     NO_HANDOVER("consumers were stopped before others took over", "{key}"),
     ALL_STOPPED("all consumers were stopped before a new one had subscribed", "{key}"),

@@ -68,6 +68,18 @@ public enum RequestKind implements CauseKind {
     IN_CALL("{callee}-{cause}", "{cause} ({callee})", "in calls to {callee}, {cause}", ""),
     LOST_IN_GROUP("group-{cause}", "failed calls to the group ({cause:alt})", "calls to the group failed: {cause}", ""),
     KEPT_FROM_GROUP("group-{cause}", "{cause} (group)", "in calls to the group, {cause}", ""),
+    STORM(
+            "storm-{cause}",
+            "requests in a retry storm at {service}",
+            "a retry storm kept {service} overloaded long after {trouble}{retries}",
+            "",
+            CauseTrait.STORM),
+    STORM_IN_GROUP(
+            "storm-{cause}",
+            "requests in a retry storm in the group",
+            "a retry storm kept the group overloaded long after {trouble}{retries}",
+            "",
+            CauseTrait.STORM),
     AT_CALLEE("{callee}-{cause}", "{cause}", "{cause}", ""),
 
     // Limits that turn a part of the time into a loss or a repetition.
@@ -141,7 +153,8 @@ public enum RequestKind implements CauseKind {
             "{service}-group-{cause}",
             "group: {cause:alt}|in the group ({cause:alt})",
             "in the group, {cause:alt}",
-            ""),
+            "",
+            CauseTrait.CALLEE_FAULT),
     GROUP_BACKOFF(
             "{service}-group-backoff",
             "back-off from the group|waiting to retry the group",
@@ -247,6 +260,7 @@ public enum RequestKind implements CauseKind {
     HOLDING(", whose threads were waiting for {callees:service}", "holdsCore", CauseTrait.NEEDS_REPLICAS),
     HELD_BY(", whose threads were waiting for {callee}", ""),
     HELD_IN_GROUP(", whose threads were in the group, {cause:alt}", "holdsCore", CauseTrait.NEEDS_REPLICAS),
+    THE_GROUP("the group: {cause}", "", CauseTrait.CALLEE_FAULT),
     BEHIND(", behind {calls}", ""),
     CALLS_TO("calls to {callee}", ""),
     OVERLOAD("requests to {service}, which is overloaded", "{count key}"),

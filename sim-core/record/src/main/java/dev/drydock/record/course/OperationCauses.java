@@ -38,6 +38,9 @@ public final class OperationCauses {
     private final CauseCounter retries = new CauseCounter(Fate.REPEATED);
     private boolean resends = true;
 
+    /** The longest time after which a calling service gave an operation up; -1 if none did. */
+    private long callerNanos = -1;
+
     /** The place of each site of clients; empty unless places have measures of their own. */
     private List<String> places = List.of();
 
@@ -70,6 +73,11 @@ public final class OperationCauses {
     /** Notes that clients do not resend, so that the timeout of an attempt ends its operation. */
     public void endAtTimeout() {
         resends = false;
+    }
+
+    /** Notes that a calling service has given an operation up after this time. */
+    public void expired(long nanos) {
+        callerNanos = Math.max(callerNanos, nanos);
     }
 
     /** Also splits the time of each place, given as in {@link dev.drydock.record.History#places}. */
@@ -172,7 +180,7 @@ public final class OperationCauses {
     }
 
     private Cause ofLoss(int cause) {
-        boolean givenUp = resends && cause == OperationCause.SHORT_TIMEOUT.number();
+        boolean givenUp = resends && callerNanos < 0 && cause == OperationCause.SHORT_TIMEOUT.number();
         Term term = ofLosses.located(cause, term(cause));
         return Cause.of(givenUp ? term.keyed("workload.giveUp", Term.time(giveUpNanos)) : term);
     }
@@ -183,7 +191,9 @@ public final class OperationCauses {
     }
 
     private Term term(int cause) {
-        return rules.detailed(OperationCause.ALL[cause], timeoutNanos);
+        Term term = rules.detailed(OperationCause.ALL[cause], timeoutNanos);
+        boolean callerIsFirst = callerNanos >= 0 && callerNanos <= timeoutNanos;
+        return callerIsFirst && term.key().equals("workload.timeout") ? term.keyed("calls.caller") : term;
     }
 
     /** Returns what happened, without details and keys. */

@@ -85,7 +85,7 @@ public final class ServiceStats {
         clients = count;
     }
 
-    /** Also measures the longest outage. Call it before the first request. */
+    /** Also measures the longest outage, and the recovery. Call it before the first request. */
     public void watchOutages() {
         outage = new RequestOutage(warmup, end);
     }
@@ -258,6 +258,7 @@ public final class ServiceStats {
             measures.put(prefix + Measures.OVERLOADED, backlogGrows(true) ? 1.0 : 0.0);
             if (outage != null) {
                 measures.put(prefix + Measures.OUTAGE_REQUESTS, (double) outage.nanos());
+                measureRecovery(prefix, measures);
             }
         }
         measures.put(prefix + Measures.IN_SYSTEM, (areaAtEnd - areaAtWarmup) / (end - warmup));
@@ -322,7 +323,7 @@ public final class ServiceStats {
                 && Backlog.isGrowth(means.get(last) - means.get(first), (double) begun * (until - from) / end);
     }
 
-    /** Adds whether the service has recovered, which only services with callers or admission report. */
+    /** Adds whether the service has recovered, which only services with callers, admission or a group report. */
     public void measureRecovery(String prefix, Map<String, Double> measures) {
         tally();
         if (clients > 0 && lostLast > (1 - WELL) * clients * (end - lastPart)) {

@@ -9,7 +9,8 @@ import java.util.function.ObjLongConsumer;
  * to the group's trouble, and the rest to what happened to the attempt.
  */
 public final class Setbacks {
-    private static final int REDIRECTS_WEIGH_LESS = 4;
+    /** The time of redirects is divided by this when the cause of a loss is chosen. */
+    public static final int REDIRECTS_WEIGH_LESS = 4;
 
     private final OperationCauses causes;
     private final int shard;

@@ -96,7 +96,7 @@ final class LaterComponents {
         String name = cause.path("name").asString("");
         String key = cause.path("key").asString("");
         return switch (trait) {
-            case AFTERMATH -> false;
+            case AFTERMATH, STORM -> false;
             case IN_BALANCER -> name.matches(".*-(maxconn|connection)");
             case WORK -> key.equals("work");
             case LACK_OF_CPU -> name.matches(".*(throttled|cores-shared)");

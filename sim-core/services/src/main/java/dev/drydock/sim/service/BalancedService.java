@@ -19,6 +19,7 @@ import dev.drydock.sim.service.call.Calls;
 import dev.drydock.sim.service.call.FanOut;
 import dev.drydock.sim.service.cause.CalleeFault;
 import dev.drydock.sim.service.cause.Facts;
+import dev.drydock.sim.service.cause.GroupRules;
 import dev.drydock.sim.service.cause.Inquiry;
 import dev.drydock.sim.service.cause.OverloadedCallee;
 import dev.drydock.sim.service.cause.Replicas;
@@ -300,6 +301,22 @@ final class BalancedService extends Service implements ServerPool.Users {
         balancers.causes().waitsFor(callee);
     }
 
+    @Override
+    void watchGroup() {
+        stats.watchOutages();
+        balancers.causes().noteWaits();
+    }
+
+    @Override
+    Optional<GroupRules> groupRules() {
+        return balancers.causes().ofGroup();
+    }
+
+    @Override
+    void exposedToGroup(List<GroupRules> calls, boolean alone) {
+        balancers.causes().exposedToGroup(calls, alone);
+    }
+
     void beyondCapacity(boolean beyond) {
         balancers.causes().beyondCapacity(beyond);
     }
@@ -324,6 +341,7 @@ final class BalancedService extends Service implements ServerPool.Users {
 
     @Override
     void censored(String prefix, boolean overloaded, Map<String, Double> times) {
+        stats.censored(prefix, times);
         if (lists != null) {
             lists.censored(prefix, times);
         }

@@ -12,7 +12,9 @@ import dev.drydock.record.course.ServiceStats;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.service.call.CalledGroup;
+import dev.drydock.sim.service.call.Calls;
 import dev.drydock.sim.service.cause.CalleeFault;
+import dev.drydock.sim.service.cause.GroupRules;
 import dev.drydock.sim.service.cause.OverloadedCallee;
 import dev.drydock.sim.service.measure.InProgress;
 import dev.drydock.sim.service.queue.Broker;
@@ -36,6 +38,7 @@ import dev.drydock.sim.service.traffic.RequestTarget;
 import dev.drydock.sim.trace.Tracing;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.LongStream;
@@ -372,6 +375,28 @@ final class QueuedService extends Service implements InProgress {
     @Override
     void exposedTo(List<CalleeFault> faults) {
         parts.ledger().causes().exposedTo(faults);
+    }
+
+    @Override
+    void calls(Calls calls) {
+        if (spec.calls().toGroup()) {
+            calls.followGroup(parts.ledger().causes().watchGroup().ownCalls());
+        }
+    }
+
+    @Override
+    void watchGroup() {
+        parts.ledger().causes().watchGroup();
+    }
+
+    @Override
+    Optional<GroupRules> groupRules() {
+        return parts.ledger().causes().group().flatMap(known -> known.ownCalls().ofGroup());
+    }
+
+    @Override
+    void exposedToGroup(List<GroupRules> calls, boolean alone) {
+        parts.ledger().causes().group().ifPresent(known -> known.exposedTo(calls));
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.drydock.sim.service.call.Calls;
 import dev.drydock.sim.service.call.Calls.Callee;
 import dev.drydock.sim.service.call.GroupCall;
 import dev.drydock.sim.service.cause.CalleeFault;
+import dev.drydock.sim.service.cause.GroupRules;
 import dev.drydock.sim.service.cause.Inquiry;
 import dev.drydock.sim.service.cause.OverloadedCallee;
 import dev.drydock.sim.service.measure.InProgress;
@@ -108,6 +109,19 @@ abstract class Service {
 
     /** Notes after the trial which faults of other services can have held it up. */
     abstract void exposedTo(List<CalleeFault> faults);
+
+    /** Starts to note what is compared with the times of the group, for which it waits. */
+    void watchGroup() {}
+
+    /** Returns what its own calls to the group show, after the trial; empty if it makes none. */
+    abstract Optional<GroupRules> groupRules();
+
+    /**
+     * Notes after the trial which calls to the group can have held it up.
+     *
+     * @param alone false if the servers or the traffic of any service were disturbed too
+     */
+    abstract void exposedToGroup(List<GroupRules> calls, boolean alone);
 
     /** Ends what is still being measured when the trial is over. */
     void close(long now) {}

@@ -63,6 +63,9 @@ public final class Services implements Part, EndState {
     private final List<QueuedService> delaying;
     /** The most by which they make the trial longer. */
     private final long allDelays;
+
+    private final GroupExposure exposure;
+
     /** Null until the trial is measured. */
     private SteadyStates steady;
 
@@ -102,6 +105,7 @@ public final class Services implements Part, EndState {
             faults.add(new ServerFaults(each, prefix(i), end, simulation::stream));
         }
         services.forEach(service -> service.connect(this::named, group));
+        this.exposure = new GroupExposure(spec, services);
         this.delaying = queues().filter(queue -> queue.delay > 0 && queue.delay <= LONGEST_DELAYS)
                 .toList();
         this.allDelays = (long) Math.min(LONGEST_DELAYS, routes.allDelaysNanos());
@@ -223,7 +227,8 @@ public final class Services implements Part, EndState {
             services.forEach(service -> service.bookkeeping()
                     .arrivals()
                     .forEach(arrived -> service.stats.unanswered(arrived, until - arrived)));
-            steady = new SteadyStates(spec, services);
+            exposure.measure();
+            steady = new SteadyStates(spec, services, exposure);
             // A group has been measured before, under the name that now goes to the first service.
             Optional.ofNullable(measures.remove(Measures.OVERLOADED))
                     .ifPresent(ofGroup -> measures.put(Measures.OVERLOADED_OPERATIONS, ofGroup));

@@ -40,10 +40,13 @@ final class SteadyStates {
     private final Set<String> overloaded = new TreeSet<>();
     private final Map<String, Boolean> fits = new TreeMap<>();
 
-    SteadyStates(ServicesSpec spec, List<Service> all) {
+    SteadyStates(ServicesSpec spec, List<Service> all, GroupExposure group) {
         all.forEach(service -> services.put(service.spec.name(), service));
-        this.passing = spec.services().stream()
-                .flatMap(service -> new Disturbances(service, spec.measure().durationNanos()).passing().stream())
+        this.passing = Stream.concat(
+                        group.passing().stream(),
+                        spec.services().stream()
+                                .flatMap(service ->
+                                        new Disturbances(service, spec.measure().durationNanos()).passing().stream()))
                 .toList();
         this.model = new LoadModel(spec, new Seen());
         this.declared = all.size() == 1 ? model : new LoadModel(spec, TrialFindings.NOTHING);
@@ -63,7 +66,8 @@ final class SteadyStates {
             if (waits || overloaded.contains(service.name())) {
                 continue;
             }
-            if (ServiceEnding.needed(of(service), services::get).stream().anyMatch(ServiceEnding::isDown)) {
+            if (group.holdsUpAtEnd(of(service))
+                    || ServiceEnding.needed(of(service), services::get).stream().anyMatch(ServiceEnding::isDown)) {
                 // More capacity would not help it, so it is no bottleneck.
                 overloaded.addAll(affectedBy(service));
             } else {
@@ -187,7 +191,10 @@ final class SteadyStates {
         if (!fits.containsKey(service.name())) {
             fits.put(
                     service.name(),
-                    model.fitting(service).filter(of(service)::spreads).isPresent()
+                    !service.calls().toGroup()
+                            && model.fitting(service)
+                                    .filter(of(service)::spreads)
+                                    .isPresent()
                             && model.awaitedBy(service).stream().allMatch(this::fits));
         }
         return fits.get(service.name());

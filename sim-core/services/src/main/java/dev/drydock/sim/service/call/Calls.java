@@ -100,9 +100,14 @@ public final class Calls implements Downstream, RequestOrigin {
 
     /** Starts to note where the time of calls goes and why they fail, and returns what tells that. */
     public CallInquiry follow(Simulation simulation, ServiceCauses causes) {
-        toGroup.forEach(call -> call.explainTo(causes));
+        followGroup(causes);
         trails = new CallTrails(simulation, spec, callees, causes, this);
         return trails;
+    }
+
+    /** Starts to note only where the time of calls to the group goes. */
+    public void followGroup(ServiceCauses causes) {
+        toGroup.forEach(call -> call.explainTo(causes));
     }
 
     /** Returns the number of requests to a service since the start of the trial. */

@@ -2,6 +2,7 @@ package dev.drydock.sim.service.call;
 
 import dev.drydock.protocol.balance.Caller;
 import dev.drydock.record.course.OperationCause;
+import dev.drydock.record.course.Setbacks;
 import dev.drydock.sim.service.cause.Failure;
 import dev.drydock.sim.service.cause.GroupBlames;
 import dev.drydock.sim.service.cause.RequestBlame;
@@ -79,8 +80,10 @@ final class GroupCallTime implements ObjLongConsumer<OperationCause> {
     @Override
     public void accept(OperationCause cause, long nanos) {
         target.add(blames.time(cause), Math.round(nanos * share));
-        if (nanos > longest) {
-            longest = nanos;
+        // Redirects mostly follow from something else, as for operations.
+        long weight = cause == OperationCause.REDIRECT ? nanos / Setbacks.REDIRECTS_WEIGH_LESS : nanos;
+        if (weight > longest) {
+            longest = weight;
             worst = cause;
         }
     }

@@ -42,7 +42,8 @@ final class CrowdingRules {
         // Wasted attempts can keep a callee busy, but only requests can overload it.
         if (service.behind.filter(OverloadedCallee::beyondCapacity).isEmpty()
                 && facts.wasted() >= 0.5
-                && facts.offered() < 1
+                && facts.offered() * (service.group != null && spec.calls().holdsCore() ? service.group.stretch() : 1)
+                        < 1
                 && (service.untold || (facts.repeats() && !peaks))) {
             boolean retries = service.blames.stream().anyMatch(blame -> blame.repetitions > 0);
             return (retries ? RequestKind.RETRIED : facts.repeats() ? RequestKind.HEDGED : RequestKind.UNTOLD).of();
@@ -89,7 +90,13 @@ final class CrowdingRules {
                 .map(CallSpec::service)
                 .distinct()
                 .toList();
-        return fullCallee(service).map(RequestKind.BEHIND::of).orElse(RequestKind.HOLDING.of(Term.some(callees)));
+        return fullCallee(service)
+                .map(RequestKind.BEHIND::of)
+                .or(() -> service.ofGroup()
+                        .filter(any -> callees.size() == 1)
+                        .flatMap(GroupRules::longestWait)
+                        .map(RequestKind.HELD_IN_GROUP::of))
+                .orElse(RequestKind.HOLDING.of(Term.some(callees)));
     }
 
     /** Finds servers that clients had not looked up, although they connect to all that they know. More servers would not help. */

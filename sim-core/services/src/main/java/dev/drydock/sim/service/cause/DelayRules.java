@@ -36,9 +36,10 @@ final class DelayRules {
                 RequestKind.SLOWEST_LEG.of(service, spec.fanOut().orElseThrow().needed());
             case QUEUE ->
                 queue(spec)
-                        .with(faultyCallee(blame)
+                        .with(group(blame)
+                                .map(RequestKind.HELD_BY::of)
+                                .or(() -> faultyCallee(blame).map(RequestKind.BEHIND::of))
                                 .filter(any -> spec.calls().holdsCore())
-                                .map(RequestKind.BEHIND::of)
                                 .orElseGet(() -> CrowdingRules.of(blame.owner)));
             case NETWORK -> RequestKind.NETWORK.of(service);
             case ZONES -> RequestKind.ZONES.of(service);
@@ -81,7 +82,15 @@ final class DelayRules {
 
     /** Returns the calls to the service down the chain whose fault explains a blame, or else to one that cannot serve more. */
     private static Optional<Term> slowCallee(RequestBlame blame) {
-        return faultyCallee(blame).or(() -> CrowdingRules.fullCallee(blame.owner));
+        return group(blame)
+                .map(RequestKind.CALLS_TO::of)
+                .or(() -> faultyCallee(blame))
+                .or(() -> CrowdingRules.fullCallee(blame.owner));
+    }
+
+    /** Returns the group with its own cause, if that explains the losses of a blame, or else its waits. */
+    private static Optional<Term> group(RequestBlame blame) {
+        return GroupRules.holdingUp(blame.owner.groups, blame.losses, blame.waits);
     }
 
     private static Optional<Term> faultyCallee(RequestBlame blame) {

@@ -33,8 +33,8 @@ final class GroupWaits {
     /** By cause and interval: the time of calls; null for a cause that took none. */
     private final double[][] nanos = new double[CAUSES.length][];
 
-    /** By interval: the work that the service did for the calls that began in it. */
-    private final double[] work;
+    /** By interval: the number of calls that began in it. */
+    private final int[] begun;
 
     private final double workPerCall;
 
@@ -50,13 +50,18 @@ final class GroupWaits {
         this.terms = terms;
         this.interval = Math.max(SHORTEST_INTERVAL, end / MOST_INTERVALS);
         this.intervals = (int) (end / interval) + 1;
-        this.work = new double[intervals];
+        this.begun = new int[intervals];
         this.workPerCall = workPerCall;
     }
 
     /** Returns true for what a working group does not make its clients wait for, whatever its load. */
     static boolean isTrouble(OperationCause cause) {
         return cause.compareTo(OperationCause.PROCESSOR) < 0 && !isQueue(cause);
+    }
+
+    /** Returns true for a trouble during which no node can answer. */
+    static boolean isOfWholeGroup(OperationCause cause) {
+        return cause.compareTo(OperationCause.LAGGING_TARGET) <= 0;
     }
 
     /** Returns true for a wait that grows with the load. */
@@ -66,7 +71,9 @@ final class GroupWaits {
 
     /** Spreads each part of a call's time evenly over the call. */
     void add(long began, long now, Trail time) {
-        work[(int) Math.min(intervals - 1, began / interval)] += workPerCall;
+        if (began / interval < intervals) {
+            begun[(int) (began / interval)]++;
+        }
         for (int i = 0; i < time.size() && now > began; i++) {
             if (time.blame(i).what instanceof Blamed.InGroup part) {
                 int cause = part.cause().ordinal();
@@ -80,6 +87,26 @@ final class GroupWaits {
                 }
             }
         }
+    }
+
+    /** Returns the mean number of calls that began in an interval between two times. */
+    double rate(long from, long until) {
+        return Arrays.stream(begun)
+                .limit(until / interval)
+                .skip(from / interval)
+                .average()
+                .orElse(0);
+    }
+
+    /** Returns by what factor calls to a working group without queues lengthen the work of a thread that waits for each. */
+    double stretch() {
+        double ordinary = 0;
+        double work = 0;
+        for (int at = 0; at < intervals; at++) {
+            ordinary += sum(at, cause -> !isTrouble(cause) && !isQueue(cause));
+            work += begun[at] * workPerCall;
+        }
+        return 1 + ordinary / Math.max(1, work);
     }
 
     /** Returns the times in which the group had trouble, in order. */
@@ -96,7 +123,7 @@ final class GroupWaits {
         List<Spell> spells = new ArrayList<>();
         for (int at = 0; at < intervals; at++) {
             double part = sum(at, which);
-            if (part > calls * interval && 2 * part > sum(at, any -> true) + work[at]) {
+            if (part > calls * interval && 2 * part > sum(at, any -> true) + begun[at] * workPerCall) {
                 boolean goesOn = !spells.isEmpty() && spells.getLast().until == at * interval;
                 spells.add(new Spell(goesOn ? spells.removeLast().from : at * interval, (at + 1) * interval));
             }

@@ -24,8 +24,13 @@ final class LossRules {
         boolean othersWork =
                 blame.what instanceof Blamed.Failed && blame.servers.length > 0 && !ServerRules.hitsAll(blame);
         Term retries = retries(blame, why);
-        return of(blame)
-                .with(othersWork && why == Circumstance.NO_TIME_TO_RETRY ? retries.keyed("caller.deadline") : retries);
+        return StormRules.orElse(
+                blame,
+                of(blame)
+                        .with(
+                                othersWork && why == Circumstance.NO_TIME_TO_RETRY
+                                        ? retries.keyed("caller.deadline")
+                                        : retries));
     }
 
     /** Returns the cause alone. */
@@ -36,7 +41,10 @@ final class LossRules {
                 given.cause().term().with(given.cause().key().isEmpty() ? ServerRules.stillUsed(blame) : Term.NOTHING);
             case Blamed.Limited limited -> limited(blame, limited.limit(), limited.delay());
             case Blamed.LostInGroup lost -> RequestKind.LOST_IN_GROUP.of(blame.owner.group.terms.apply(lost.cause()));
-            case Blamed.KeptFromGroup kept -> RequestKind.KEPT_FROM_GROUP.of(kept.failure().kind);
+            case Blamed.KeptFromGroup kept ->
+                RequestKind.KEPT_FROM_GROUP
+                        .of(kept.failure().kind)
+                        .keyed("calls." + kept.failure().kind.row().key());
             case Blamed.Failed failed -> failure(blame, failed.failure());
             default -> throw new IllegalArgumentException("a delay is a loss only at a limit: " + blame.what);
         };

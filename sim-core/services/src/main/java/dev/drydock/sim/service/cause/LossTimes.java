@@ -12,8 +12,8 @@ public final class LossTimes {
     private long[] times;
 
     private int size;
-    private int gap = 1;
-    private int untilSample = 1;
+    private long gap = 1;
+    private long untilSample = 1;
 
     /** Creates the times for a service. They are kept only if it calls others, whose faults they are compared with. */
     public LossTimes(ServiceSpec of) {
@@ -22,9 +22,18 @@ public final class LossTimes {
 
     /** Adds something that arrived at this time, and is lost now. */
     public void add(long arrived, long now) {
-        if (times == null || --untilSample > 0) {
-            return;
+        add(arrived, now, 1);
+    }
+
+    /** Adds something that counts this many times, such as a wait for each of its microseconds. */
+    public void add(long arrived, long now, long weight) {
+        untilSample -= weight;
+        while (times != null && untilSample <= 0) {
+            sample(arrived, now);
         }
+    }
+
+    private void sample(long arrived, long now) {
         if (size == MOST) {
             size /= 2;
             gap *= 2;
@@ -38,7 +47,7 @@ public final class LossTimes {
         times[2 * size] = arrived;
         times[2 * size + 1] = now;
         size++;
-        untilSample = gap;
+        untilSample += gap;
     }
 
     int size() {

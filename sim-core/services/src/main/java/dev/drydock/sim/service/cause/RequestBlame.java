@@ -21,6 +21,9 @@ public final class RequestBlame {
     /** When requests were lost for it, also those of callers. */
     final LossTimes losses;
 
+    /** When successful requests waited for it, in proportion to their waits; null unless they can have waited for the group. */
+    LossTimes waits;
+
     /** Number of attempts that failed for it. */
     long attempts;
 
@@ -57,6 +60,13 @@ public final class RequestBlame {
         } else if (what instanceof Blamed.Called called) {
             called.blame().lost(arrived, now);
         }
+    }
+
+    void waited(long arrived, long nanos) {
+        if (waits == null) {
+            waits = new LossTimes(owner.spec);
+        }
+        waits.add(arrived, arrived + nanos, nanos / 1000);
     }
 
     boolean is(TimeUse use) {

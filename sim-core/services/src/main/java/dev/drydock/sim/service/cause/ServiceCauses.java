@@ -34,6 +34,14 @@ public final class ServiceCauses {
     /** Null unless it calls the group. */
     GroupWaits group;
 
+    /** One for each service that calls the group, among itself and those that it waits for. */
+    List<GroupRules> groups = List.of();
+
+    /** True if its load would fit, and nothing but the group is known to have disturbed it. */
+    boolean undisturbed;
+
+    private boolean notesWaits;
+
     /** True if a server has gone on with an attempt that its caller had given up. */
     boolean untold;
 
@@ -152,6 +160,26 @@ public final class ServiceCauses {
         return group;
     }
 
+    /** Starts to note when requests wait, to compare that with the times of the group. */
+    public void noteWaits() {
+        notesWaits = true;
+    }
+
+    /** Returns what its own calls to the group show, after the trial; empty if it makes none. */
+    public Optional<GroupRules> ofGroup() {
+        return Optional.ofNullable(group).map(waits -> new GroupRules(waits, end));
+    }
+
+    /**
+     * Notes after the trial the calls to the group that can have held it up.
+     *
+     * @param alone false if something else has disturbed it too
+     */
+    public void exposedToGroup(List<GroupRules> calls, boolean alone) {
+        groups = calls;
+        undisturbed = alone;
+    }
+
     /** Notes a queue that the service calls. */
     public void publishesTo(String queue) {
         queues.add(queue);
@@ -164,14 +192,17 @@ public final class ServiceCauses {
     /** Counts a request that has just succeeded, and asks where its time went if that is needed. */
     public void succeeded(long arrived, long now, Inquiry inquiry) {
         if (isMeasured(arrived) && split.takes(arrived, now - arrived)) {
-            split(inquiry);
+            split(arrived, inquiry);
         }
     }
 
-    private void split(Inquiry inquiry) {
+    private void split(long arrived, Inquiry inquiry) {
         inquiry.explain(trail.clear());
         for (int i = 0; i < trail.size(); i++) {
             split.add(own(trail.blame(i)).number, trail.amount(i));
+            if (notesWaits && trail.blame(i).owner.equals(this)) {
+                trail.blame(i).waited(arrived, trail.amount(i));
+            }
         }
     }
 

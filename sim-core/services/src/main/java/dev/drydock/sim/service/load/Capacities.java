@@ -176,7 +176,7 @@ final class Capacities {
         return all.orLower(
                 slots * 1e9 / legNanos() / service.legs(),
                 what + CountText.grouped((long) slots, "request") + " at a time, for " + LoadWords.time(legNanos())
-                        + " each");
+                        + " each" + (service.calls().toGroup() ? " without the wait for the group" : ""));
     }
 
     private double perCore() {
@@ -247,10 +247,13 @@ final class Capacities {
                     + LoadWords.time(
                             servers.stream().mapToDouble(this::heldNanos).min().orElseThrow())
                     + " at a time, including the wait for "
-                    + service.calls().calls().stream()
+                    + service.calls().toServices().stream()
                             .map(CallSpec::service)
                             .distinct()
                             .collect(Collectors.joining(" and ")));
+        }
+        if (holds(service) && service.calls().toGroup()) {
+            parts.add("even without the wait for the group");
         }
         return String.join("; ", parts);
     }

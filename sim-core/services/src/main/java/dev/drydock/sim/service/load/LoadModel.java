@@ -214,7 +214,12 @@ public final class LoadModel {
             List<Flow> flows = merged(arriving.get(service.name()));
             Tier tier = new Tier(service, flows, capacities.get(service.name()).of(flows));
             tiers.put(service.name(), tier);
+
             boolean heldUp = isGate(service) && piling.contains(service.name());
+            // The group may let fewer requests on to the next call than arrive.
+            heldUp |= service.calls().toGroup()
+                    && !isGate(service)
+                    && service.calls().callOrder() == CallsSpec.Order.IN_TURN;
             for (CallSpec call : service.calls().toServices()) {
                 for (Flow flow : flows) {
                     arriving.get(call.service()).add(heldUp ? Flow.unknown(service.name()) : onward(tier, flow, call));

@@ -162,7 +162,7 @@ public final class ConsumerLog {
 
     /** Offers its message, which is done for the first time. If this returns true, it must be {@linkplain #split split}. */
     public boolean takes() {
-        return causes.isMeasured(published) && causes.split.takes(published, causes.now() - published);
+        return causes.isMeasured(published) && causes.takes(published, causes.now() - published);
     }
 
     /**

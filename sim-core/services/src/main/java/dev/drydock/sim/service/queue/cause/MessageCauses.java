@@ -3,6 +3,7 @@ package dev.drydock.sim.service.queue.cause;
 import dev.drydock.record.Fate;
 import dev.drydock.record.Measures;
 import dev.drydock.record.Population;
+import dev.drydock.record.cause.Term;
 import dev.drydock.record.course.CauseCounter;
 import dev.drydock.record.course.QueueMeasures;
 import dev.drydock.record.course.Recording;
@@ -65,6 +66,9 @@ public final class MessageCauses {
     private boolean delayQueue;
 
     private boolean redelivers;
+
+    /** Null unless its handlers wait for the group. */
+    private GroupEvidence group;
     /** The key that decides how long no consumer runs when their containers are replaced. */
     String handoverKey = "rollout";
     /** The key that would have held back an update that stopped consumers too soon; empty if there was none. */
@@ -116,8 +120,42 @@ public final class MessageCauses {
     }
 
     /** Returns the fault of a called service that explains the overlong polls, or else the losses of waiting messages. */
-    Optional<CalleeFault> calleeFault(Reason why) {
-        return CalleeFault.explaining(calleeFaults, why == Reason.LONG_POLL ? longPolls : lostWaiting);
+    Optional<Term> calleeFault(Reason why) {
+        LossTimes losses = why == Reason.LONG_POLL ? longPolls : lostWaiting;
+        return group().flatMap(known -> known.holdingUp(losses))
+                .or(() -> CalleeFault.explaining(calleeFaults, losses).map(CalleeFault::term));
+    }
+
+    /** Returns the group with its cause, if that explains most of the time of messages. */
+    Optional<Term> slowGroup() {
+        return group().flatMap(known -> known.holdingUp(known.waits));
+    }
+
+    /** Returns the group with its cause, if that explains why messages failed. */
+    Optional<Term> failingGroup() {
+        return group().flatMap(known -> known.holdingUp(known.failures));
+    }
+
+    /** Returns what is noted about the group; empty unless its handlers wait for that. */
+    public Optional<GroupEvidence> group() {
+        return Optional.ofNullable(group);
+    }
+
+    /** Starts to note what is compared with the times of the group, unless that has begun. */
+    public GroupEvidence watchGroup() {
+        if (group == null) {
+            group = new GroupEvidence(spec, window);
+        }
+        return group;
+    }
+
+    /** Offers the time of a handled message to the {@link #split}. */
+    boolean takes(long published, long nanos) {
+        boolean takes = split.takes(published, nanos);
+        if (takes && group != null) {
+            group.waits.add(published, published + nanos, nanos / 1000);
+        }
+        return takes;
     }
 
     QueueRules rules() {
@@ -210,6 +248,9 @@ public final class MessageCauses {
      * @param since up to this time it would have waited at its consumer in any case
      */
     public void blame(int row, Reason why, long since) {
+        if (group != null && why == Reason.CALL_FAILURE) {
+            group.failures.add(now(), now());
+        }
         if (messages.deliveries(row) > 0) {
             messages.note(row, why.number() | FRESH);
             if (messages.deliveries(row) == 1) {
@@ -301,7 +342,7 @@ public final class MessageCauses {
     /** Adds the time of a message that arrived at this time, and has now been handled after stays in several queues. */
     public void split(long since, TimeParts time) {
         long whole = now() - since;
-        if (isMeasured(since) && split.takes(since, whole)) {
+        if (isMeasured(since) && takes(since, whole)) {
             // The parts differ from the whole only if copies of the message have been in two queues at once.
             double scale = (double) whole / (double) Math.max(1, time.total());
             for (TimeParts.Part part : time.parts) {

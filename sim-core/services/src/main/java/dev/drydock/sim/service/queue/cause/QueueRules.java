@@ -6,7 +6,6 @@ import dev.drydock.record.cause.CommonKind;
 import dev.drydock.record.cause.MessageKind;
 import dev.drydock.record.cause.Term;
 import dev.drydock.record.course.MessageMeasures;
-import dev.drydock.sim.service.cause.CalleeFault;
 import dev.drydock.sim.service.cause.Facts;
 import dev.drydock.sim.service.cause.OverloadedCallee;
 import dev.drydock.sim.service.server.CpuSupply;
@@ -56,7 +55,6 @@ public class QueueRules {
             case LOAD, BACKLOG, PREFETCH, SINGLE_ACTIVE, ASSIGNOR, PARTITIONS, HOT_PARTITION, BURSTS, CALLS ->
                 causes.calleeFault(reason)
                         .filter(fault -> reason != Reason.BACKLOG)
-                        .map(CalleeFault::term)
                         .or(() ->
                                 causes.behind.filter(callee -> waitsForCalls()).map(OverloadedCallee::term))
                         .map(MessageKind.HELD::of)
@@ -69,7 +67,7 @@ public class QueueRules {
     private Term withFault(Reason reason, Term why) {
         return causes.calleeFault(reason)
                 .filter(fault -> reason == Reason.LONG_POLL)
-                .map(fault -> MessageKind.POLLS_HELD.of(fault.term()))
+                .map(MessageKind.POLLS_HELD::of)
                 .orElse(why);
     }
 
@@ -152,6 +150,10 @@ public class QueueRules {
         return causes.durations().isMostlyCalls();
     }
 
+    private Optional<Term> failingGroup() {
+        return causes.failingGroup().map(MessageKind.FAILED_IN::of);
+    }
+
     /** Adds the key that sets the number of consumers. */
     protected final Term consumers(Term why) {
         return inContainers()
@@ -221,7 +223,7 @@ public class QueueRules {
 
     final Term event(Reason reason) {
         return reason == Reason.CALL_FAILURE
-                ? causes.failedCalls().outage(false).orElse(failedCalls())
+                ? causes.failedCalls().outage(false).or(this::failingGroup).orElse(failedCalls())
                 : reason.term();
     }
 
@@ -252,9 +254,10 @@ public class QueueRules {
     }
 
     private Term inCalls() {
-        Optional<Term> fault = causes.calleeFault(Reason.CALLS).map(CalleeFault::term);
+        Optional<Term> fault = causes.calleeFault(Reason.CALLS);
         return causes.behind
                 .map(callee -> MessageKind.IN_CALLS.of(fault.orElse(callee.term())))
+                .or(() -> causes.slowGroup().map(MessageKind.IN_CALLS::of))
                 .orElse(MessageKind.IN_CALLS.of(callees()).keyed("calls"));
     }
 }
