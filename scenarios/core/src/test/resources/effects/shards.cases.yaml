@@ -13,3 +13,22 @@
     - network.links: [{ from: m1 -> m3, to: m2, latency: 5ms -> 9ms, bandwidth: -> 1Mb/s }]
     - machines: { count: 4, zones: '[a, b] -> [b, a]', faults: [{ at: 1s, cut: zone/a }] }
     - machines: { groups: [{ count: 4, zones: '[a, b] -> [b, a]' }], faults: [{ at: 1s, cut: zone/a }] }
+- given: { nodes.group.shards.count: 6, nodes.group.leader: m1 }
+  under: nodes.group.shards.leaders
+  cases:
+    - { policy: -> equal-counts }
+    - { policy: 'equal-counts -> { none: {} }' }
+    - { interval: -> 300ms }
+    - { policy: equal-counts, interval: -> 300ms, delay: -> 500ms, maxTransfers: -> 1 }
+- given: { nodes.group.shards.count: 9, workload.arrivals.poisson: 150/s, faults: [{ at: 0s, for: 600ms, crash: m3 }] }
+  under: nodes.group.shards.leaders
+  cases:
+    - policy: { equal-counts: { tolerance: -> 100% } }
+    - { interval: 100ms, policy: { by-load: { tolerance: -> 100%, window: -> 1ms } } }
+- given:
+    nodes.group.shards.count: 2
+    nodes.group.leader: m1
+    network.links: [{ from: m1, to: here, latency: 9ms }]
+  under: nodes.group.shards.leaders
+  cases:
+    - { interval: 20ms, policy: { near-clients: { tolerance: -> 100%, window: -> 1ms } } }

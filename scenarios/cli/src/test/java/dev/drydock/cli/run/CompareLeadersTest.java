@@ -63,6 +63,14 @@ class CompareLeadersTest {
         assertThat(comparison(done).path("winner").asString()).isEqualTo("none");
     }
 
+    @Test
+    void aPolicyThatNeverGetsAReportIsWarnedOf() throws IOException {
+        Path scenario = Files.writeString(folder.resolve("far.yaml"), SCENARIO);
+        Done done = drydock("validate", scenario, "--set=nodes.group.shards.leaders={ policy: by-load, delay: 3s }");
+
+        assertThat((done.out() + done.err()).replaceAll("\\s+", " ")).contains("before the first reports arrive");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             --seed=1                                              | such as --policies equal-counts,by-load

@@ -49,8 +49,19 @@ final class ShardNeeds implements RemarkRule {
                     cluster -> false,
                     "it is for pulling images",
                     "limit each machine's network card with network.bandwidth"),
-            Need.of(ofMachines("speed"), cluster -> cluster.cpu().takesTime(), INSTANT, ADD_COST),
-            Need.of(ofMachines("cpu"), cluster -> cluster.cpu().takesTime() || hasPolicy(cluster), INSTANT, ADD_COST),
+            Need.of(
+                    ofMachines("speed"),
+                    cluster ->
+                            cluster.cpu().takesTime() || LeaderNeeds.of(cluster).moves(),
+                    INSTANT,
+                    ADD_COST),
+            Need.of(
+                    ofMachines("cpu"),
+                    cluster -> cluster.cpu().takesTime()
+                            || hasPolicy(cluster)
+                            || LeaderNeeds.of(cluster).moves(),
+                    INSTANT,
+                    ADD_COST),
             Need.of(
                     ofMachines("disk"),
                     ShardNeeds::hasPolicy,
@@ -72,6 +83,7 @@ final class ShardNeeds implements RemarkRule {
     public void check(VariantView view) {
         sharded(view).ifPresent(cluster -> {
             OF_SHARDS.forEach(need -> need.check(cluster, KEY, view));
+            LeaderNeeds.ALL.forEach(need -> need.check(cluster, KEY + "leaders.", view));
             view.remark(new Remark(
                     "nodes.raft.preferredLeaders",
                     "names a replica of each shard, not a machine",
