@@ -34,7 +34,8 @@ public final class ShardKeys {
                 .required(
                         "count",
                         COUNT,
-                        "Number of shards, at most " + ShardsSpec.MOST_SHARDS + ".",
+                        "Number of shards, at most " + ShardsSpec.MOST_SHARDS
+                                + ". shards: 100 is short for { count: 100 }.",
                         "100",
                         Shards::count)
                 .key(

@@ -206,7 +206,11 @@ final class ReferenceText {
 
     private <T> void key(Key<?, T> key, String indent, boolean disabled) {
         out.append(indent).append("# ").append(key.about()).append('\n');
-        Form<?> form = unwrapped(key.form());
+        // The number that may stand for shards is only short for their map.
+        Form<?> form = unwrapped(
+                key.name().equals("shards") && key.form() instanceof ChoiceForm<?> either
+                        ? either.alternatives().getFirst().form()
+                        : key.form());
         String name = indent + (disabled ? "#" : "") + key.name() + ":";
         if (form instanceof RecordForm<?> map && !isWrapped(map) && !name.endsWith("operations:")) {
             out.append(name).append('\n');
