@@ -82,6 +82,7 @@ final class ClientProcess extends StoreClient {
 
     /** Gives up the operation, because its caller's time is over. */
     void expire() {
+        current.failed(How.EXPIRED, target(), now());
         expire(current.intended, sentAt);
     }
 

@@ -17,6 +17,8 @@ public record FailedAttempts(How how, int node, long untilNanos, int retries) {
         BROKEN,
         /** The server in which the client ran has crashed. */
         GONE,
+        /** The time of the call is over. An attempt that was under way follows as an entry of its own. */
+        EXPIRED,
         REDIRECTED,
         REFUSED,
         /** The connection to a real system was refused or reset, and the client went on at once. */

@@ -10,6 +10,7 @@ import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.course.ClientProgress;
 import dev.drydock.record.course.Completeness;
 import dev.drydock.record.course.Cost;
 import dev.drydock.record.course.OperationStats;
@@ -214,8 +215,12 @@ public final class LiveOutcome {
 
     private List<Verdict> verdicts(List<Ending> endings) {
         List<Verdict> verdicts = new ArrayList<>();
-        replay.operations.ifPresent(
-                operations -> verdicts.add(replay.progress().verdict(operations, window.endNanos())));
+        boolean cutShort = replay.attempts.filter(OperationReplay::wasCutShort).isPresent();
+        replay.operations
+                .map(operations -> replay.progress().verdict(operations, window.endNanos()))
+                .map(progress ->
+                        cutShort && progress.status() == Verdict.Status.BROKEN ? ClientProgress.cutShort() : progress)
+                .ifPresent(verdicts::add);
         List<String> missing = new ArrayList<>(MissingParts.in(data));
         replay.leadership.missing().ifPresent(missing::add);
         verdicts.add(Completeness.verdict(missing, endings));

@@ -31,6 +31,8 @@ final class OperationReplay {
     /** The times of the operations that did more than wait for an answer. */
     private final IdentityHashMap<Attempted, Map<OperationCause, Long>> heldUp = new IdentityHashMap<>();
 
+    private boolean cutShort;
+
     private record Step(Attempted of, FailedAttempts attempts) {}
 
     /** @param fault supplies a fault that is in effect now, other than a crash, a pause or a cut */
@@ -51,7 +53,9 @@ final class OperationReplay {
             Setbacks setbacks = underWay.computeIfAbsent(step.of(), this::begin);
             FailedAttempts attempts = step.attempts();
             long until = attempts.untilNanos();
-            if (attempts.how().isTimeout()) {
+            if (attempts.how() == FailedAttempts.How.EXPIRED) {
+                causes.expired(until - step.of().operation().intendedNanos());
+            } else if (attempts.how().isTimeout()) {
                 setbacks.timedOut(ofTimeout(attempts), until);
             } else {
                 setbacks.turnedAway(ofRefusal(attempts), setbacks.trouble(until), until);
@@ -111,6 +115,9 @@ final class OperationReplay {
             setbacks.add(OperationCause.ANSWER, setbacks.answered(now));
         } else {
             setbacks.giveUp(now);
+            cutShort = attempted.failures().stream()
+                    .anyMatch(
+                            each -> each.how() == FailedAttempts.How.EXPIRED || each.how() == FailedAttempts.How.GONE);
         }
         setbacks.count(operation);
         Map<OperationCause, Long> times = new EnumMap<>(OperationCause.class);
@@ -134,5 +141,10 @@ final class OperationReplay {
                                 attempted.endedNanos() - attempted.operation().intendedNanos()))
                 .forEach((cause, nanos) -> times.merge(causes.term(cause), nanos, Long::sum));
         return times;
+    }
+
+    /** Returns true if the last operation without success was given up by its server. */
+    boolean wasCutShort() {
+        return cutShort;
     }
 }

@@ -51,7 +51,7 @@ final class ServiceOutcome {
         this.hasServerTimes = !wasPaused(served, data.actions());
         this.stats = new ServiceStats(window);
         this.calls = new CallStats(window);
-        if (data.services().stream().anyMatch(each -> each.calls().toGroup())) {
+        if (served.calls().toGroup()) {
             stats.watchOutages();
         }
         steps().forEach(this::replay);

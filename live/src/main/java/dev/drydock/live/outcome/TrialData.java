@@ -248,7 +248,7 @@ public record TrialData(
      *
      * @param made in any order; operations are the same objects as among those of the trial
      * @param holdsCore true if a core waits for them
-     * @param toGroup true if the service is to call the group
+     * @param toGroup true if they lead to the group, also through other services
      */
     public record Calls(List<MadeCall> made, boolean holdsCore, boolean toGroup) {
         /** No calls. */

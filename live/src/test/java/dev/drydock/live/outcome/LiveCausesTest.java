@@ -20,6 +20,7 @@ import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.TimeSpent;
 import dev.drydock.record.TrialRecord;
+import dev.drydock.record.course.ClientProgress;
 import dev.drydock.record.course.Window;
 import java.util.ArrayList;
 import java.util.List;
@@ -278,5 +279,19 @@ class LiveCausesTest {
                 service(ServerState.CRASHED, new Request(at * MILLI, (at + 1) * MILLI, Ended.REJECTED, 0, 1, refused));
 
         assertThat(trial.causes()).extracting(count -> count.cause().name()).containsExactly(cause);
+    }
+
+    @Test
+    void anOperationThatItsCallerGaveUpNamesThatTimeoutAndBreaksNoCheck() {
+        TrialRecord trial = group(write(
+                1_000,
+                1_000,
+                1_005,
+                Outcome.INFO,
+                failed(How.EXPIRED, 0, 1_005, 0),
+                failed(How.TIMED_OUT, 0, 1_005, 0)));
+
+        assertThat(trial.causes()).extracting(count -> count.cause().key()).containsExactly("calls.caller");
+        assertThat(trial.verdicts()).contains(ClientProgress.cutShort());
     }
 }

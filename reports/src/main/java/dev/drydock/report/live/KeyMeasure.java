@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 record KeyMeasure(Measure measure, List<Compared> variants) {
     /** What every user of a service or a group notices: whether it answers, and how fast. */
     private static final List<String> USUAL = List.of(
+            Measures.OUTAGE_REQUESTS,
             Measures.LEADERLESS_MEAN,
             "sojourn.p50",
             "sojourn.p99",

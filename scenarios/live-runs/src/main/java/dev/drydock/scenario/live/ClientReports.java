@@ -114,10 +114,13 @@ final class ClientReports {
 
     /** Returns the calls that a service has made. */
     TrialData.Calls of(ServiceSpec service) {
-        return new TrialData.Calls(
-                calls.get(service.name()),
-                service.calls().holdsCore(),
-                service.calls().toGroup());
+        return new TrialData.Calls(calls.get(service.name()), service.calls().holdsCore(), reachesGroup(service));
+    }
+
+    private boolean reachesGroup(ServiceSpec service) {
+        return service.calls().toGroup()
+                || trial.services().orElseThrow().services().stream()
+                        .anyMatch(other -> service.targets().contains(other.name()) && reachesGroup(other));
     }
 
     /** Returns the requests that servers have sent to a service. */

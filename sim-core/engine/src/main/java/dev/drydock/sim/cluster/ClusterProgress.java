@@ -51,8 +51,7 @@ record ClusterProgress(ClusterSpec spec, Store<?, ?> store, long end) {
      */
     private Verdict withPatience(Verdict progress) {
         if (progress.status() == Verdict.Status.BROKEN && store.clients.wereCutShort()) {
-            return Verdict.notChecked(
-                    ClientProgress.NAME, "not checked: the calling servers did not wait for the last answers");
+            return ClientProgress.cutShort();
         }
         WorkloadSpec load = spec.workload().orElseThrow();
         boolean keepTrying = load.resendsTo(spec.group().protocol().provider()) && !load.stays();

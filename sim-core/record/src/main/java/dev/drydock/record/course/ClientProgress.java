@@ -46,6 +46,11 @@ public record ClientProgress(long lastDisturbance, boolean hindered, String dist
                 : Verdict.notChecked(NAME, "not checked: no operation was waiting" + since);
     }
 
+    /** Returns the verdict if the operation that was given up last was cut short by its server. */
+    public static Verdict cutShort() {
+        return Verdict.notChecked(NAME, "not checked: the calling servers did not wait for the last answers");
+    }
+
     /** Says that operations of a kind were given up after the last answer to one. */
     static String stalled(String kind, long lastAnswer, long count) {
         return "no " + kind + " was answered after " + TimeText.seconds(lastAnswer / 1_000_000 * 1_000_000) + "; "
