@@ -8,6 +8,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.record.Violation;
 import dev.drydock.record.course.ClientProgress;
 import dev.drydock.record.course.Completeness;
 import dev.drydock.report.wording.EndingWords;
@@ -79,11 +80,15 @@ public final class FailureAnswer {
                 .findFirst();
     }
 
-    /** Returns why the system is not whole, or else the first thing that did not happen. */
+    /** Returns the shard that failed, or why the system is not whole, or else the first thing that did not happen. */
     private static String reason(RunRecord run, Failure failure) {
         String reason = ending(run, failure)
                 .map(Ending::cause)
                 .orElse(failure.isOfCheck() && failure.what().equals(Completeness.NAME) ? failure.gist() : "");
+        int shard = failure.violation().map(Violation::shard).orElse(0);
+        if (shard > 0) {
+            return " (" + (failure.failed() > 1 ? "first in " : "") + "shard " + shard + ")";
+        }
         return reason.isEmpty() ? "" : " (" + reason + ")";
     }
 

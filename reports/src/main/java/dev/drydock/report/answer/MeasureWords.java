@@ -3,11 +3,15 @@ package dev.drydock.report.answer;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.Measures;
+import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.Bottlenecks;
+import dev.drydock.verdict.Variants;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,6 +20,10 @@ import java.util.Optional;
 final class MeasureWords {
     /** The worst trial is named if it differs from the mean by more than this fraction. */
     private static final double FAR = 0.1;
+
+    /** With shards, these would be mistaken for times of the whole store. */
+    private static final List<String> OF_WORST_SHARD =
+            List.of(Measures.OUTAGE, Measures.LEADERLESS_TOTAL, Measures.LEADERLESS_LONGEST);
 
     private MeasureWords() {}
 
@@ -54,6 +62,12 @@ final class MeasureWords {
 
     /** States the mean as a number, even if it is 0. */
     static String mean(VariantRecord variant, MeasureSummary summary, boolean interval) {
+        boolean ofShard = OF_WORST_SHARD.contains(summary.measure().name())
+                && Variants.summary(variant, ShardMeasures.NO_MAJORITY_MAX).isPresent();
+        return (ofShard ? "in the worst shard, " : "") + plainMean(variant, summary, interval);
+    }
+
+    private static String plainMean(VariantRecord variant, MeasureSummary summary, boolean interval) {
         Measure measure = summary.measure();
         int values = summary.samples().size();
         if (isUnended(summary)) {

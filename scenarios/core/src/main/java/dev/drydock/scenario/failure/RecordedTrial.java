@@ -45,17 +45,21 @@ final class RecordedTrial implements Witness {
     private TrialRun run;
     private String broken;
 
+    /** True if the node that boots next is one of those that are recorded, and not of another shard. */
+    private boolean boots;
+
     /**
      * @param trial one with a group of nodes
+     * @param shard the one to record, from 1; 1 without shards
      * @param stop ends the recording by returning true
      */
-    RecordedTrial(TrialSpec trial, long seed, BooleanSupplier stop) {
+    RecordedTrial(TrialSpec trial, long seed, int shard, BooleanSupplier stop) {
         ClusterSpec cluster = trial.cluster().orElseThrow();
         recording = new Recording(!cluster.disk().instant() || cluster.cpu().batchesTakeTime(), () -> run.now());
         written = new int[cluster.group().count()];
         lying = new boolean[written.length];
         try {
-            run = Trials.of(watched(trial), seed, null, this);
+            run = Trials.of(watched(trial), seed, null, this, null, shard);
             simulate(stop);
         } catch (RuntimeException | StackOverflowError | AssertionError problem) {
             // The trial ends here, as it did before. If the protocol threw, that has been noted.
@@ -102,24 +106,16 @@ final class RecordedTrial implements Witness {
     private TrialSpec watched(TrialSpec trial) {
         ClusterSpec old = trial.cluster().orElseThrow();
         GroupSpec group = old.group();
-        ClusterSpec cluster = new ClusterSpec(
-                new GroupSpec(
-                        watched(group.protocol()),
-                        group.places(),
-                        group.initialLog(),
-                        group.down(),
-                        group.spares(),
-                        group.containers(),
-                        group.leaders(),
-                        group.resetsConnections()),
-                old.network(),
-                old.disk(),
-                old.cpu(),
-                old.clock(),
-                old.workload(),
-                old.faults(),
-                old.operator(),
-                old.measure());
+        ClusterSpec cluster = old.with(new GroupSpec(
+                watched(group.protocol()),
+                group.places(),
+                group.initialLog(),
+                group.down(),
+                group.spares(),
+                group.containers(),
+                group.leaders(),
+                group.resetsConnections(),
+                group.shards()));
         return new TrialSpec(Optional.of(cluster), trial.services(), trial.deployment(), trial.further());
     }
 
@@ -128,12 +124,20 @@ final class RecordedTrial implements Witness {
         Protocol<S, M> watched = new Protocol<>() {
             @Override
             public S start(Start start, Effects<M> effects) {
+                if (!boots) {
+                    return own.start(start, effects);
+                }
+                boots = false;
                 return noting(() -> own.start(start, recording.starts(start, effects)));
             }
 
             @Override
             public S step(S state, Input<M> input, Effects<M> effects) {
-                Effects<M> recorded = recording.steps(effectsOfNodes.indexOf(effects) + 1, input, effects);
+                int index = effectsOfNodes.indexOf(effects);
+                if (index < 0) {
+                    return own.step(state, input, effects);
+                }
+                Effects<M> recorded = recording.steps(index + 1, input, effects);
                 return noting(() -> own.step(state, input, recorded));
             }
         };
@@ -157,6 +161,7 @@ final class RecordedTrial implements Witness {
     @Override
     public void became(long now, NodeId node, Kind kind, String why) {
         int index = node.number() - 1;
+        boots = kind == Kind.STARTED;
         if (kind == Kind.CRASHED) {
             // Some of the writes that were under way may have reached the disk.
             recording.synced(

@@ -4,6 +4,7 @@ import dev.drydock.record.Checks;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShortStory;
 import dev.drydock.record.TrialRecord;
+import dev.drydock.record.Violation;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.run.ScenarioRun;
@@ -48,7 +49,8 @@ public final class ShortStories {
                     && (failed.isOfHistory() || failed.what().equals(Checks.PROGRESS) || isLaw(spec, failed.what()))) {
                 TrialRecord first = failed.first().orElseThrow();
                 String name = name(run, failed.variant(), first.number());
-                return Optional.of(stop -> new TrialStory(spec, first.seed(), name, stop).about(failed.what()));
+                int shard = Math.max(1, failed.violation().map(Violation::shard).orElse(0));
+                return Optional.of(stop -> new TrialStory(spec, first.seed(), shard, name, stop).about(failed.what()));
             }
         }
         return Optional.empty();
@@ -56,7 +58,7 @@ public final class ShortStories {
 
     /**
      * Returns the search for the story of a trial that ended with an exception; empty without a group of nodes. It has
-     * nothing to say unless the protocol threw it.
+     * nothing to say unless the protocol threw it, and with shards, unless it did so in the first.
      *
      * @param variant from 0
      * @param number of the trial, from 1
@@ -69,7 +71,7 @@ public final class ShortStories {
         long seed =
                 TrialSeeds.of(run.loaded().variants().get(variant).scenario().seed(), number);
         return Optional.of(stop -> {
-            TrialStory story = new TrialStory(spec, seed, name(run, variant, number), stop);
+            TrialStory story = new TrialStory(spec, seed, 1, name(run, variant, number), stop);
             return story.check().flatMap(story::about);
         });
     }

@@ -63,19 +63,20 @@ final class TrialStory {
     private Rehearsal rehearsal;
 
     /**
+     * @param shard the one to follow, from 1; 1 without shards
      * @param name such as {@code trial 3}
      * @param stop ends the work by returning true, as it must from then on
      */
-    TrialStory(TrialSpec spec, long seed, String name, BooleanSupplier stop) {
+    TrialStory(TrialSpec spec, long seed, int shard, String name, BooleanSupplier stop) {
         this.stop = stop;
         this.group = spec.cluster().orElseThrow().group();
         this.members = group.replicas().size();
         this.spares = group.spares().size();
-        this.trial = new RecordedTrial(spec, seed, stop);
+        this.trial = new RecordedTrial(spec, seed, shard, stop);
         this.fitsRandomScripts = spec.cluster().orElseThrow().faults().stream()
                 .flatMap(fault -> FaultTraits.of(fault).stream())
                 .allMatch(FaultTraits::fitsRandomScripts);
-        this.name = name;
+        this.name = group.shards().isPresent() ? "shard " + shard + " of " + name : name;
     }
 
     /** The law that broke first, or the name of the protocol's exception; empty if neither happened. */

@@ -41,7 +41,7 @@ public final class ReplayedTrial {
     public static TrialOutcome run(
             TrialSpec spec, long seed, int number, TrialRun created, BooleanSupplier unwanted, boolean wholeHistory) {
         TrialRun run = TrialChecks.limited(created, spec, wholeHistory ? Integer.MAX_VALUE : 0);
-        CheckedTrial trial = TrialChecks.of(TrialChecks.withStaleReads(run.run(seed, number, unwanted), spec));
+        CheckedTrial trial = TrialChecks.of(TrialChecks.withStaleReads(run.run(seed, number, unwanted), spec), spec);
         return new TrialOutcome(trial.record(), trial.history(), trial.latencies());
     }
 }

@@ -16,6 +16,7 @@ import dev.drydock.scenario.Protocols;
 import dev.drydock.sim.measure.HistoryLimit;
 import dev.drydock.sim.measure.Part;
 import dev.drydock.sim.measure.TrialRun;
+import dev.drydock.sim.shard.ShardVerdicts;
 import dev.drydock.trial.TrialSpec;
 import dev.drydock.trial.Trials;
 import java.util.ArrayList;
@@ -93,8 +94,9 @@ final class TrialChecks {
      * @param variant from 0
      */
     static CheckedTrial kept(TrialOutcome outcome, TrialSpec spec, int variant, int number, Protocols protocols) {
-        CheckedTrial trial =
-                of(ProvidedMeasures.added(withStaleReads(outcome, spec), spec.measure(), protocols.measureProviders()));
+        CheckedTrial trial = of(
+                ProvidedMeasures.added(withStaleReads(outcome, spec), spec.measure(), protocols.measureProviders()),
+                spec);
         CheckedTrial slim = hasHistory(variant, number) ? trial : trial.withoutHistory();
         return number <= KeptTrials.MOST || trial.hasFailedCheck() ? slim : slim.withoutCourse();
     }
@@ -122,6 +124,26 @@ final class TrialChecks {
                         .conflict(check.conflict().orElse(null))
                         .build(),
                 outcome.history());
+    }
+
+    /** Like the method without a specification, and names the shard in which the history is wrong. */
+    static CheckedTrial of(TrialOutcome outcome, TrialSpec spec) {
+        CheckedTrial trial = of(outcome);
+        TrialRecord record = trial.record();
+        if (record.conflict() == null
+                || spec.cluster().flatMap(cluster -> cluster.group().shards()).isEmpty()) {
+            return trial;
+        }
+        int shard = spec.cluster()
+                .orElseThrow()
+                .division()
+                .shardOf(record.conflict().key());
+        List<Verdict> named = record.verdicts().stream()
+                .map(each -> each.status() == Verdict.Status.BROKEN && Checks.isOfLinearizability(each.name())
+                        ? ShardVerdicts.in(shard, each)
+                        : each)
+                .toList();
+        return new CheckedTrial(record.withVerdicts(named), trial.history(), trial.latencies(), trial.withUnanswered());
     }
 
     /** Checks the history of a trial, if it has clients and has not been checked. */

@@ -98,7 +98,8 @@ class EveryFaultTest {
         Group<?, ?> group =
                 new StoryGroups<>(trial.cluster().orElseThrow().group().protocol()).open(3, 0);
         group.watch(witness(scripted), 0);
-        List<String> broken = new Rehearsal(new RecordedTrial(trial, SEED, () -> false).recording(), group, () -> false)
+        List<String> broken = new Rehearsal(
+                        new RecordedTrial(trial, SEED, 1, () -> false).recording(), group, () -> false)
                 .onCourse()
                 .lawsBroken();
 

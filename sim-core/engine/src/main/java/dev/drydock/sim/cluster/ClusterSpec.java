@@ -31,6 +31,7 @@ import java.util.stream.Stream;
  *     operator
  * @param callers the places of the servers that call the group; if there are any, there is a workload too, whose
  *     settings their clients use
+ * @param calledKeys number of keys that those servers draw from
  */
 public record ClusterSpec(
         GroupSpec group,
@@ -42,7 +43,8 @@ public record ClusterSpec(
         List<FaultSpec> faults,
         List<OperatorSpec> operator,
         MeasureSpec measure,
-        List<Place> callers) {
+        List<Place> callers,
+        int calledKeys) {
 
     /**
      * Checks what depends on several parts: that places exist, and that links and faults name existing nodes.
@@ -104,7 +106,7 @@ public record ClusterSpec(
             List<FaultSpec> faults,
             List<OperatorSpec> operator,
             MeasureSpec measure) {
-        this(group, network, disk, cpu, clock, workload, faults, operator, measure, List.of());
+        this(group, network, disk, cpu, clock, workload, faults, operator, measure, List.of(), 0);
     }
 
     /** Creates a cluster without an operator. */
@@ -137,34 +139,37 @@ public record ClusterSpec(
     /** Returns the same cluster with these clients. */
     public ClusterSpec with(WorkloadSpec clients) {
         return new ClusterSpec(
-                group, network, disk, cpu, clock, Optional.of(clients), faults, operator, measure, callers);
+                group, network, disk, cpu, clock, Optional.of(clients), faults, operator, measure, callers, calledKeys);
     }
 
     /** Returns the same cluster with this disk in every node. */
     public ClusterSpec with(DiskSpec disks) {
-        return new ClusterSpec(group, network, disks, cpu, clock, workload, faults, operator, measure, callers);
+        return new ClusterSpec(
+                group, network, disks, cpu, clock, workload, faults, operator, measure, callers, calledKeys);
     }
 
     /** Returns the same cluster with these faults. */
     public ClusterSpec with(List<FaultSpec> plan) {
-        return new ClusterSpec(group, network, disk, cpu, clock, workload, plan, operator, measure, callers);
+        return new ClusterSpec(
+                group, network, disk, cpu, clock, workload, plan, operator, measure, callers, calledKeys);
     }
 
     /** Returns the same cluster with this group. */
     public ClusterSpec with(GroupSpec others) {
-        return new ClusterSpec(others, network, disk, cpu, clock, workload, faults, operator, measure, callers);
+        return new ClusterSpec(
+                others, network, disk, cpu, clock, workload, faults, operator, measure, callers, calledKeys);
     }
 
     /** Returns the same cluster with these tasks of an operator. */
     public ClusterSpec withOperator(List<OperatorSpec> tasks) {
-        return new ClusterSpec(group, network, disk, cpu, clock, workload, faults, tasks, measure, callers);
+        return new ClusterSpec(group, network, disk, cpu, clock, workload, faults, tasks, measure, callers, calledKeys);
     }
 
-    /** Returns the same cluster, called by servers at these places. */
-    public ClusterSpec calledFrom(List<Place> places) {
+    /** Returns the same cluster, called by servers at these places for this number of keys. */
+    public ClusterSpec calledFrom(List<Place> places, int keys) {
         Optional<WorkloadSpec> clients =
                 workload.or(() -> Optional.of(WorkloadSpec.ONLY_CALLS.with(group.usualKeys())));
-        return new ClusterSpec(group, network, disk, cpu, clock, clients, faults, operator, measure, places);
+        return new ClusterSpec(group, network, disk, cpu, clock, clients, faults, operator, measure, places, keys);
     }
 
     /**
@@ -195,7 +200,17 @@ public record ClusterSpec(
                         network.ordered(),
                         network.connections());
         return new ClusterSpec(
-                group.ofShard(machines), own, disk, cpu, clock, workload, List.of(), List.of(), measure, callers);
+                group.ofShard(machines),
+                own,
+                disk,
+                cpu,
+                clock,
+                workload,
+                List.of(),
+                List.of(),
+                measure,
+                callers,
+                calledKeys);
     }
 
     /** Returns the smallest number of members that the operator's tasks can leave, whichever of them succeed. */
@@ -337,7 +352,11 @@ public record ClusterSpec(
     public KeyDivision division() {
         return new KeyDivision(
                 group.shards().map(ShardsSpec::count).orElse(1),
-                workload.map(load -> load.keys().count()).orElse(0),
+                Math.max(
+                        calledKeys,
+                        workload.filter(WorkloadSpec::hasArrivals)
+                                .map(load -> load.keys().count())
+                                .orElse(0)),
                 group.shards()
                         .filter(all -> all.by() == ShardsSpec.Division.RANGE)
                         .isPresent());

@@ -297,6 +297,7 @@ public enum GroupKind implements CauseKind {
     ON_NODES(" on {nodes:node}", ""),
     ON_MACHINES(" on {machines:machine}", ""),
     MOSTLY_ON("mostly on {machines:machine}", ""),
+    IN_SHARDS(", in {some} of {all} shards", ""),
     IN_SHARD(", mostly in {shards:shard}", ""),
     ON_DEPOSED(" on {nodes:node}, which deposed it as leader", ""),
     BY_FACTOR(" by a factor of {factor}", ""),

@@ -181,7 +181,7 @@ public final class OperationCauses {
 
     private Cause ofLoss(int cause) {
         boolean givenUp = resends && callerNanos < 0 && cause == OperationCause.SHORT_TIMEOUT.number();
-        Term term = ofLosses.located(cause, term(cause));
+        Term term = ofLosses.counted(cause, term(cause));
         return Cause.of(givenUp ? term.keyed("workload.giveUp", Term.time(giveUpNanos)) : term);
     }
 

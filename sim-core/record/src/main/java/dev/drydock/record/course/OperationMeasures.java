@@ -84,7 +84,7 @@ public final class OperationMeasures {
                                 Measures.OUTAGE,
                                 "Longest outage",
                                 "Longest time from a moment at which an operation was waiting until the next answer to"
-                                        + " any, or to the end of the load.")
+                                        + " any, or to the end of the load. With shards, that of the worst one.")
                         .ranked(290)
                         .answering(50)
                         .tolerating(0.25)

@@ -48,4 +48,13 @@ final class ShardWeights {
                 ? term.with(GroupKind.IN_SHARD.of(Term.some(List.of("shard " + (shard + 1)))))
                 : term;
     }
+
+    /** Like {@link #located}, or else says in how many shards a cause occurred, if those are a minority. Its weights must not be samples. */
+    Term counted(int cause, Term term) {
+        Term located = located(cause, term);
+        long some = heaviest(cause) < 0
+                ? shards
+                : Arrays.stream(weights[cause]).filter(weight -> weight > 0).count();
+        return located.equals(term) && 2 * some < shards ? term.with(GroupKind.IN_SHARDS.of(some, shards)) : located;
+    }
 }

@@ -3,6 +3,7 @@ package dev.drydock.sim.service.spec;
 import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.network.Place;
 import dev.drydock.sim.network.Topology;
+import dev.drydock.sim.workload.KeySpec;
 import dev.drydock.sim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +53,36 @@ public final class GroupCallers {
                     "reads and writes keys of the group, so workload.kind must be lin-kv, not "
                             + load.kindOrDefault().word() + ": remove that key, or the call");
         });
-        return cluster.get().calledFrom(new GroupCallers(services, cluster.get()).places);
+        int usual = cluster.get().group().usualKeys().count();
+        int keys = callers(services)
+                .flatMapToInt(service -> service.calls().calls().stream()
+                        .filter(CallSpec::toGroup)
+                        .mapToInt(call -> call.keys()
+                                .map(KeySpec::count)
+                                .orElseGet(() -> keysOfRequests(service, services, usual))))
+                .max()
+                .orElseThrow();
+        return cluster.get().calledFrom(new GroupCallers(services, cluster.get()).places, keys);
+    }
+
+    /** Returns the most keys of any traffic that reaches a service; traffic without keys has the usual number. */
+    private static int keysOfRequests(ServiceSpec service, ServicesSpec services, int usual) {
+        List<ServiceSpec> reaching = new ArrayList<>(List.of(service));
+        for (int i = 0; i < reaching.size(); i++) {
+            String name = reaching.get(i).name();
+            for (ServiceSpec other : services.services()) {
+                if (other.calls().toServices().stream()
+                                .anyMatch(call -> call.service().equals(name))
+                        && !reaching.contains(other)) {
+                    reaching.add(other);
+                }
+            }
+        }
+        return reaching.stream()
+                .flatMap(each -> each.traffic().stream())
+                .mapToInt(traffic -> traffic.keys().map(KeySpec::count).orElse(usual))
+                .max()
+                .orElse(usual);
     }
 
     /** Returns true if any of these services, as a file has them, calls the group. */
