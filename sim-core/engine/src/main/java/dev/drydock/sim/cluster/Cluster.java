@@ -68,6 +68,7 @@ final class Cluster<S, M extends Message> {
 
     /** True if its nodes may have to wait for a core. */
     private final boolean sharesCores;
+
     /** Null if the nodes do not run in containers. */
     final GroupNodes containers;
 
@@ -130,7 +131,7 @@ final class Cluster<S, M extends Message> {
                 nodes,
                 spec.network().bitsPerSecond().isPresent(),
                 group.containers().isPresent()
-                        || (isShard() && store.spec.division().shards() > 1));
+                        || isShard());
         if (group.containers().isEmpty() && spec.cpu().sharedMillicores().isPresent()) {
             Processor host = new Processor(world, spec.cpu().sharedMillicores().getAsLong());
             nodes.forEach(
@@ -142,10 +143,8 @@ final class Cluster<S, M extends Message> {
             }
             resident.settle(around, nodes, recorder::remarked);
         }
-
-        means = new SimulatedNodes(List.copyOf(nodes), network, membership, recorder.leadership::leader, group::named);
-
-        containers = group.containers().map(each -> new GroupNodes(this, each)).orElse(null);
+means = new SimulatedNodes(List.copyOf(nodes), network, membership, recorder.leadership::leader, group::named);
+containers = group.containers().map(each -> new GroupNodes(this, each)).orElse(null);
     }
 
     private boolean isShard() {

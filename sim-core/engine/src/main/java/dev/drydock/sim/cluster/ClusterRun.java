@@ -172,15 +172,7 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
         store.awaitsMachines = due;
     }
 
-    /** Returns the events of the {@link #nodes}. With shards, they are no part of the {@link #timeline}. */
-    public List<TimelineEvent> shownTimeline() {
-        return cluster.recorder.course.timeline();
-    }
 
-    /** Returns when the {@link #nodes} were down or paused; without shards, all {@link #bands}. */
-    public List<FaultBand> shownBands() {
-        return cluster.recorder.course.bands(store.simulation.now());
-    }
 
     /** Returns the nodes of the group, or of the shard that is shown, for a tool that continues with them. */
     public List<SimNode<S, M>> nodes() {

@@ -101,16 +101,16 @@ final class Store<S, M extends Message> {
         TimelineRecorder unkept = new TimelineRecorder(0);
         for (int[] machines : layout) {
             int number = groups.size() + 1;
-            boolean seen = number == tracing.shownShard();
+            
             groups.add(StreamScope.create(
                     simulation,
                     number == 1 ? "" : "shard/" + number + "/",
                     () -> new Cluster<>(
                             this,
                             spec.ofShard(machines),
-                            seen ? new TimelineRecorder() : unkept,
+                            unkept,
                             world,
-                            seen ? tracing : muted,
+                            number == tracing.shownShard() ? tracing : muted,
                             null)));
         }
         return new Shards(this, layout, world);

@@ -44,7 +44,6 @@ public final class Clients extends Entity implements GroupEntry {
 
     final Simulation simulation;
     final WorkloadSpec spec;
-
     final RandomStream random;
     final ClientTable processes;
 
@@ -71,7 +70,6 @@ public final class Clients extends Entity implements GroupEntry {
     private final boolean nearOthers;
     private final long until;
     private final OperationObserver observer;
-
     private final Arrivals arrivals;
     private final Distribution think;
     private final KeyPicker keys;
@@ -80,11 +78,9 @@ public final class Clients extends Entity implements GroupEntry {
     private final InstantLoop loop;
 
     private final OperationSource shared;
-
     private final IntFunction<ClientProcess> ofCaller;
     private final IdleClients<ClientProcess> idle;
     private final OperationLog log;
-
     private int outstanding;
 
     /** The last integer that was written; -1 if values name their client and operation. */
