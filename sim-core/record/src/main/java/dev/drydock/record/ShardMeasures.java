@@ -24,6 +24,11 @@ public final class ShardMeasures {
 
     private ShardMeasures() {}
 
+    /** Returns the name of the shard with an index from 0, such as {@code shard 1}. */
+    public static String shardName(int index) {
+        return "shard " + (index + 1);
+    }
+
     /** What is recorded of each machine over time. Each has a track, whose owner is the machine. */
     public enum Quantity {
         LOAD("load", "Load", Measure.Unit.PER_SECOND),

@@ -42,11 +42,11 @@ final class RecordedTrial implements Witness {
     /** For each node, whether its disk lied before the current event. */
     private final boolean[] lying;
 
+    /** For each node, one more than the times that it had gone down before its last recorded boot. */
+    private final int[] booted;
+
     private TrialRun run;
     private String broken;
-
-    /** True if the node that boots next is one of those that are recorded, and not of another shard. */
-    private boolean boots;
 
     /**
      * @param trial one with a group of nodes
@@ -57,6 +57,7 @@ final class RecordedTrial implements Witness {
         ClusterSpec cluster = trial.cluster().orElseThrow();
         recording = new Recording(!cluster.disk().instant() || cluster.cpu().batchesTakeTime(), () -> run.now());
         written = new int[cluster.group().count()];
+        booted = new int[written.length];
         lying = new boolean[written.length];
         try {
             run = Trials.of(watched(trial), seed, null, this, null, shard);
@@ -124,10 +125,13 @@ final class RecordedTrial implements Witness {
         Protocol<S, M> watched = new Protocol<>() {
             @Override
             public S start(Start start, Effects<M> effects) {
-                if (!boots) {
+                SimNode<?, ?> node = nodes.get(start.self().number() - 1);
+                if (!node.isUp() || booted[node.index()] > node.downs()) {
+                    // Its namesake in another shard boots.
+
                     return own.start(start, effects);
                 }
-                boots = false;
+                booted[node.index()] = node.downs() + 1;
                 return noting(() -> own.start(start, recording.starts(start, effects)));
             }
 
@@ -161,7 +165,7 @@ final class RecordedTrial implements Witness {
     @Override
     public void became(long now, NodeId node, Kind kind, String why) {
         int index = node.number() - 1;
-        boots = kind == Kind.STARTED;
+
         if (kind == Kind.CRASHED) {
             // Some of the writes that were under way may have reached the disk.
             recording.synced(

@@ -60,9 +60,8 @@ class OneWrongShardTest {
         @Override
         public RaftState step(RaftState state, Input<RaftMessage> input, Effects<RaftMessage> effects) {
             if (!(input instanceof Input.Request<RaftMessage>(ClientRequest request))
-                    || !(request.command() instanceof KeyValueCommand command)
-                    || !command.key().matches(keys)
-                    || command.readOnly() != (mistake == Mistake.READS_NOTHING)) {
+                    || !(request.command() instanceof KeyValueCommand command ? command.key() : "").matches(keys)
+                    || request.command().readOnly() != (mistake == Mistake.READS_NOTHING)) {
                 return raft.step(state, input, effects);
             }
             if (mistake == Mistake.READS_NOTHING) {
@@ -104,13 +103,13 @@ class OneWrongShardTest {
         assertThat(failures(Mistake.FORGETS_ALL)).anyMatch(Failure::isOfInvariant);
     }
 
-    /** Stories rename keys, so all shards have the mistake here, and only one gets requests. */
+    /** Stories have no keys, so all shards have the mistake here, and only one gets requests. */
     @Test
     void theStoryIsThatOfTheShardThatFailed() {
         ScenarioRun run = run(
                 Mistake.FORGETS_ALL,
                 ".*",
-                Setting.parse("nodes.group.shards=4"),
+                Setting.parse("nodes.group.shards={ count: 4, by: hash }"),
                 Setting.parse("workload={ keys: { uniform: 1 }, operations: { write: 100% } }"),
                 Setting.parse("duration=100ms"));
         RunRecord record = run.run();

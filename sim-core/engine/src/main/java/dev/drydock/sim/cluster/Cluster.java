@@ -130,8 +130,7 @@ final class Cluster<S, M extends Message> {
                 around,
                 nodes,
                 spec.network().bitsPerSecond().isPresent(),
-                group.containers().isPresent()
-                        || isShard());
+                group.containers().isPresent() || isShard());
         if (group.containers().isEmpty() && spec.cpu().sharedMillicores().isPresent()) {
             Processor host = new Processor(world, spec.cpu().sharedMillicores().getAsLong());
             nodes.forEach(
@@ -143,8 +142,8 @@ final class Cluster<S, M extends Message> {
             }
             resident.settle(around, nodes, recorder::remarked);
         }
-means = new SimulatedNodes(List.copyOf(nodes), network, membership, recorder.leadership::leader, group::named);
-containers = group.containers().map(each -> new GroupNodes(this, each)).orElse(null);
+        means = new SimulatedNodes(List.copyOf(nodes), network, membership, recorder.leadership::leader, group::named);
+        containers = group.containers().map(each -> new GroupNodes(this, each)).orElse(null);
     }
 
     private boolean isShard() {

@@ -172,8 +172,6 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
         store.awaitsMachines = due;
     }
 
-
-
     /** Returns the nodes of the group, or of the shard that is shown, for a tool that continues with them. */
     public List<SimNode<S, M>> nodes() {
         return cluster.nodes;

@@ -1,6 +1,7 @@
 package dev.drydock.sim.cluster;
 
 import dev.drydock.protocol.NodeId;
+import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.cause.GroupKind;
 import dev.drydock.record.cause.Term;
@@ -116,7 +117,7 @@ final class Shards implements ShardView {
                     TimelineEvent.Kind.REMARK,
                     "-",
                     0,
-                    "shard " + (shard + 1) + " on " + name(layout[shard][replica]) + ": " + text,
+                    ShardMeasures.shardName(shard) + " on " + name(layout[shard][replica]) + ": " + text,
                     mark));
         }
     }

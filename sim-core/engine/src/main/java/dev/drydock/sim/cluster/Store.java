@@ -4,6 +4,7 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.record.PlaceMeasures;
+import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.GroupCondition;
 import dev.drydock.record.course.OperationCause;
@@ -101,7 +102,7 @@ final class Store<S, M extends Message> {
         TimelineRecorder unkept = new TimelineRecorder(0);
         for (int[] machines : layout) {
             int number = groups.size() + 1;
-            
+
             groups.add(StreamScope.create(
                     simulation,
                     number == 1 ? "" : "shard/" + number + "/",
@@ -180,7 +181,7 @@ final class Store<S, M extends Message> {
 
     /** Returns what sentences call the group with this index. */
     String name(int shard) {
-        return shards == null ? "the group" : "shard " + (shard + 1);
+        return shards == null ? "the group" : ShardMeasures.shardName(shard);
     }
 
     /** Returns what sentences on that group call one of its nodes. */

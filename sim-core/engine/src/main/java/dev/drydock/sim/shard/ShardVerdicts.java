@@ -2,6 +2,7 @@ package dev.drydock.sim.shard;
 
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Evidence;
+import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,7 +16,7 @@ public final class ShardVerdicts {
 
     /** Returns a broken verdict as that of a shard, given by its index. */
     public static Verdict in(int shard, Verdict broken) {
-        Verdict named = broken.reworded(words -> "in shard " + (shard + 1) + ", " + words);
+        Verdict named = broken.reworded(words -> "in " + ShardMeasures.shardName(shard) + ", " + words);
         return Verdict.broken(named.name(), named.detail(), named.violation().inShard(shard + 1));
     }
 

@@ -1,5 +1,6 @@
 package dev.drydock.record.course;
 
+import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.cause.GroupKind;
 import dev.drydock.record.cause.Term;
 import java.util.Arrays;
@@ -45,7 +46,7 @@ final class ShardWeights {
         return shard >= 0
                         && weights[cause][shard]
                                 >= MOST * Arrays.stream(weights[cause]).sum()
-                ? term.with(GroupKind.IN_SHARD.of(Term.some(List.of("shard " + (shard + 1)))))
+                ? term.with(GroupKind.IN_SHARD.of(Term.some(List.of(ShardMeasures.shardName(shard)))))
                 : term;
     }
 
