@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Gives the measures of a group their meaning over many shards. Those without one, such as a single node's, are left out. */
+/**
+ * Gives the measures of a group their meaning over many shards. Those without one are left out, such as a single node's, and the
+ * means per lost leader, which needless transfers would improve.
+ */
 final class MergedMeasures {
     private static final List<String> SUMS =
             List.of(Measures.ELECTIONS, Measures.SPLIT_VOTES, Measures.SNAPSHOTS_TAKEN, Measures.SNAPSHOTS_SENT);
@@ -19,13 +22,8 @@ final class MergedMeasures {
             Measures.FOLLOWER_LAG_AT_END,
             NodeResource.CPU.measure(NodeResource.MAX));
 
-    /** These are averaged over the shards that lost a leader. */
-    private static final List<String> MEANS =
-            List.of(Measures.LEADERLESS_MEAN, Measures.LEADERLESS_MESSAGES, Measures.LEADERLESS_BYTES);
-
     private final boolean single;
     private final SortedMap<String, Double> values = new TreeMap<>();
-    private final SortedMap<String, Integer> counts = new TreeMap<>();
     private final SortedMap<String, Double> unended = new TreeMap<>();
 
     /** With one group, all measures stay as they are. */
@@ -40,9 +38,6 @@ final class MergedMeasures {
                 values.merge(name, value, Math::max);
             } else if (SUMS.contains(name)) {
                 values.merge(name, value, Double::sum);
-            } else if (MEANS.contains(name)) {
-                int count = counts.merge(name, 1, Integer::sum);
-                values.merge(name, value, (mean, next) -> mean + (next - mean) / count);
             }
         });
     }
@@ -60,8 +55,6 @@ final class MergedMeasures {
         unended.forEach((name, time) -> {
             if (single || time.equals(values.get(name))) {
                 times.put(name, time);
-            } else if (MEANS.contains(name)) {
-                times.put(name, values.get(name));
             }
         });
     }
