@@ -245,6 +245,8 @@ public final class SampleRuns {
                 List.of(places),
                 List.of(),
                 List.of(),
+                List.of(),
+                List.of(),
                 List.of());
         return RunRecordBuilder.builder(run)
                 .setup(new RunSetup(group, Map.of(), Map.of(), run.setup().numbers(), Map.of()))

@@ -67,8 +67,12 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
             case HOT_MACHINE ->
                 said(
                         finding,
-                        new HotMachineWords(HotMachine.of(run, finding.variant(), subject)
-                                        .orElseThrow())
+                        new HotMachineWords(
+                                        HotMachine.of(run, finding.variant(), subject)
+                                                .orElseThrow(),
+                                        !subject.isEmpty()
+                                                && run.variants().size() == 1
+                                                && question.measures().size() == 1)
                                 .clause());
             case DISK_LOSS ->
                 said(

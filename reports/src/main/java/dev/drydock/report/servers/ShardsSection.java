@@ -41,8 +41,13 @@ import java.util.stream.Stream;
 /** The machines of a sharded group. It shows one trial, because means over trials would hide the hot machine of each. */
 public final class ShardsSection implements PageSection {
 
-    /** Its rank on a page: after a ranking or the curves of a sweep, before all tables. */
-    private static final int HIGH = 135;
+    /** Up to this many machines all get one. */
+    private static final int FEW = 12;
+
+    /** Its rank on a page: first, unless there may be a ranking or the curves of a sweep. */
+    private static final int FIRST = 80;
+
+    private static final int AFTER_CURVES = 135;
 
     /** Of many machines, this many of the busiest and of the idlest get a row. */
     private static final int BUSIEST = 6;
@@ -73,7 +78,7 @@ public final class ShardsSection implements PageSection {
 
     @Override
     public int rankOnPage(RunRecord run) {
-        return HIGH;
+        return run.comparing() == null && run.variants().size() <= 2 ? FIRST : AFTER_CURVES;
     }
 
     @Override
@@ -101,7 +106,7 @@ public final class ShardsSection implements PageSection {
                         Words.sentence((hot.judged() > 1 && hot.trials().size() == hot.judged()
                                         ? "over " + hot.judged() + " trials, "
                                         : "")
-                                + new HotMachineWords(hot).clause()))));
+                                + new HotMachineWords(hot, false).clause()))));
         return blocks;
     }
 
@@ -121,7 +126,7 @@ public final class ShardsSection implements PageSection {
                 .toList();
         List<List<Cell>> rows = new ArrayList<>();
         for (int from = 0; from < order.size(); ) {
-            int until = from == BUSIEST ? Math.max(from + 1, order.size() - IDLEST) : from + 1;
+            int until = from == BUSIEST && order.size() > FEW ? order.size() - IDLEST : from + 1;
             List<Integer> some = order.subList(from, until);
             List<Cell> row = new ArrayList<>();
             row.add(Cell.of(

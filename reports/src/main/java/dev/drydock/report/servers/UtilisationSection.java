@@ -6,6 +6,7 @@ import dev.drydock.record.Column;
 import dev.drydock.record.Measure;
 import dev.drydock.record.NodeResource;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.block.PageSection;
@@ -53,7 +54,8 @@ public final class UtilisationSection implements PageSection {
         List<NodeResource> used = Stream.of(NodeResource.values())
                 .filter(resource -> run.variants().stream()
                         .anyMatch(variant ->
-                                share(variant, resource, NodeResource.MAX).orElse(0.0) >= VISIBLE))
+                                share(variant, resource, NodeResource.MAX).orElse(0.0) >= VISIBLE
+                                        && !hasShards(variant)))
                 .toList();
         if (used.isEmpty()) {
             return List.of();
@@ -65,6 +67,11 @@ public final class UtilisationSection implements PageSection {
                     "With group commit, a disk that is always busy can still take more, in larger batches."))));
         }
         return blocks;
+    }
+
+    /** Shards have a section about their machines instead. */
+    private static boolean hasShards(VariantRecord variant) {
+        return Variants.summary(variant, ShardMeasures.NO_MAJORITY_MAX).isPresent();
     }
 
     /** Roles come first, because the mean of a node mixes trials in which it led with those in which it followed. */

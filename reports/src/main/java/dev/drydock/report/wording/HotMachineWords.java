@@ -5,8 +5,12 @@ import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.ShardMeasures.Quantity;
 import dev.drydock.verdict.HotMachine;
 
-/** Says why a machine of a sharded group is busier than the others. */
-public record HotMachineWords(HotMachine found) {
+/**
+ * Says why a machine of a sharded group is busier than the others.
+ *
+ * @param stated true if the sentence before has said how busy it was
+ */
+public record HotMachineWords(HotMachine found, boolean stated) {
 
     /** Returns a sentence without its capital and its full stop. */
     public String clause() {
@@ -21,15 +25,16 @@ public record HotMachineWords(HotMachine found) {
                         "all machines were about full" + when() + ", " + percent(found.usual(Quantity.BUSY))
                                 + " busy on average";
                     case SMALLER ->
-                        hot() + ": it has " + percent(found.hot(Quantity.SIZE) / found.usual(Quantity.SIZE))
+                        subject() + " has " + percent(found.hot(Quantity.SIZE) / found.usual(Quantity.SIZE))
                                 + " of the average processing power";
                     case OTHER_WORK ->
                         hot() + average(found.heat()) + ", which neither its leaders nor its size explain";
                     case HOT_SHARD ->
-                        hot() + ": "
-                                + found.shard().map(number -> "shard " + number).orElse("one shard")
-                                + " alone got " + percent(found.mean(ShardMeasures.HOTTEST)) + " of all operations"
-                                + oneCore();
+                        subject() + " led "
+                                + found.shard()
+                                        .map(number -> "shard " + number + ", which")
+                                        .orElse("a shard that") + " got " + percent(found.mean(ShardMeasures.HOTTEST))
+                                + " of all operations" + oneCore();
                     case FEW_SHARDS -> hot() + ": there were fewer leaders than machines" + oneCore();
                     case MOVING ->
                         "leaders kept moving ("
@@ -38,22 +43,30 @@ public record HotMachineWords(HotMachine found) {
                                 + average(found.heat());
                     case MANY_LEADERS ->
                         because(Quantity.LEADERS)
-                                + (found.leadersStayedAway()
-                                        ? "; leaders did not return to a machine that had been down"
-                                        : "");
+                                + (found.leadersStayedAway() ? "; a machine that had been down got few back" : "");
                     case MORE_OPERATIONS ->
                         because(Quantity.LOAD)
                                 + (found.usual(Quantity.LEADERS) > 0 ? ", since its shards were busier" : "");
                 };
     }
 
+    private String name() {
+        return found.machine()
+                .map(name -> "machine " + name)
+                .orElse((stated ? "that" : "the busiest") + " machine (not always the same)");
+    }
+
     private String hot() {
-        return found.machine().map(name -> "machine " + name).orElse("the busiest machine (not always the same)") + " "
-                + did(found.heat()) + when();
+        return name() + " " + did(found.heat()) + when();
+    }
+
+    /** Returns the words up to the verb of a cause. */
+    private String subject() {
+        return stated ? name() : hot() + ": it";
     }
 
     private String because(Quantity cause) {
-        return hot() + (cause == found.heat() ? "" : ": it " + did(cause)) + average(cause);
+        return (cause == found.heat() ? hot() : subject() + " " + did(cause)) + average(cause);
     }
 
     private String when() {
@@ -61,9 +74,7 @@ public record HotMachineWords(HotMachine found) {
     }
 
     private String oneCore() {
-        return found.isOneCoreFull() && found.hot(Quantity.BUSY) < found.mean(ShardMeasures.BUSIEST_REPLICA)
-                ? ", and a replica filled the one core that it can use"
-                : "";
+        return found.isOneCoreFull() ? ", and a replica filled the one core that it can use" : "";
     }
 
     private String did(Quantity quantity) {

@@ -50,7 +50,14 @@ public final class Setup {
         if (group != null && !group.protocols().isEmpty()) {
             all.add(Words.listed(group.protocols().stream().map(Setup::protocol).toList(), "or")
                     + listed(group.counts())
-                            .map(count -> " with " + count + (count.equals("1") ? " node" : " nodes"))
+                            .map(count -> " with "
+                                    + listed(group.shards())
+                                            .map(shards -> shards + (shards.equals("1") ? " shard of " : " shards of "))
+                                            .orElse("")
+                                    + count + (count.equals("1") ? " node" : " nodes"))
+                            .orElse("")
+                    + listed(group.machines())
+                            .map(count -> " on " + count + (count.equals("1") ? " machine" : " machines"))
                             .orElse("")
                     + listed(group.workloads())
                             .map(kind -> ", workload " + kind)

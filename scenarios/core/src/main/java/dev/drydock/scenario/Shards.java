@@ -36,6 +36,14 @@ public record Shards(
         return scenario.nodes().flatMap(Nodes::group).flatMap(NodeGroup::shards);
     }
 
+    /** Returns the number of machines of a scenario that has shards. */
+    public static int machines(Scenario scenario) {
+        return scenario.machines()
+                .map(all -> all.machines().size())
+                .orElseGet(() ->
+                        scenario.nodes().flatMap(Nodes::group).orElseThrow().count());
+    }
+
     /** Returns them on the scenario's machines or, without those, on one usual machine for each of the group's places. */
     ShardsSpec on(Optional<MachinesSpec> written, NodeGroup group, Topology topology) {
         if (written.isPresent() && !group.places().isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.drydock.lab;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +47,15 @@ class SameResultsTest {
     }
 
     @ParameterizedTest
+@ValueSource(strings = {
+Sample.SHARDS + "workload: { arrivals: { poisson: 200/s } }\nanswer: shards.busy.max",
+Sample.SHARDS + Sample.CALLS,
+Sample.CALLS + "scenario: Calls\nduration: 3s\nnodes: { group: { protocol: raft } }\nfaults: [{ at: 1s, crash: leader }]"})
+void shardsAndCallsToTheGroupGiveTheSame(String yaml) throws Exception {
+tab.run(yaml, TRIALS).assertIsLike(Sample.onJvm(new Bench(folder), folder, yaml, TRIALS));
+}
+
+@ParameterizedTest
     @MethodSource("scenarios")
     void aScenarioGivesTheSameInABrowserAndOnTheJvm(String name) throws Exception {
         Bench bench = new Bench(folder);

@@ -9,6 +9,27 @@ import java.util.Arrays;
 
 /** Results of the first trials of a run. */
 record Sample(String report, String record, String measures) {
+    /** A short scenario with shards, without load. */
+    static final String SHARDS = """
+            scenario: Shards on shared machines
+            duration: 3s
+            machines: { count: 5, cpu: 1 }
+            nodes:
+              group: { protocol: raft, shards: { count: 10, leaders: { policy: by-load, interval: 500ms } } }
+              cpu: { perRequest: 1ms }
+            faults: [{ at: 1s, crash: m2, for: 1s }]
+            """;
+
+    /** A service that calls the group of a scenario. */
+    static final String CALLS = """
+            services:
+              api:
+                traffic: { arrivals: { poisson: 100/s } }
+                servers: { count: 2, cores: 8 }
+                balancer: { policy: round-robin }
+                calls: [{ service: group }]
+            """;
+
     /**
      * Runs this many trials on the JVM, or all if there are fewer.
      *

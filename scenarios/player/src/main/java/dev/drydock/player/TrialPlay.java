@@ -20,6 +20,7 @@ import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.Checks;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.FaultBand;
+import dev.drydock.record.Operation;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.workload.WorkloadOperation;
@@ -190,19 +191,23 @@ final class TrialPlay implements Play {
         return false;
     }
 
-    /** Marks the violations; or begins again with their shard, if none was chosen. */
+    /** Marks the violations; or, if no shard was chosen, begins again with theirs or that of the operation of interest. */
     private void finish(TrialOutcome end) {
         Optional<HistoryResult> wrong =
                 WrongAnswer.in(end.history(), group != null && group.protocol().readsMayBeStale());
         Optional<Integer> ofAnswer = shown().flatMap(any -> wrong)
                 .flatMap(HistoryResult::conflict)
-                .map(conflict ->
-                        conflict.operations().get(conflict.culprit()).action().key())
-                .map(key -> 1 + spec.cluster().orElseThrow().division().shardOf(key));
-        boolean first = brokenShard.isEmpty();
+                .map(conflict -> shardOf(conflict.operations().get(conflict.culprit())));
         brokenShard = ShownShard.broken(end.record().verdicts()).or(() -> ofAnswer);
-        if (first && situation.shard().isEmpty() && brokenShard.orElse(shard) != shard) {
-            shard = brokenShard.orElseThrow();
+        // A report links to a slow operation by the time at which it began.
+        int best = brokenShard
+                .or(() -> shown().flatMap(any -> end.history().operations().stream()
+                                .filter(each -> atNanos() > 0 && each.invokedNanos() == atNanos())
+                                .findFirst())
+                        .map(this::shardOf))
+                .orElse(1);
+        if (situation.shard().isEmpty() && shard == 1 && best != 1) {
+            shard = best;
             recordFrom(0);
             return;
         }
@@ -210,6 +215,14 @@ final class TrialPlay implements Play {
         wrong.filter(any -> ofAnswer.orElse(shard) == shard)
                 .ifPresent(result -> WrongAnswer.mark(course.tape(), result));
         markFailedChecks();
+    }
+
+    private int shardOf(Operation operation) {
+        return 1
+                + spec.cluster()
+                        .orElseThrow()
+                        .division()
+                        .shardOf(operation.action().key());
     }
 
     private Optional<ShownShard> shown() {

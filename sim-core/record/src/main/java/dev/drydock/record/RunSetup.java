@@ -30,6 +30,8 @@ public record RunSetup(
      * @param workloads the kinds of workload that the scenario names
      * @param places of the nodes, from n1 on; empty if they have none, or not the same in all variants
      * @param loss shares of the messages
+     * @param shards their numbers; empty without shards
+     * @param machines the numbers of those that hold the shards
      */
     public record Group(
             List<String> protocols,
@@ -38,7 +40,15 @@ public record RunSetup(
             List<String> places,
             List<Double> loss,
             List<Double> duplicate,
-            List<Double> reorder) {}
+            List<Double> reorder,
+            List<Integer> shards,
+            List<Integer> machines) {
+
+        public Group {
+            shards = shards == null ? List.of() : shards;
+            machines = machines == null ? List.of() : machines;
+        }
+    }
 
     public RunSetup {
         services = Collections.unmodifiableMap(new LinkedHashMap<>(services));

@@ -15,7 +15,7 @@ public final class ShardMeasures {
     public static final String NO_MAJORITY_MEAN = "shards.noMajority.mean";
     public static final String NO_MAJORITY_MAX = "shards.noMajority.max";
     public static final String HOTTEST = "shards.hottest";
-    public static final String BUSIEST_REPLICA = "shards.busiestReplica";
+
     public static final String LEADER_CHANGES = "shards.leaderChanges";
     public static final String TRANSFERS = "shards.transfers";
 
@@ -105,18 +105,18 @@ public final class ShardMeasures {
 
         private List<Measure> spread(int rank) {
             return List.of(
-                    declare(max(), " per machine, max", "the machine with the highest value in each period")
-                            .phrased("highest " + phrase() + " of a machine")
+                    declare(max(), ", busiest machine", "the machine with the highest value in each period")
+                            .phrased(phrase() + " of the busiest machine")
                             .ranked(this == LOAD ? 0 : rank),
-                    declare(min(), " per machine, min", "the running machine with the lowest value in each period")
-                            .phrased("lowest " + phrase() + " of a machine")
+                    declare(min(), ", idlest machine", "the running machine with the lowest value in each period")
+                            .phrased(phrase() + " of the idlest machine")
                             .preferring(Measure.Better.HIGHER),
                     Measure.count(
                                     imbalance(),
                                     title + ", imbalance",
                                     max() + " divided by the mean of the running machines; 1 is even.")
                             .phrased("imbalance in the " + phrase())
-                            .stated("the highest " + phrase() + " of a machine was %s times the average")
+                            .stated("the busiest machine had %s times the average " + phrase())
                             .ranked(this == LOAD ? rank : 0));
         }
     }
@@ -167,11 +167,6 @@ public final class ShardMeasures {
                 Measure.share(HOTTEST, "Hottest shard", "Share of the operations that went to the shard with the most.")
                         .phrased("share of the hottest shard")
                         .stated("the hottest shard got %s of the operations"),
-                Measure.share(
-                                BUSIEST_REPLICA,
-                                "Busiest replica",
-                                "Share of the time in which the busiest replica computed; it can use only one core.")
-                        .phrased("utilisation of the busiest replica"),
                 Measure.count(
                                 LEADER_CHANGES,
                                 "Changes of leader",

@@ -2,6 +2,7 @@ package dev.drydock.verdict;
 
 import static dev.drydock.record.course.MachineLoads.average;
 
+import dev.drydock.record.NodeResource;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.ShardMeasures.Quantity;
@@ -34,7 +35,7 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
     private static final double OFTEN = 0.2;
 
     /** Chance alone lifts the busiest machine almost this far above the average. */
-    private static final double UNEVEN = 1.2;
+    private static final double UNEVEN = 1.25;
 
     /** A machine is named if it is the busiest for this share of the time. */
     private static final double MOSTLY = 0.8;
@@ -118,10 +119,11 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
         return hot(Quantity.BUSY) >= FULL || isOneCoreFull();
     }
 
-    /** Returns true if a single replica was at its limit, for a reason that this explains. */
+    /** Returns true if a single replica was at its limit while its machine was not, for a reason that this explains. */
     public boolean isOneCoreFull() {
         return (reason == Reason.HOT_SHARD || reason == Reason.FEW_SHARDS)
-                && mean(ShardMeasures.BUSIEST_REPLICA) >= FULL;
+                && hot(Quantity.BUSY) < FULL
+                && mean(NodeResource.CPU.measure(NodeResource.MAX)) >= FULL;
     }
 
     /** Returns its name; empty unless it is the same machine in all its trials, and for most of their time. */
@@ -175,7 +177,7 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
             Optional<Quantity> asked = ShardMeasures.spreadOf(measure);
             Quantity heat = asked.orElse(loads.heat());
             List<Period> all =
-                    measure.equals(ShardMeasures.LEADERS_MAX_AT_END) ? List.of(loads.last()) : loads.periods();
+                    measure.equals(ShardMeasures.LEADERS_MAX_AT_END) ? List.of(loads.last()) : loads.periods(heat);
             List<Period> full = all.stream()
                     .filter(period -> asked.isEmpty() && period.of(Quantity.BUSY, period.highest(heat)) >= FULL)
                     .toList();
@@ -227,7 +229,8 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
 
         /** Returns true if one shard has twice the usual load, and accounts for half of the machine's excess. */
         private boolean hasHotShard() {
-            return hot(Quantity.TOP_SHARD) * usual(Quantity.LEADERS) > 2 * usual(Quantity.LOAD)
+            double shards = usual(Quantity.LEADERS) * loads.names().size();
+            return trial.measures().getOrDefault(ShardMeasures.HOTTEST, 0.0) * shards > 2
                     && excess(Quantity.TOP_SHARD) >= excess(Quantity.LOAD) / 2;
         }
 
@@ -235,9 +238,10 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
         private boolean leadersKeepMoving() {
             double travelled = 0;
             double[] net = new double[loads.names().size()];
-            for (int i = 1; i < all.size(); i++) {
-                Period before = all.get(i - 1);
-                Period after = all.get(i);
+            List<Period> steps = loads.periods(Quantity.LEADERS);
+            for (int i = 1; i < steps.size(); i++) {
+                Period before = steps.get(i - 1);
+                Period after = steps.get(i);
                 if (Recovery.faults(trial).stream()
                         .noneMatch(fault ->
                                 fault.fromNanos() < after.untilNanos && before.fromNanos < fault.untilNanos())) {

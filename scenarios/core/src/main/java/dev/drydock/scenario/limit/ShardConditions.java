@@ -2,6 +2,7 @@ package dev.drydock.scenario.limit;
 
 import dev.drydock.record.Disruption;
 import dev.drydock.record.Measures;
+import dev.drydock.record.NodeResource;
 import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.ShardMeasures.Quantity;
 import dev.drydock.sim.cluster.ShardsSpec;
@@ -36,7 +37,7 @@ final class ShardConditions {
                                 && hottest * all.machines().size() > 1)
                         .isPresent()
                 && (at.asks(ShardMeasures.HOTTEST, Quantity.LOAD.max(), Quantity.LOAD.imbalance())
-                        || at.mean(ShardMeasures.BUSIEST_REPLICA) > BUSY);
+                        || at.mean(NodeResource.CPU.measure(NodeResource.MAX)) > BUSY);
     }
 
     static boolean lacksMachineForLong(Situation at) {

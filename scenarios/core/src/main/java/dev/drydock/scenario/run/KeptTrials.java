@@ -18,9 +18,6 @@ final class KeptTrials {
     /** The rest of a trial's record takes as much space as this number of points. */
     private static final int REST = 40;
 
-    /** Shards without a list of machines have one for each replica. */
-    private static final int USUAL_REPLICAS = 3;
-
     private KeptTrials() {}
 
     /** Returns the number for these variants; at least 1, and as many as are written for Prometheus. */
@@ -42,8 +39,7 @@ final class KeptTrials {
             points += scenario.durationNanos() / scenario.measure().intervalNanos();
             if (Shards.of(scenario).isPresent()) {
                 // The tracks of a machine take about half a point for each of their intervals.
-                int machines =
-                        scenario.machines().map(all -> all.machines().size()).orElse(USUAL_REPLICAS);
+                int machines = Shards.machines(scenario);
                 points += machines * MachineLoads.columns(machines) / 2;
             }
         }

@@ -4,6 +4,7 @@ import dev.drydock.record.RunSetup;
 import dev.drydock.scenario.NodeGroup;
 import dev.drydock.scenario.Nodes;
 import dev.drydock.scenario.Scenario;
+import dev.drydock.scenario.Shards;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,6 +46,8 @@ public final class RunSetups {
         }
         List<List<String>> places = values(
                 groups, group -> group.places().stream().map(Object::toString).toList());
+        List<Scenario> sharded =
+                variants.stream().filter(each -> Shards.of(each).isPresent()).toList();
         return new RunSetup.Group(
                 values(groups, NodeGroup::protocol),
                 values(groups, NodeGroup::count),
@@ -53,10 +56,12 @@ public final class RunSetups {
                         .map(kind -> kind.word())
                         .distinct()
                         .toList(),
-                places.size() == 1 ? places.getFirst() : List.of(),
+                places.size() == 1 && sharded.isEmpty() ? places.getFirst() : List.of(),
                 values(variants, each -> each.network().loss()),
                 values(variants, each -> each.network().duplicate()),
-                values(variants, each -> each.network().reorder()));
+                values(variants, each -> each.network().reorder()),
+                values(sharded, each -> Shards.of(each).orElseThrow().count()),
+                values(sharded, Shards::machines));
     }
 
     private static <T, V> List<V> values(List<T> all, Function<T, V> value) {

@@ -215,7 +215,14 @@ public final class MachineMeans implements NodeMeans {
         String who = hit.size() > RecurringFaults.MOST_NAMED
                 ? hit.size() + " machines"
                 : hit.stream().map(this::name).collect(Collectors.joining(" "));
-        Runnable over = observer.began(kind + " " + who, Disruption.of(Disruption.Target.MACHINES, kind, ""), false);
+        Runnable over = observer.began(
+                kind + " " + who,
+                new Disruption(
+                        Disruption.Target.MACHINES,
+                        kind,
+                        "",
+                        List.of(hit.stream().map(this::name).toList())),
+                false);
         SortedSet<NodeId> left = new TreeSet<>(hit);
         for (NodeId id : hit) {
             Machine machine = machine(id);

@@ -25,6 +25,9 @@ public final class ShardMeter implements Part, Sampled {
     private static final int FEWEST_INTERVALS = 40;
     private static final int MOST_INTERVALS = 1_000;
 
+/** These are left out if they are 0 throughout. */
+private static final List<Quantity> SAMPLED = List.of(Quantity.LOAD, Quantity.BUSY, Quantity.TOP_SHARD);
+
     private final ShardView view;
     private final Simulation simulation;
     private final Window window;
@@ -42,7 +45,6 @@ public final class ShardMeter implements Part, Sampled {
 
     // Read at both ends of the measured time.
     private final Counters allOperations;
-    private final Counters replicaCpu;
 
     private int interval;
 
@@ -83,7 +85,7 @@ public final class ShardMeter implements Part, Sampled {
         this.hasLeaders = hasLeaders;
         states = new ShardStates(view, simulation, window);
         view.observe(states);
-        for (Quantity each : List.of(Quantity.LOAD, Quantity.BUSY, Quantity.TOP_SHARD)) {
+        for (Quantity each : SAMPLED) {
             values.put(each, new double[view.machines()][(int) Math.ceilDiv(end, length)]);
         }
         answered = new Counters(view.machines(), view::answered);
@@ -92,8 +94,6 @@ public final class ShardMeter implements Part, Sampled {
         card = new Counters(view.machines(), machine -> view.machine(machine).cardNanos());
         operations = new Counters(view.shards(), view::operations);
         allOperations = new Counters(view.shards(), view::operations);
-        replicaCpu = new Counters(
-                view.shards() * view.replicas(), i -> view.busyNanos(i / view.replicas(), i % view.replicas()));
     }
 
     @Override
@@ -110,7 +110,6 @@ public final class ShardMeter implements Part, Sampled {
     @Override
     public void markWarmup() {
         allOperations.reset();
-        replicaCpu.reset();
     }
 
     @Override
@@ -147,22 +146,14 @@ public final class ShardMeter implements Part, Sampled {
             return;
         }
         sample();
-        values.values()
-                .removeIf(rows ->
-                        Arrays.stream(rows).allMatch(row -> Arrays.stream(row).allMatch(value -> value == 0)));
+        for (Quantity each : SAMPLED) { if (Arrays.stream(values.get(each)).allMatch(row -> Arrays.equals(row, new double[row.length]))) { values.remove(each); } }
         values.put(Quantity.DOWN, means(states.down));
         if (hasLeaders) {
             values.put(Quantity.LEADERS, means(states.leaders));
         }
         List<SharedMachine> machines =
                 IntStream.range(0, view.machines()).mapToObj(view::machine).toList();
-        double busiest = IntStream.range(0, view.shards() * view.replicas())
-                .mapToDouble(replicaCpu::growth)
-                .reduce(0, Math::max);
-        if (busiest > 0) {
-            measured.put(
-                    ShardMeasures.BUSIEST_REPLICA,
-                    Math.min(1, busiest / (double) (window.endNanos() - window.warmupNanos())));
+        if (machines.stream().anyMatch(machine -> machine.cpuNanos() > 0)) {
             values.put(
                     Quantity.SIZE,
                     machines.stream()

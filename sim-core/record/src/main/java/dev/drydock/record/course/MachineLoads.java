@@ -36,7 +36,7 @@ public final class MachineLoads {
     /** A period lasts at least this long, and has about this many operations per machine, so that chance matters little. */
     private static final double PERIOD_NANOS = 1e9;
 
-    private static final double PERIOD_OPERATIONS = 200;
+    private static final double PERIOD_OPERATIONS = 100;
 
     private final List<String> names;
     private final Window window;
@@ -125,9 +125,10 @@ public final class MachineLoads {
 
     /** Adds the highest and lowest values and the imbalance, and the values of each machine if there are few. */
     public void measure(Map<String, Double> measures) {
-        List<Period> periods = periods();
+
         Period whole = measured();
         for (Quantity each : Quantity.MEASURED.stream().filter(this::has).toList()) {
+            List<Period> periods = periods(each);
             if (!periods.isEmpty()) {
                 double max = average(periods, period -> period.of(each, period.highest(each)));
                 double mean = average(periods, period -> period.mean(each));
@@ -209,10 +210,10 @@ public final class MachineLoads {
      * Divides the measured time into periods of equal length, and returns those in which a machine ran. Means over the
      * whole time would hide a load that swings from machine to machine.
      */
-    public List<Period> periods() {
+    public List<Period> periods(Quantity compared) {
         long from = window.warmupNanos();
         long span = window.endNanos() - from;
-        double rate = measured().mean(Quantity.LOAD);
+        double rate = compared == Quantity.LEADERS ? 0 : measured().mean(Quantity.LOAD);
         double least = Math.max(PERIOD_NANOS, rate > 0 ? 1e9 * PERIOD_OPERATIONS / rate : 0);
         int count = Math.clamp((long) ((double) span / least), 1, intervals());
         return IntStream.range(0, count)

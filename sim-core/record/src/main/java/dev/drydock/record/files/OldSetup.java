@@ -72,7 +72,9 @@ final class OldSetup {
                 places.isEmpty() ? List.of() : List.of(places.split(", ", -1)),
                 numbers("network.loss"),
                 numbers("network.duplicate"),
-                numbers("network.reorder"));
+                numbers("network.reorder"),
+                List.of(),
+                List.of());
     }
 
     private Map<Circumstance, String> circumstances(LiveFiles live) {

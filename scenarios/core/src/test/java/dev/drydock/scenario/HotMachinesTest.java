@@ -1,0 +1,131 @@
+package dev.drydock.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.drydock.record.Block;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.ShardMeasures;
+import dev.drydock.report.answer.Answer;
+import dev.drydock.report.figure.TimeMap;
+import dev.drydock.report.servers.MachineFigures;
+import dev.drydock.report.servers.ShardsSection;
+import dev.drydock.scenario.run.ScenarioRun;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The measures of shards, the table and the figure of their machines, and why one of those is hot. */
+class HotMachinesTest {
+    private static final String SCENARIO = """
+            duration: 4s
+            machines: { count: 3, cpu: 1 }
+            nodes:
+              group: { protocol: raft, shards: { count: 12, by: range } }
+              raft: { electionTimeout: 600ms..900ms, heartbeat: 200ms }
+            workload: { arrivals: { poisson: 300/s }, keys: { uniform: 1200 }, operations: { write: 100% } }
+            measure: { trials: 1, warmup: 1s }
+            """;
+
+    private static final String PILED = "nodes.group.leader=m1; ";
+    private static final String SPREAD = "nodes.group.shards.leaders={policy: equal-counts, interval: 200ms}; ";
+    private static final String COSTLY = "nodes.cpu.perRequest=2ms; ";
+
+    private static RunRecord run(String settings) {
+        return ScenarioRun.of(InlineTrials.text(SCENARIO), settings.split("; ", -1))
+                .run();
+    }
+
+    private static Map<String, Double> measures(RunRecord run) {
+        return run.variants().getFirst().trials().getFirst().measures();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                PILED + "answer=shards.load.imbalance | Machine m1 led 12 shards, against 4 on average",
+                PILED + "nodes.cpu.perRequest=3.6ms; answer=write.p99 | Machine m1 was 100 % busy: it led 12 shards",
+                SPREAD + "answer=shards.load.imbalance | about even",
+                SPREAD
+                        + "workload.keys={zipf: {count: 1200, exponent: 1}}; answer=shards.load.max | led shard 1, which got",
+                SPREAD
+                        + "workload.keys={uniform: 1}; machines.cpu=4; nodes.cpu.perRequest=3.6ms; answer=throughput | the one core",
+                SPREAD
+                        + "workload.arrivals={closed: {clients: 60}}; nodes.cpu.perRequest=5ms; answer=throughput | All machines were about full",
+                SPREAD + COSTLY
+                        + "machines={groups: [{count: 2, cpu: 4}, {count: 1, cpu: 1}]}; answer=shards.busy.max | 33 % of the average processing power",
+                SPREAD + COSTLY
+                        + "faults=[{at: 1s, slow: m2, factor: 3}]; answer=shards.busy.max | neither its leaders nor its size",
+                "nodes.group.shards.count=1; measure.trials=4; answer=shards.load.max | (not always the same)",
+                "nodes.group.shards.count=1; answer=shards.load.max | fewer leaders than machines",
+                "faults=[{at: 1s, for: 1500ms, crash: m1}]; answer=shards.leaders.maxAtEnd | got few back",
+                PILED
+                        + "duration=15s; workload.arrivals={poisson: 30/s}; nodes.group.shards.leaders={policy: equal-counts, interval: 1s, delay: 3s}; answer=shards.leaders.imbalance | Leaders kept moving",
+            })
+    void theAnswerSaysWhyAMachineIsHot(String settings, String words) {
+        String answer = Answer.of(run(settings)).orElseThrow();
+        System.out.println(answer);
+
+        assertThat(answer).contains(words);
+        assertThat(answer.split(" ", -1)).hasSizeLessThanOrEqualTo(60);
+    }
+
+    @Test
+    void aMachineWithRoomDoesNotExplainALatency() {
+        RunRecord run = run(PILED + "nodes.cpu.perRequest=1ms; answer=write.p99");
+        Map<String, Double> measures = measures(run);
+
+        assertThat(Answer.of(run).orElseThrow()).doesNotContain("led 12");
+        assertThat(measures)
+                .containsEntry("machine.m1.leaders", 12.0)
+                .containsEntry("shards.leaders.imbalance", 3.0)
+                .containsEntry("shards.load.min", 0.0)
+                .containsEntry(ShardMeasures.LEADERLESS_MAX, 0.0)
+                .containsEntry(ShardMeasures.LEADER_CHANGES, 0.0);
+        assertThat(measures.get("shards.load.max")).isCloseTo(measures.get("throughput"), within(2.0));
+        assertThat(measures.get("machine.m1.busy")).isCloseTo(measures.get("throughput") / 1e3, within(0.01));
+    }
+
+    @Test
+    void outagesAreMeasuredExactlyAndDrawn() {
+        RunRecord run = run(PILED + "faults=[{at: 2s, for: 300ms, crash: m2}, {at: 2150ms, for: 150ms, isolate: m3}]");
+        TimeMap map = (TimeMap) MachineFigures.of(run).getFirst().chart();
+
+        assertThat(measures(run))
+                .containsEntry(ShardMeasures.NO_MAJORITY_MAX, 1.0)
+                .doesNotContainKey("shards.busy.max");
+        assertThat(measures(run).get(ShardMeasures.NO_MAJORITY_MEAN)).isCloseTo(0.05, within(1e-9));
+        assertThat(measures(run).get(ShardMeasures.LEADERLESS_MEAN)).isCloseTo(0.05, within(1e-9));
+        assertThat(map.rows().get(1).cells())
+                .filteredOn(TimeMap.Cell::down)
+                .map(TimeMap.Cell::from)
+                .containsExactly(2e9, 2.1e9, 2.2e9);
+        assertThat(map.faults()).map(TimeMap.Fault::rows).containsExactly(List.of("m2"), List.of("m3"));
+        assertThat(map.below().getFirst().lines()).hasSize(2);
+    }
+
+    @Test
+    void aProtocolWithoutLeadersHasOnlyALoad() {
+        RunRecord run = run("nodes={group: {protocol: epaxos, shards: 4}}");
+
+        assertThat(measures(run))
+                .containsKey("shards.load.max")
+                .doesNotContainKeys("shards.leaders.max", ShardMeasures.LEADERLESS_MAX);
+        assertThat(MachineFigures.of(run).getFirst().picture().svg()).contains("Load (1/s)");
+    }
+
+    @Test
+    void hundredsOfMachinesTakeLittleRoom() {
+        RunRecord run = run("machines.count=300; duration=2s");
+        Block.Table table = (Block.Table) new ShardsSection().blocks(run).getFirst();
+
+        assertThat(table.rows())
+                .hasSize(10)
+                .anyMatch(row -> row.getFirst().text().equals("mean of 291 more"));
+        assertThat(measures(run)).doesNotContainKey("machine.m1.load");
+        assertThat(MachineFigures.of(run).getFirst().picture().svg()).hasSizeLessThan(40_000);
+    }
+}
