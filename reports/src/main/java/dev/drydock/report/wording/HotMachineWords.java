@@ -28,7 +28,11 @@ public record HotMachineWords(HotMachine found, boolean stated) {
                         subject() + " has " + percent(found.hot(Quantity.SIZE) / found.usual(Quantity.SIZE))
                                 + " of the average processing power";
                     case OTHER_WORK ->
-                        hot() + average(found.heat()) + ", which neither its leaders nor its size explain";
+                        hot()
+                                + average(found.heat())
+                                + found.fault()
+                                        .map(what -> ", under the fault " + what)
+                                        .orElse(", which neither its leaders nor its size explain");
                     case HOT_SHARD ->
                         subject() + " led "
                                 + found.shard()
@@ -37,13 +41,13 @@ public record HotMachineWords(HotMachine found, boolean stated) {
                                 + " of all operations" + oneCore();
                     case FEW_SHARDS -> hot() + ": there were fewer leaders than machines" + oneCore();
                     case MOVING ->
-                        "leaders kept moving ("
-                                + CountText.grouped(Math.round(found.mean(ShardMeasures.LEADER_CHANGES)), "change")
-                                + "), so machines took turns at being hot: the busiest " + did(found.heat())
-                                + average(found.heat());
+                        "leaders kept moving, and the busiest machine " + did(found.heat()) + average(found.heat());
                     case MANY_LEADERS ->
-                        because(Quantity.LEADERS)
-                                + (found.leadersStayedAway() ? "; a machine that had been down got few back" : "");
+                        found.leadersStayedAway()
+                                ? "leaders did not return after a fault: " + name() + " " + did(Quantity.LEADERS)
+                                        + average(Quantity.LEADERS)
+                                        + (!stated && found.isSaturated() ? ", and was full" : "")
+                                : because(Quantity.LEADERS);
                     case MORE_OPERATIONS ->
                         because(Quantity.LOAD)
                                 + (found.usual(Quantity.LEADERS) > 0 ? ", since its shards were busier" : "");
@@ -51,9 +55,7 @@ public record HotMachineWords(HotMachine found, boolean stated) {
     }
 
     private String name() {
-        return found.machine()
-                .map(name -> "machine " + name)
-                .orElse((stated ? "that" : "the busiest") + " machine (not always the same)");
+        return found.machine().map(name -> "machine " + name).orElse("the busiest machine (which varies)");
     }
 
     private String hot() {

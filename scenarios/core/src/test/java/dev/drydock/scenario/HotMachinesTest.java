@@ -58,16 +58,15 @@ class HotMachinesTest {
                 SPREAD + COSTLY
                         + "machines={groups: [{count: 2, cpu: 4}, {count: 1, cpu: 1}]}; answer=shards.busy.max | 33 % of the average processing power",
                 SPREAD + COSTLY
-                        + "faults=[{at: 1s, slow: m2, factor: 3}]; answer=shards.busy.max | neither its leaders nor its size",
-                "nodes.group.shards.count=1; measure.trials=4; answer=shards.load.max | (not always the same)",
+                        + "faults=[{at: 1s, slow: m2, factor: 3}]; answer=shards.busy.max | under the fault slow m2",
+                "nodes.group.shards.count=1; measure.trials=4; answer=shards.load.max | (which varies)",
                 "nodes.group.shards.count=1; answer=shards.load.max | fewer leaders than machines",
-                "faults=[{at: 1s, for: 1500ms, crash: m1}]; answer=shards.leaders.maxAtEnd | got few back",
+                "faults=[{at: 1s, for: 1500ms, crash: m1}]; answer=shards.leaders.maxAtEnd | did not return",
                 PILED
                         + "duration=15s; workload.arrivals={poisson: 30/s}; nodes.group.shards.leaders={policy: equal-counts, interval: 1s, delay: 3s}; answer=shards.leaders.imbalance | Leaders kept moving",
             })
     void theAnswerSaysWhyAMachineIsHot(String settings, String words) {
         String answer = Answer.of(run(settings)).orElseThrow();
-        System.out.println(answer);
 
         assertThat(answer).contains(words);
         assertThat(answer.split(" ", -1)).hasSizeLessThanOrEqualTo(60);

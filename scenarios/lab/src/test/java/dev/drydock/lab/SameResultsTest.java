@@ -1,6 +1,5 @@
 package dev.drydock.lab;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the first trials of every ready-made scenario in a browser and on the JVM: hashes, measures and reports are equal. */
 @Tag("browser")
@@ -47,15 +47,18 @@ class SameResultsTest {
     }
 
     @ParameterizedTest
-@ValueSource(strings = {
-Sample.SHARDS + "workload: { arrivals: { poisson: 200/s } }\nanswer: shards.busy.max",
-Sample.SHARDS + Sample.CALLS,
-Sample.CALLS + "scenario: Calls\nduration: 3s\nnodes: { group: { protocol: raft } }\nfaults: [{ at: 1s, crash: leader }]"})
-void shardsAndCallsToTheGroupGiveTheSame(String yaml) throws Exception {
-tab.run(yaml, TRIALS).assertIsLike(Sample.onJvm(new Bench(folder), folder, yaml, TRIALS));
-}
+    @ValueSource(
+            strings = {
+                Sample.SHARDS + "workload: { arrivals: { poisson: 200/s } }\nanswer: shards.busy.max",
+                Sample.SHARDS + Sample.CALLS,
+                Sample.CALLS
+                        + "scenario: Calls\nduration: 3s\nnodes: { group: { protocol: raft } }\nfaults: [{ at: 1s, crash: leader }]"
+            })
+    void shardsAndCallsToTheGroupGiveTheSame(String yaml) throws Exception {
+        tab.run(yaml, TRIALS).assertIsLike(Sample.onJvm(new Bench(folder), folder, yaml, TRIALS));
+    }
 
-@ParameterizedTest
+    @ParameterizedTest
     @MethodSource("scenarios")
     void aScenarioGivesTheSameInABrowserAndOnTheJvm(String name) throws Exception {
         Bench bench = new Bench(folder);

@@ -117,23 +117,26 @@ class ViewBrowserTest {
     }
 
     @Test
-void anotherShardOpensAtTheSameTimeAndLinksKeepIt() throws Exception {
-Path scenario = Files.writeString(folder.resolve("shards.yaml"), Sample.SHARDS + Sample.CALLS);
-browser.open(view("view", scenario.toString(), "--show-shard", "3", "--at", "1500ms"));
-browser.await("playerView?.isOpen");
-assertThat(browser.evaluate("playerView.overview.shard").intValue()).isEqualTo(3);
+    void anotherShardOpensAtTheSameTimeAndLinksKeepIt() throws Exception {
+        Path scenario = Files.writeString(folder.resolve("shards.yaml"), Sample.SHARDS + Sample.CALLS);
+        browser.open(view("view", scenario.toString(), "--show-shard", "3", "--at", "1500ms"));
+        browser.await("playerView?.isOpen");
+        assertThat(browser.evaluate("playerView.overview.shard").intValue()).isEqualTo(3);
 
-browser.evaluate("document.querySelector('.player-shard input').value = 7");
-browser.evaluate("document.querySelector('.player-shard button').click()");
-browser.await("playerView.isOpen && playerView.overview.shard === 7");
+        browser.evaluate("document.querySelector('.player-shard input').value = 7");
+        browser.evaluate("document.querySelector('.player-shard button').click()");
+        browser.await("playerView.isOpen && playerView.overview.shard === 7");
 
-assertThat(browser.evaluate("playerView.scene.time").doubleValue()).isBetween(1.2e9, 1.5e9);
-assertThat(text(".node h4")).matches("n1 on m\\d");
-assertThat(browser.evaluate("playerView.current().then(situationFragment).then(readLink).then(link => link.situation.shard)").intValue()).isEqualTo(7);
-assertThat(browser.problems()).isEmpty();
-}
+        assertThat(browser.evaluate("playerView.scene.time").doubleValue()).isBetween(1.2e9, 1.5e9);
+        assertThat(text(".node h4")).matches("n1 on m\\d");
+        assertThat(browser.evaluate(
+                                "playerView.current().then(situationFragment).then(readLink).then(link => link.situation.shard)")
+                        .intValue())
+                .isEqualTo(7);
+        assertThat(browser.problems()).isEmpty();
+    }
 
-@Test
+    @Test
     void nodesShowTheirDisksAndTimersAlsoAfterAReload() throws Exception {
         URI page = view(
                 "view",

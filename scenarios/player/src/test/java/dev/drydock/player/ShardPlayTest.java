@@ -108,7 +108,7 @@ class ShardPlayTest {
 
         assertThat(player.overview()).containsEntry("services", true);
         assertThat(player.find("commit", player.at(500_000_000), true)).isPositive();
-        
+
         assertThat(player.services().servicesRequest(5)).contains("served it in");
     }
 }

@@ -25,8 +25,8 @@ public final class ShardMeter implements Part, Sampled {
     private static final int FEWEST_INTERVALS = 40;
     private static final int MOST_INTERVALS = 1_000;
 
-/** These are left out if they are 0 throughout. */
-private static final List<Quantity> SAMPLED = List.of(Quantity.LOAD, Quantity.BUSY, Quantity.TOP_SHARD);
+    /** These are left out if they are 0 throughout. */
+    private static final List<Quantity> SAMPLED = List.of(Quantity.LOAD, Quantity.BUSY, Quantity.TOP_SHARD);
 
     private final ShardView view;
     private final Simulation simulation;
@@ -146,7 +146,11 @@ private static final List<Quantity> SAMPLED = List.of(Quantity.LOAD, Quantity.BU
             return;
         }
         sample();
-        for (Quantity each : SAMPLED) { if (Arrays.stream(values.get(each)).allMatch(row -> Arrays.equals(row, new double[row.length]))) { values.remove(each); } }
+        for (Quantity each : SAMPLED) {
+            if (Arrays.stream(values.get(each)).allMatch(row -> Arrays.equals(row, new double[row.length]))) {
+                values.remove(each);
+            }
+        }
         values.put(Quantity.DOWN, means(states.down));
         if (hasLeaders) {
             values.put(Quantity.LEADERS, means(states.leaders));
