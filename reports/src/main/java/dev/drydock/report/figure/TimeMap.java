@@ -1,12 +1,13 @@
 package dev.drydock.report.figure;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Named rows against time, which get darker as their value rises. Faults are in a strip above them, and a plot over the
+ * Named rows against time, which get darker as their value rises. Faults are in strips above them, and a plot over the
  * same time may follow below.
  *
  * @param colour the axis of the values
@@ -16,6 +17,8 @@ public record TimeMap(Scale time, Scale colour, List<Row> rows, List<Fault> faul
         implements Chart {
 
     private static final double STRIP = 5;
+    private static final double NAMED_STRIP = Lettering.LINE + STRIP + 2;
+    private static final int MOST_STRIPS = 3;
     private static final double LOW_PLOT = 56;
     private static final double HATCHING = 5;
 
@@ -47,13 +50,19 @@ public record TimeMap(Scale time, Scale colour, List<Row> rows, List<Fault> faul
                 .reduce(Axes.width(picture, names, length), Math::max);
         Shades shades = new Shades(colour);
         double right = shades.right(picture, left, length);
-        picture.extend(faults.isEmpty() ? 8 : Lettering.LINE + STRIP + 3);
+        List<List<Fault>> strips = strips();
+        picture.extend(Math.max(8, strips.size() * NAMED_STRIP));
         double top = picture.extend(length);
         Area map = new Area(time, names, left, right, top, top + length, 0);
         Legend notes = new Legend(Picture.SMALL);
         Axes.draw(picture, map, below.isEmpty(), false);
         cells(picture, map, shades, notes);
-        faults(picture, map, notes);
+        for (int i = 0; i < strips.size(); i++) {
+            faults(picture, map, strips.get(i), top - i * NAMED_STRIP - STRIP - 3);
+        }
+        if (!strips.isEmpty()) {
+            notes.add("fault", 18, (x, y) -> picture.fill(Paths.box(x, y - STRIP / 2, 13, STRIP), Look.VERMILION, 1));
+        }
         shades.bar(picture, right, top, length);
         for (LineChart.Plot plot : below) {
             picture.extend(8);
@@ -106,39 +115,57 @@ public record TimeMap(Scale time, Scale colour, List<Row> rows, List<Fault> faul
     }
 
     private static void down(Picture picture, CharSequence boxes, CharSequence hatching) {
-        picture.fill(boxes, Picture.PAPER, 1);
+        // A dark page would darken the colour of paper, which would look like a high value.
+        picture.fill(boxes, "#fefefe", 1);
         picture.stroke(hatching, Look.VERMILION, 0.9);
     }
 
-    /** Marks each fault above the map, with its name if there is room, and frames the rows that it hits. */
-    private void faults(Picture picture, Area map, Legend notes) {
+    /** Divides the visible faults among strips, so that they overlap only in the last. */
+    private List<List<Fault>> strips() {
+        List<List<Fault>> strips = new ArrayList<>();
+        faults.stream()
+                .filter(fault -> time.of(fault.until) >= 0 && time.of(fault.from) < 1)
+                .sorted(Comparator.comparingDouble(Fault::from))
+                .forEach(fault -> {
+                    int free = 0;
+                    while (free < Math.min(strips.size(), MOST_STRIPS - 1)
+                            && strips.get(free).getLast().until > fault.from) {
+                        free++;
+                    }
+                    if (free == strips.size()) {
+                        strips.add(new ArrayList<>());
+                    }
+                    strips.get(free).add(fault);
+                });
+        return strips;
+    }
+
+    /** Draws a strip of faults, with their names where there is room, and frames the rows that they hit but leave up. */
+    private void faults(Picture picture, Area map, List<Fault> some, double top) {
         double height = (map.bottom() - map.top()) / rows.size();
         StringBuilder strip = new StringBuilder();
         StringBuilder frames = new StringBuilder();
         double free = 0;
-        for (Fault fault : faults) {
-            if (time.of(fault.until) < 0 || time.of(fault.from) >= 1) {
-                continue;
-            }
+        for (Fault fault : some) {
+            double middle = (fault.from + Math.min(fault.until, time.high() * time.divisor())) / 2;
             double left = map.xOf(fault.from);
             double width = Math.max(1, map.xOf(fault.until) - left);
-            strip.append(Paths.box(left, map.top() - STRIP - 3, width, STRIP));
+            strip.append(Paths.box(left, top, width, STRIP));
             if (left >= free) {
                 String name = Lettering.fitted(fault.what, Picture.SMALL, picture.width() - Picture.MARGIN - left);
-                picture.text(left, map.top() - STRIP - 7, name, Picture.SMALL, 0);
+                picture.text(left, top - 4, name, Picture.SMALL, 0);
                 free = left + Lettering.width(name, Picture.SMALL) + 6;
             }
             for (int row = 0; row < rows.size(); row++) {
-                if (fault.rows.contains(rows.get(row).name)) {
+                if (fault.rows.contains(rows.get(row).name)
+                        && rows.get(row).cells.stream()
+                                .noneMatch(cell -> cell.down && cell.from <= middle && middle < cell.until)) {
                     frames.append(Paths.box(left, map.top() + row * height, width, height));
                 }
             }
         }
         picture.fill(strip, Look.VERMILION, 1);
         picture.stroke(frames, Look.VERMILION, Math.min(1.2, height / 3));
-        if (strip.length() > 0) {
-            notes.add("fault", 18, (x, y) -> picture.fill(Paths.box(x, y - STRIP / 2, 13, STRIP), Look.VERMILION, 1));
-        }
     }
 
     @Override

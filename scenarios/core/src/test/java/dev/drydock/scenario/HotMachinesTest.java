@@ -61,7 +61,7 @@ class HotMachinesTest {
                         + "faults=[{at: 1s, slow: m2, factor: 3}]; answer=shards.busy.max | under the fault slow m2",
                 "nodes.group.shards.count=1; measure.trials=4; answer=shards.load.max | (which varies)",
                 "nodes.group.shards.count=1; answer=shards.load.max | fewer leaders than machines",
-                "faults=[{at: 1s, for: 1500ms, crash: m1}]; answer=shards.leaders.maxAtEnd | did not return",
+                "faults=[{at: 1s, for: 1500ms, crash: m1}]; answer=shards.leaders.maxAtEnd | did not move back",
                 PILED
                         + "duration=15s; workload.arrivals={poisson: 30/s}; nodes.group.shards.leaders={policy: equal-counts, interval: 1s, delay: 3s}; answer=shards.leaders.imbalance | Leaders kept moving",
             })
@@ -118,13 +118,18 @@ class HotMachinesTest {
 
     @Test
     void hundredsOfMachinesTakeLittleRoom() {
-        RunRecord run = run("machines.count=300; duration=2s");
+        RunRecord run = run("machines={count: 300, zones: [a, b, c]}; duration=2s; faults=[{at: 1s, crash: zone/a}]");
         Block.Table table = (Block.Table) new ShardsSection().blocks(run).getFirst();
 
         assertThat(table.rows())
                 .hasSize(10)
                 .anyMatch(row -> row.getFirst().text().equals("mean of 291 more"));
         assertThat(measures(run)).doesNotContainKey("machine.m1.load");
-        assertThat(MachineFigures.of(run).getFirst().picture().svg()).hasSizeLessThan(40_000);
+        assertThat(MachineFigures.of(run).getFirst().picture().svg()).hasSizeLessThan(100_000);
+        assertThat(((TimeMap) MachineFigures.of(run).getFirst().chart()).rows().subList(0, 100))
+                .as("the machines of a zone are neighbours")
+                .allMatch(row -> row.cells().getLast().down())
+                .map(TimeMap.Row::name)
+                .startsWith("m1", "m4");
     }
 }

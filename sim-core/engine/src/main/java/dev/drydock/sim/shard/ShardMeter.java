@@ -11,6 +11,7 @@ import dev.drydock.sim.measure.Part;
 import dev.drydock.sim.measure.Sampled;
 import dev.drydock.sim.node.SharedMachine;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -164,7 +165,15 @@ public final class ShardMeter implements Part, Sampled {
                             .map(machine -> new double[] {machine.cores() * machine.speed()})
                             .toArray(double[][]::new));
         }
-        loads = new MachineLoads(machines.stream().map(SharedMachine::name).toList(), window, measureHottest(), values);
+        // The machines of a zone are listed together, so that its failure shows as one block.
+        List<Integer> order = IntStream.range(0, view.machines())
+                .boxed()
+                .sorted(Comparator.comparing(machine -> view.place(machine).toString()))
+                .toList();
+        Map<Quantity, double[][]> ordered = new EnumMap<>(Quantity.class);
+        values.forEach((each, rows) ->
+                ordered.put(each, order.stream().map(machine -> rows[machine]).toArray(double[][]::new)));
+        loads = new MachineLoads(order.stream().map(view::name).toList(), window, measureHottest(), ordered);
         loads.measure(measured);
         states.measure(hasLeaders, measured);
     }
