@@ -60,6 +60,8 @@ class HotMachinesTest {
                 SPREAD + COSTLY
                         + "faults=[{at: 1s, slow: m2, factor: 3}]; answer=shards.busy.max | under the fault slow m2",
                 "nodes.group.shards.count=1; measure.trials=4; answer=shards.load.max | (which varies)",
+                PILED
+                        + "machines.count=12; workload.keys={zipf: {count: 1200, exponent: 1}}; faults=[{at: 500ms, for: 2s, crash: all}]; answer=shards.load.max | led shard 1,",
                 "nodes.group.shards.count=1; answer=shards.load.max | fewer leaders than machines",
                 "faults=[{at: 1s, for: 1500ms, crash: m1}]; answer=shards.leaders.maxAtEnd | did not move back",
                 PILED

@@ -36,8 +36,8 @@ public final class ShardMeasures {
         LEADERS("leaders", "Leaders", Measure.Unit.COUNT),
         /** The share of the time in which it was down, paused or off the network. */
         DOWN("down", "Down", Measure.Unit.SHARE),
-        /** The load of the hottest shard that it led. */
-        TOP_SHARD("topShard", "Load of its hottest shard", Measure.Unit.PER_SECOND),
+        /** The part of its load that came from the trial's hottest shard. */
+        TOP_SHARD("topShard", "Load from the hottest shard", Measure.Unit.PER_SECOND),
         /** Its cores times their speed. */
         SIZE("size", "Processing power", Measure.Unit.COUNT);
 
@@ -148,7 +148,6 @@ public final class ShardMeasures {
                                 "Keys without a leader, max",
                                 "Largest share of the keys whose shards had no leader at the same time.")
                         .phrased("largest share of keys without a leader")
-                        .stated("up to %s of the keys had no leader")
                         .with(traits -> traits.ifZero("every key always had a leader"))
                         .ranked(284),
                 Measure.share(
@@ -161,7 +160,6 @@ public final class ShardMeasures {
                                 "Shards without a majority, max",
                                 "Largest share of the shards that had no running and connected majority at the same time.")
                         .phrased("largest share of shards without a majority")
-                        .stated("up to %s of the shards had no majority")
                         .with(traits -> traits.ifZero("every shard kept its majority"))
                         .ranked(285),
                 Measure.share(HOTTEST, "Hottest shard", "Share of the operations that went to the shard with the most.")

@@ -220,20 +220,19 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
                 return Reason.EVEN;
             }
             Quantity work = heat != Quantity.LEADERS && loads.has(Quantity.LOAD) ? Quantity.LOAD : Quantity.LEADERS;
+            boolean byLeaders = loads.has(Quantity.LEADERS) && factor(Quantity.LEADERS) >= Math.sqrt(factor(work));
             if (heat == Quantity.BUSY && 1 / factor(Quantity.SIZE) >= Math.sqrt(factor(heat))) {
                 return Reason.SMALLER;
             } else if (factor(work) < Math.sqrt(factor(heat))) {
                 return Reason.OTHER_WORK;
             } else if (work == Quantity.LOAD && hasHotShard()) {
                 return Reason.HOT_SHARD;
-            } else if (loads.has(Quantity.LEADERS)
-                    && all.stream().allMatch(period -> period.mean(Quantity.LEADERS) < 1)
-                    && hot(Quantity.LEADERS) <= 1) {
+            } else if (byLeaders && hot(Quantity.LEADERS) <= 1) {
                 return Reason.FEW_SHARDS;
             } else if (leadersKeepMoving()) {
                 return Reason.MOVING;
             }
-            return factor(Quantity.LEADERS) >= Math.sqrt(factor(work)) ? Reason.MANY_LEADERS : Reason.MORE_OPERATIONS;
+            return byLeaders ? Reason.MANY_LEADERS : Reason.MORE_OPERATIONS;
         }
 
         /** Returns true if one shard has twice the usual load, and accounts for half of the machine's excess. */

@@ -47,6 +47,9 @@ public final class ShardMeter implements Part, Sampled {
     // Read at both ends of the measured time.
     private final Counters allOperations;
 
+    /** The number of the hottest shard of each machine in each interval. */
+    private final int[][] topShards;
+
     private int interval;
 
     /** Null until the load has ended. */
@@ -89,6 +92,7 @@ public final class ShardMeter implements Part, Sampled {
         for (Quantity each : SAMPLED) {
             values.put(each, new double[view.machines()][(int) Math.ceilDiv(end, length)]);
         }
+        topShards = new int[view.machines()][(int) Math.ceilDiv(end, length)];
         answered = new Counters(view.machines(), view::answered);
         cpu = new Counters(view.machines(), machine -> view.machine(machine).cpuNanos());
         disk = new Counters(view.machines(), machine -> view.machine(machine).diskUsedNanos());
@@ -129,15 +133,40 @@ public final class ShardMeter implements Part, Sampled {
             values.get(Quantity.BUSY)[machine][interval] = Math.min(1, busy / nanos);
             values.get(Quantity.LOAD)[machine][interval] = 1e9 * answered.growth(machine) / nanos;
         }
-        double[][] top = values.get(Quantity.TOP_SHARD);
+        sampleTopShards();
+        interval++;
+    }
+
+    /** Finds the hottest shard that each machine leads, and its part of the load, by the operations that began. */
+    private void sampleTopShards() {
+        double[] all = new double[view.machines()];
+        double[] most = new double[view.machines()];
         for (int shard = 0; shard < view.shards(); shard++) {
-            double rate = 1e9 * operations.growth(shard) / nanos;
+            double count = operations.growth(shard);
             int machine = states.leading(shard);
             if (machine != ShardView.NOBODY) {
-                top[machine][interval] = Math.max(top[machine][interval], rate);
+                all[machine] += count;
+                if (count > most[machine]) {
+                    most[machine] = count;
+                    topShards[machine][interval] = shard + 1;
+                }
             }
         }
-        interval++;
+        for (int machine = 0; machine < all.length; machine++) {
+            values.get(Quantity.TOP_SHARD)[machine][interval] =
+                    values.get(Quantity.LOAD)[machine][interval] * most[machine] / Math.max(1, all[machine]);
+        }
+    }
+
+    /** Forgets the parts of all shards but the hottest of the trial, which is known only at its end. */
+    private void keepTopShard(int number) {
+        for (int machine = 0; machine < topShards.length; machine++) {
+            for (int i = 0; i < interval; i++) {
+                if (topShards[machine][i] != number) {
+                    values.get(Quantity.TOP_SHARD)[machine][i] = 0;
+                }
+            }
+        }
     }
 
     /** A trial that ends early, with its first leader, has no load to measure. */
@@ -147,6 +176,8 @@ public final class ShardMeter implements Part, Sampled {
             return;
         }
         sample();
+        int hottest = measureHottest();
+        keepTopShard(hottest);
         for (Quantity each : SAMPLED) {
             if (Arrays.stream(values.get(each)).allMatch(row -> Arrays.equals(row, new double[row.length]))) {
                 values.remove(each);
@@ -173,7 +204,7 @@ public final class ShardMeter implements Part, Sampled {
         Map<Quantity, double[][]> ordered = new EnumMap<>(Quantity.class);
         values.forEach((each, rows) ->
                 ordered.put(each, order.stream().map(machine -> rows[machine]).toArray(double[][]::new)));
-        loads = new MachineLoads(order.stream().map(view::name).toList(), window, measureHottest(), ordered);
+        loads = new MachineLoads(order.stream().map(view::name).toList(), window, hottest, ordered);
         loads.measure(measured);
         states.measure(hasLeaders, measured);
     }
