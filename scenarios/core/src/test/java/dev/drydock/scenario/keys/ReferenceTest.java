@@ -103,6 +103,9 @@ class ReferenceTest {
     /** With what some keys need elsewhere in the file. */
     private static String completed(String text) {
         String whole = text;
+        if (text.contains("\n    shards:")) {
+            whole = whole.replace("      #count: 100\n", "      count: 100\n");
+        }
         if (text.contains("\n  regions:")) {
             whole = whole.replace("place: []", "place: [eu, us, us]").replace("    #roundTrip", "    roundTrip");
         }
