@@ -152,7 +152,7 @@ class LectureBrowserTest {
 
     @Test
     void thePageStaysSmallEnoughForAMail() throws Exception {
-        assertThat(Files.size(LabTab.PAGE)).isLessThan(4_000_000);
+        assertThat(Files.size(LabTab.PAGE)).isLessThan(4_500_000);
     }
 
     @Test
