@@ -1,0 +1,108 @@
+package dev.drydock.record.cure;
+
+import dev.drydock.record.Measure;
+import java.util.List;
+
+/**
+ * What reruns of a failed variant have shown.
+ *
+ * @param variant the first that failed, from 0
+ * @param expectation its first failed expectation as written, or else the name of its failed check
+ * @param selection arguments for {@code --set} that reduce a sweep to this variant; empty without a sweep
+ * @param blamed the events that the failure is due to
+ * @param harmless the events that made no difference; an event in neither list was not tried, or its effect is unclear
+ * @param cures the confirmed ones, best first
+ * @param closest the change that helped most without being a cure; null if there is a cure, or nothing helped
+ * @param tried the keys that were changed, in that order
+ * @param reruns number of changed scenarios that were simulated
+ * @param events what they took of the budget
+ */
+public record Cures(
+        int variant,
+        String expectation,
+        List<String> selection,
+        List<Event> blamed,
+        List<Event> harmless,
+        List<Cure> cures,
+        Miss closest,
+        List<String> tried,
+        int reruns,
+        long events,
+        End end) {
+    public Cures {
+        selection = List.copyOf(selection);
+        blamed = List.copyOf(blamed);
+        harmless = List.copyOf(harmless);
+        cures = List.copyOf(cures);
+        tried = List.copyOf(tried);
+    }
+
+    /** Why the search ended. */
+    public enum End {
+        /** It found as many cures as it looked for, or had nothing left to try. */
+        DONE,
+        /** The budget was used up. */
+        BUDGET,
+        /** The budget could not confirm a single cure, so nothing was tried. */
+        TOO_LARGE,
+        /** The user stopped it. */
+        STOPPED
+    }
+
+    /** The mean of a measure in the scenario as written, and with a change; in the unit of the measure. */
+    public record Shift(Measure measure, double before, double after) {}
+
+    /**
+     * A fault, update or spike.
+     *
+     * @param key where it is written, such as {@code services.pay.servers.faults[0]}
+     * @param kind the word for it in the file, such as {@code pause}
+     * @param set arguments for {@code --set} that remove it
+     * @param passes true if the variant passes when this event alone is removed
+     * @param shift of the failed measure when this event alone is removed; null if there is no such value
+     */
+    public record Event(String key, String kind, List<String> set, boolean passes, Shift shift) {
+        public Event {
+            set = List.copyOf(set);
+        }
+    }
+
+    /**
+     * A change with which the variant passes, on the run's seeds and on fresh ones.
+     *
+     * @param set arguments for {@code --set}, to follow those of the run; they begin with the selection
+     * @param capacity true if it adds capacity
+     * @param shift of the failed measure; null for a check, or if there is no such value
+     * @param worse the other main measures that it makes clearly worse, the most important first
+     */
+    public record Cure(List<String> set, boolean capacity, Shift shift, List<Shift> worse) {
+        public Cure {
+            set = List.copyOf(set);
+            worse = List.copyOf(worse);
+        }
+    }
+
+    /**
+     * A change that helps, but is no cure.
+     *
+     * @param set as in a cure
+     * @param shift as in a cure
+     */
+    public record Miss(List<String> set, Shift shift, Flaw flaw) {
+        public Miss {
+            set = List.copyOf(set);
+        }
+    }
+
+    /** Why a change is no cure. */
+    public enum Flaw {
+        /** An expectation or a check still fails. */
+        FAILS,
+        /** It passed in the first trials, but failed or was close in further ones. */
+        UNCONFIRMED,
+        /** It passes, but fails in a longer run. */
+        POSTPONES,
+        /** It passes, but loses many more requests. */
+        LOSES
+    }
+}
