@@ -35,6 +35,7 @@ import java.util.TreeMap;
  * @param systems the version of each real system that the model follows in this run, by name
  * @param figures how its figures are labelled and scaled; null if nothing is set or declared
  * @param setup the parts of the scenario, its swept numbers, and the circumstances of the run
+ * @param cures what reruns of a failed run have shown; null if there was no search for a cure
  */
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false)
@@ -64,7 +65,8 @@ public record RunRecord(
         List<ModelLimit> limits,
         SortedMap<String, String> systems,
         FigureOptions figures,
-        RunSetup setup) {
+        RunSetup setup,
+        Cures cures) {
     public RunRecord {
         setup = setup == null ? RunSetup.UNKNOWN.sweeping(variants) : setup;
         limits = List.copyOf(limits);
@@ -129,6 +131,7 @@ public record RunRecord(
                 limits,
                 systems,
                 figures,
+                null,
                 null);
     }
 
@@ -370,6 +373,11 @@ public record RunRecord(
     /** Returns this run with other sections of plug-ins. */
     public RunRecord withSections(List<Section> others) {
         return RunRecordBuilder.builder(this).sections(others).build();
+    }
+
+    /** Returns this run with the result of a search for a cure. */
+    public RunRecord withCures(Cures found) {
+        return RunRecordBuilder.builder(this).cures(found).build();
     }
 
     /** Returns this run with further notes, which are whole sentences. */

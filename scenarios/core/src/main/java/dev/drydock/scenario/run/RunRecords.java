@@ -65,7 +65,8 @@ final class RunRecords {
                 List.of(),
                 new TreeMap<>(),
                 null,
-                setup().sweeping(variants));
+                setup().sweeping(variants),
+                null);
         return Limits.added(record, loaded.variants(), asked.protocols());
     }
 

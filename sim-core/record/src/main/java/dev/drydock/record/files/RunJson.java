@@ -9,6 +9,7 @@ import dev.drydock.record.Anomaly;
 import dev.drydock.record.Block;
 import dev.drydock.record.Cause;
 import dev.drydock.record.Conflict;
+import dev.drydock.record.Cures;
 import dev.drydock.record.Ending;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.Expectation;
@@ -113,6 +114,9 @@ final class RunJson {
 
         @JsonInclude(JsonInclude.Include.NON_NULL)
         FigureOptions figures();
+
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        Cures cures();
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<ModelLimit> limits();

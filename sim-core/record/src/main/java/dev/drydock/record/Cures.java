@@ -1,6 +1,5 @@
-package dev.drydock.record.cure;
+package dev.drydock.record;
 
-import dev.drydock.record.Measure;
 import java.util.List;
 
 /**
