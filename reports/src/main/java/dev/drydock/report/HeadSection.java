@@ -13,6 +13,7 @@ import dev.drydock.record.Circumstance;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.answer.Answer;
+import dev.drydock.report.cure.CureSection;
 import dev.drydock.report.failure.FailureSection;
 import dev.drydock.report.live.LiveAnswer;
 import dev.drydock.report.page.PageFrame;
@@ -55,7 +56,7 @@ final class HeadSection {
                                         () -> answer(Optional.of(answer.text()).filter(text -> !text.isEmpty()))),
                         failure.isPresent()
                                 ? answer(beside.flatMap(found -> LiveAnswer.of(run, found)))
-                                : PageFrame.nothing(),
+                                : CureSection.of(run),
                         each(answer.notices(), notice -> p(notice).withClass("banner undecided")),
                         outcome(run),
                         iff(LimitNotes.versions(run), versions -> p(versions).withClass("note")),

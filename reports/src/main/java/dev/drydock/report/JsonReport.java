@@ -15,6 +15,7 @@ import dev.drydock.report.answer.FailureAnswer;
 import dev.drydock.report.answer.UpdateAnswer;
 import dev.drydock.report.block.SectionJson;
 import dev.drydock.report.comparison.ComparisonJson;
+import dev.drydock.report.cure.CureJson;
 import dev.drydock.report.json.JsonTree;
 import dev.drydock.report.player.PlayerCommand;
 import dev.drydock.report.wording.EndingWords;
@@ -94,6 +95,12 @@ public record JsonReport(
                 value = "Checks that failed and expectations that were not met, the most important first.",
                 required = false)
         List<Failed> failures,
+
+        @Json(
+                "Changes that make the failed run pass, best first. Empty if none was found; absent if there was no search.")
+        Optional<List<CureJson>> cures,
+
+        @Json("What else the search for a cure has found.") Optional<CureJson.Search> cureSearch,
 
         @Json("The first failed trial of a group of nodes, reduced to a few steps.")
         Optional<StoryJson> story,
@@ -223,6 +230,8 @@ public record JsonReport(
                 Circumstance.realSystemOf(record),
                 busy.isPresent(),
                 Failure.of(record).stream().map(each -> Failed.of(record, each)).toList(),
+                CureJson.of(record),
+                CureJson.Search.of(record),
                 ShortStory.of(record).map(story -> StoryJson.of(story, PlayerCommand.ofStory(record, folder))),
                 asExpected,
                 record.variants().stream().allMatch(each -> each.expectations().isEmpty()),

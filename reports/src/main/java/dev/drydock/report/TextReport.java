@@ -12,6 +12,7 @@ import dev.drydock.report.answer.Answer;
 import dev.drydock.report.block.BlockText;
 import dev.drydock.report.block.Screen;
 import dev.drydock.report.block.Screen.Need;
+import dev.drydock.report.cure.CureText;
 import dev.drydock.report.failure.FailureText;
 import dev.drydock.report.live.LiveText;
 import dev.drydock.report.servers.ServicesSection;
@@ -142,6 +143,7 @@ public final class TextReport {
                                 + outcome.substring(word.length())
                                 + live.map(text -> "\n" + text.verdict(style)).orElse(""))
                 .last(OUTCOME);
+        CureText.addTo(screen, whole).last(OUTCOME);
     }
 
     private void notices(List<String> notices) {

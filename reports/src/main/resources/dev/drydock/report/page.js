@@ -31,6 +31,17 @@ function followLink(event) {
   }
 }
 
+/** Lets cures be copied, and applied if the lab page is around this report. */
+function startCures() {
+  document.querySelectorAll('.copy-cure').forEach(button => button.addEventListener('click', () =>
+    copyText(button.parentElement.querySelector('code').textContent, button)));
+  document.querySelectorAll('.apply-cure').forEach(button => {
+    button.hidden = !window.applyInLab;
+    button.addEventListener('click', () => window.applyInLab(JSON.parse(button.dataset.set)));
+  });
+}
+
+startCures();
 element('copy').addEventListener('click', copyCommand);
 document.querySelectorAll('a[href^="#"]').forEach(link => link.addEventListener('click', followLink));
 addEventListener('beforeprint', unfoldOnPaper);

@@ -16,6 +16,7 @@ import dev.drydock.record.TrialRecord;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.answer.FailureAnswer;
 import dev.drydock.report.block.BlockHtml;
+import dev.drydock.report.cure.CureSection;
 import dev.drydock.report.history.AnomalyFigure;
 import dev.drydock.report.history.AnomalyWords;
 import dev.drydock.report.history.ConflictFigure;
@@ -100,6 +101,7 @@ public final class FailureSection {
     public DomContent html(String answer) {
         return div(
                         p(LineBreaks.unbroken(answer)).withClass("answer"),
+                        CureSection.of(run),
                         conflicts().map(this::history).orElse(PageFrame.nothing()),
                         each(
                                 shown.stream()

@@ -124,16 +124,22 @@ public record TextStyle(boolean colour, boolean unicode, int width, int height) 
         if (opening.length() + 1 + shown.length() <= width) {
             return opening + " " + shown + "\n";
         }
+        return opening + "\n" + command(command);
+    }
+
+    /** Returns the indented lines of a command, which can be pasted likewise. */
+    public String command(String command) {
+        String shown = shown(command);
         // Within quotes, a shell would take the backslash for a part of the word.
         StringBuilder whole = new StringBuilder(shown);
         boolean quoted = false;
         for (int i = 0; i < shown.length(); i++) {
             quoted ^= shown.charAt(i) == '\'' && (quoted || i == 0 || shown.charAt(i - 1) != '\\');
-            if (quoted && shown.charAt(i) == ' ') {
+            if (shown.charAt(i) == ' ' && (quoted || shown.startsWith(" --set", i - " --set".length()))) {
                 whole.setCharAt(i, '\0');
             }
         }
         String lines = wrap(whole.toString(), width - 6, "    ");
-        return opening + "\n  " + lines.replace("\n", " \\\n").replace('\0', ' ') + "\n";
+        return "  " + lines.replace("\n", " \\\n").replace('\0', ' ') + "\n";
     }
 }

@@ -15,6 +15,7 @@ import java.util.List;
  * @param tried the keys that were changed, in that order
  * @param reruns number of changed scenarios that were simulated
  * @param events what they took of the budget
+ * @param thorough true if it had the large budget, so that asking for more would not help
  */
 public record Cures(
         int variant,
@@ -27,7 +28,8 @@ public record Cures(
         List<String> tried,
         int reruns,
         long events,
-        End end) {
+        End end,
+        boolean thorough) {
     public Cures {
         selection = List.copyOf(selection);
         blamed = List.copyOf(blamed);

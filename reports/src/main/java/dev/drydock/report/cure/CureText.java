@@ -1,0 +1,56 @@
+package dev.drydock.report.cure;
+
+import dev.drydock.record.RunRecord;
+import dev.drydock.report.block.Screen;
+import dev.drydock.report.cure.CureWords.Advice;
+import dev.drydock.report.text.TextStyle;
+
+/** The cures of a run for a terminal. A short screen has the best one, and as many others as fit. */
+public final class CureText {
+    /** Rows for what is to blame, a cure, what it makes worse, and its settings in the command. */
+    private static final int ROWS = 5;
+
+    private CureText() {}
+
+    /** Returns the rows to keep free below an answer that is printed before the search. */
+    public static int room(RunRecord run, TextStyle style) {
+        return ROWS + style.rows(style.command(run.command())) + (run.variants().size() > 1 ? 2 : 0);
+    }
+
+    /** Returns the lines that follow such an answer; nothing if there was no search. */
+    public static String of(RunRecord run, TextStyle style) {
+        int count = most(run);
+        while (count > 1 && style.isShort() && style.rows(text(run, count, style)) > room(run, style)) {
+            count--;
+        }
+        return text(run, count, style);
+    }
+
+    /** Adds the lines to a screen, directly below its last part. */
+    public static Screen.Part addTo(Screen screen, RunRecord run) {
+        return screen.add(Screen.Need.ESSENTIAL, text(run, most(run), screen.style()))
+                .joined()
+                .shortly(1, most(run), count -> text(run, count, screen.style()));
+    }
+
+    private static int most(RunRecord run) {
+        return run.cures() == null ? 0 : Math.max(1, run.cures().cures().size());
+    }
+
+    private static String text(RunRecord run, int count, TextStyle style) {
+        if (count == 0) {
+            return "";
+        }
+        CureWords words = CureWords.of(run).orElseThrow();
+        StringBuilder text = new StringBuilder(lines(CureWords.joined(words.variant(), words.blame()), style));
+        for (Advice advice : words.advice().subList(0, count)) {
+            text.append(lines(advice.text(), style))
+                    .append(advice.command().isEmpty() ? "" : style.command(advice.command()));
+        }
+        return text.toString();
+    }
+
+    private static String lines(String words, TextStyle style) {
+        return words.isEmpty() ? "" : TextStyle.wrap(style.shown(words), style.width(), "") + "\n";
+    }
+}

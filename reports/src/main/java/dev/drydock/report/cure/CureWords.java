@@ -1,0 +1,165 @@
+package dev.drydock.report.cure;
+
+import dev.drydock.protocol.text.CountText;
+import dev.drydock.record.CommandLineText;
+import dev.drydock.record.Cures;
+import dev.drydock.record.Measure;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.VariantNames;
+import dev.drydock.report.wording.Quantities;
+import dev.drydock.report.wording.Words;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Puts the result of a search for a cure into sentences and commands. */
+public final class CureWords {
+    private static final int MOST_WORSE = 2;
+
+    private final RunRecord run;
+    private final Cures found;
+
+    /**
+     * A cure, or the statement that there is none.
+     *
+     * @param command runs the cure, or searches further; empty if there is nothing to run
+     * @param set of the cure; empty if there is none
+     */
+    public record Advice(String text, String command, List<String> set) {}
+
+    private CureWords(RunRecord run) {
+        this.run = run;
+        this.found = run.cures();
+    }
+
+    /** Returns the words for a run; empty if there was no search. */
+    public static Optional<CureWords> of(RunRecord run) {
+        return run.cures() == null ? Optional.empty() : Optional.of(new CureWords(run));
+    }
+
+    /** Names the variant of a sweep that was rerun; nothing without a sweep. */
+    public String variant() {
+        return run.variants().size() == 1 || found.reruns() == 0
+                ? ""
+                : "Reruns of the variant " + VariantNames.labels(run).get(found.variant()) + ":";
+    }
+
+    /** Names the events that the failure is due to; nothing if there are none. */
+    public String blame() {
+        List<Cures.Event> events = found.blamed();
+        if (events.isEmpty()) {
+            return "";
+        }
+        String names = Words.few(events.stream()
+                .map(event -> key(event.key()) + " (" + event.kind() + ")")
+                .toList());
+        String without = "";
+        if (events.stream().allMatch(Cures.Event::passes)) {
+            without = " Without " + (events.size() == 1 ? "it" : "any one of them") + ", the run passed.";
+        } else if (events.size() == 1) {
+            without = " Without it, " + effect(events.getFirst().shift(), "but") + "the run still failed.";
+        }
+        return "To blame: " + names + "." + without;
+    }
+
+    /** Returns the cures, best first, or else one item that says why there is none. */
+    public List<Advice> advice() {
+        return found.cures().isEmpty()
+                ? List.of(none())
+                : found.cures().stream().map(this::advice).toList();
+    }
+
+    private Advice advice(Cures.Cure cure) {
+        List<String> worse = cure.worse().stream()
+                .limit(MOST_WORSE)
+                .map(shift ->
+                        moved(shift) + " from " + value(shift, shift.before()) + " to " + value(shift, shift.after()))
+                .toList();
+        return new Advice(
+                "With " + change(cure.set()) + ", " + effect(cure.shift(), "and") + "the run passed."
+                        + (worse.isEmpty() ? "" : " But " + String.join(", and ", worse) + "."),
+                run.command()
+                        + cure.set().stream()
+                                .map(setting -> " --set " + CommandLineText.quoted(setting))
+                                .collect(Collectors.joining()),
+                cure.set());
+    }
+
+    private Advice none() {
+        String reruns = CountText.grouped(found.reruns(), "rerun");
+        String result = switch (found.end()) {
+            case TOO_LARGE ->
+                found.thorough()
+                        ? "This run is too large to search for a cure; shorten its duration or lower its load."
+                        : "This run is too large for a quick search for a cure.";
+            case STOPPED -> "The search for a cure was stopped after " + reruns + ".";
+            case BUDGET -> "No cure was found within the budget (" + reruns + ").";
+            case DONE ->
+                found.tried().isEmpty()
+                        ? "No cure was found: there was no setting to try."
+                        : "No cure was found in " + reruns + ".";
+        };
+        String tried = found.tried().isEmpty()
+                ? ""
+                : "Tried: " + Words.few(found.tried().stream().map(this::key).toList()) + ".";
+        boolean goesOn = found.end() == Cures.End.STOPPED || (found.end() != Cures.End.DONE && !found.thorough());
+        return new Advice(
+                joined(result, tried, closest(), goesOn ? "To search further:" : ""),
+                goesOn ? run.command() + " --cure" : "",
+                List.of());
+    }
+
+    private String closest() {
+        Cures.Miss miss = found.closest();
+        if (miss == null) {
+            return "";
+        }
+        return "Closest: with " + change(miss.set()) + ", " + effect(miss.shift(), "but")
+                + switch (miss.flaw()) {
+                    case FAILS -> "the run still failed.";
+                    case UNCONFIRMED -> "further trials did not confirm a pass.";
+                    case POSTPONES -> "a longer run failed again.";
+                    case LOSES -> "many more requests were lost.";
+                };
+    }
+
+    /** Joins the sentences that are not empty. */
+    static String joined(String... sentences) {
+        return Stream.of(sentences).filter(each -> !each.isEmpty()).collect(Collectors.joining(" "));
+    }
+
+    /** Writes settings as in a file, without those that only select the variant. */
+    private String change(List<String> set) {
+        return Words.listed(
+                set.stream()
+                        .skip(found.selection().size())
+                        .map(setting -> setting.split("=", 2))
+                        .map(parts -> parts[1].equals("null") ? "no " + key(parts[0]) : key(parts[0]) + ": " + parts[1])
+                        .toList(),
+                "and");
+    }
+
+    /** Shortens the key of a service or queue, and leaves out its name if it is the only one. */
+    private String key(String full) {
+        boolean alone = run.setup().services().size() + run.setup().queues().size() == 1
+                && run.setup().group() == null;
+        return full.replaceFirst("^(services|queues)\\." + (alone ? "[^.]+\\." : ""), "");
+    }
+
+    /** Returns a clause and the word that leads on from it; nothing if the measure has not visibly changed. */
+    private static String effect(Cures.Shift shift, String conjunction) {
+        return shift == null || value(shift, shift.before()).equals(value(shift, shift.after()))
+                ? ""
+                : moved(shift) + " to " + value(shift, shift.after()) + ", " + conjunction + " ";
+    }
+
+    private static String moved(Cures.Shift shift) {
+        return "the " + shift.measure().phrase() + (shift.after() < shift.before() ? " fell" : " rose");
+    }
+
+    private static String value(Cures.Shift shift, double value) {
+        Measure.Unit unit = shift.measure().unit();
+        return value == 0 && unit == Measure.Unit.NANOSECONDS ? "0 s" : Quantities.format(value, unit);
+    }
+}
