@@ -1,5 +1,6 @@
 package dev.drydock.scenario.form;
 
+import dev.drydock.protocol.KeyRole;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -15,6 +16,7 @@ import java.util.function.Function;
  * @param about one sentence for users
  * @param example an example value, as YAML on one line
  * @param part extracts this key's value from the value of the whole map; the inverse of reading
+ * @param role that which a plug-in declares for its option
  */
 public record Key<R, T>(
         String name,
@@ -23,7 +25,23 @@ public record Key<R, T>(
         Optional<T> whenAbsent,
         String about,
         String example,
-        Function<R, Optional<T>> part) {
+        Function<R, Optional<T>> part,
+        Optional<KeyRole> role) {
+    /** Creates a key that declares no role. */
+    public Key(
+            String name,
+            Form<T> form,
+            Presence presence,
+            Optional<T> whenAbsent,
+            String about,
+            String example,
+            Function<R, Optional<T>> part) {
+        this(name, form, presence, whenAbsent, about, example, part, Optional.empty());
+    }
+
+    Key<R, T> withRole(KeyRole declared) {
+        return new Key<>(name, form, presence, whenAbsent, about, example, part, Optional.of(declared));
+    }
 
     /** Returns the form of its values; a {@linkplain DeferredForm deferred} one is built now. */
     @Override
@@ -40,12 +58,13 @@ public record Key<R, T>(
                 whenAbsent,
                 about,
                 example,
-                whole -> inner.apply(whole).flatMap(part));
+                whole -> inner.apply(whole).flatMap(part),
+                role);
     }
 
     @SuppressWarnings("unchecked") // Both forms are of the key's values.
     Key<R, T> with(Form<?> other) {
-        return new Key<>(name, (Form<T>) other, presence, whenAbsent, about, example, part);
+        return new Key<>(name, (Form<T>) other, presence, whenAbsent, about, example, part, role);
     }
 
     /** Returns the key with another default or, if its value is a map, with other defaults of some keys in that. */
@@ -53,9 +72,9 @@ public record Key<R, T>(
     Key<R, T> defaulting(Object value) {
         if (value instanceof Map<?, ?> defaults && form() instanceof RecordForm<T> map) {
             RecordForm<T> other = map.defaulting(defaults);
-            return new Key<>(name, other, presence, Optional.of(other.byDefault()), about, example, part);
+            return new Key<>(name, other, presence, Optional.of(other.byDefault()), about, example, part, role);
         }
-        return new Key<>(name, form, presence, Optional.of((T) value), about, example, part);
+        return new Key<>(name, form, presence, Optional.of((T) value), about, example, part, role);
     }
 
     /** Whether a key can be left out. */

@@ -26,34 +26,11 @@ public final class KeyLabels {
 
     /** Like {@link #about(Form, String)}, for a path that has been split. */
     public static Optional<String> about(Form<?> form, List<String> steps) {
-        return about(form, KeyPath.keys(steps), "");
-    }
-
-    private static Optional<String> about(Form<?> form, List<String> path, String found) {
-        if (path.isEmpty()) {
-            return Optional.of(found);
-        }
-        List<String> rest = path.subList(1, path.size());
-        return switch (form) {
-            case RecordForm<?> map ->
-                map.keys().stream()
-                        .filter(key -> key.name().equals(path.getFirst()))
-                        .findFirst()
-                        .flatMap(key -> about(key.form(), rest, key.about()));
-            case MapForm<?> map -> about(map.element(), rest, "");
-            case ListForm<?> list -> about(list.element(), path, found);
-            case OneOrMoreForm<?> list -> about(list.element(), path, found);
-            case NamedForm<?> named -> about(named.form(), path, found);
-            case Form.Mapped<?, ?> mapped -> about(mapped.form(), path, found);
-            case ChoiceForm<?> choice -> {
-                List<String> all = choice.alternatives().stream()
-                        .flatMap(each -> about(each.form(), path, found).stream())
-                        .distinct()
-                        .toList();
-                yield all.isEmpty() ? Optional.empty() : Optional.of(all.size() == 1 ? all.getFirst() : "");
-            }
-            default -> Optional.empty();
-        };
+        List<String> all = KeyLookup.all(form, KeyPath.keys(steps), Optional.empty()).stream()
+                .map(key -> key.map(Key::about).orElse(""))
+                .distinct()
+                .toList();
+        return all.isEmpty() ? Optional.empty() : Optional.of(all.size() == 1 ? all.getFirst() : "");
     }
 
     /** Returns the label in a description: {@code Nodes in the group} for {@code Number of nodes in the group. ...}. */

@@ -1,5 +1,6 @@
 package dev.drydock.scenario.form;
 
+import dev.drydock.protocol.KeyRole;
 import dev.drydock.scenario.text.Nearest;
 import dev.drydock.scenario.text.YamlValue;
 import java.util.ArrayList;
@@ -291,6 +292,11 @@ public record RecordForm<R>(
                 String name, Form<T> form, String about, String example, Function<R, Optional<T>> part) {
             keys.add(new Key<>(name, form, Key.Presence.OPTIONAL, Optional.empty(), about, example, part));
             return this;
+        }
+
+        /** Gives a role to the key that was added last. */
+        public void role(KeyRole role) {
+            keys.add(keys.removeLast().withRole(role));
         }
 
         /** Adds all keys of another form, which describe a part of the value. */

@@ -4,6 +4,7 @@ import static dev.drydock.scenario.form.DeferredForm.deferred;
 
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.Bounds;
+import dev.drydock.protocol.OptionRole;
 import dev.drydock.scenario.form.Form;
 import dev.drydock.scenario.form.MapOf;
 import dev.drydock.scenario.form.RecordForm;
@@ -94,6 +95,10 @@ record OptionKey(RecordComponent component, Optional<IncludedKind> kind) {
             form.key(name(), deferred(this::form), of(defaults.get()), text(), this::of);
         } else {
             form.required(name(), deferred(this::form), text(), example, this::of);
+        }
+        OptionRole role = component.getAnnotation(OptionRole.class);
+        if (role != null && included().isEmpty()) {
+            form.role(role.value());
         }
     }
 

@@ -5,6 +5,7 @@ import dev.drydock.scenario.ProbeValues.Settings;
 import dev.drydock.scenario.ReadyValues;
 import dev.drydock.scenario.form.Form;
 import dev.drydock.scenario.form.Forms;
+import dev.drydock.scenario.form.KeyLookup;
 import dev.drydock.scenario.form.ListForm;
 import dev.drydock.scenario.form.NamedForm;
 import dev.drydock.scenario.form.RecordForm;
@@ -42,8 +43,13 @@ final class ProbeKeys {
     }
 
     /** The settings of a probe, or {@code none}. */
-    private record ProbeForm(Form<Settings> settings) implements Form<Probe> {
+    private record ProbeForm(Form<Settings> settings) implements Form<Probe>, KeyLookup.Delegating {
         private static final String NONE = "none";
+
+        @Override
+        public Form<?> ofMaps() {
+            return settings;
+        }
 
         @Override
         public Optional<Probe> read(YamlValue value) {

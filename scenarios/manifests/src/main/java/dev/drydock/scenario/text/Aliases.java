@@ -48,6 +48,11 @@ final class Aliases {
         new Aliases(name, lines).walk(root);
     }
 
+    /** Returns a tree that can be changed without changing this one. */
+    static Node copyOf(String name, Node node) throws Mistakes {
+        return new Aliases(name, List.of()).copy(node);
+    }
+
     private void walk(Node node) throws Mistakes {
         resolved.put(node, false);
         if (node instanceof SequenceNode sequence) {

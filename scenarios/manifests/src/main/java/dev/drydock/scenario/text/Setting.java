@@ -74,13 +74,15 @@ public record Setting(String path, YamlValue value, String yaml) {
      * value that is not a map or list.
      */
     Optional<Mistake> apply(MappingNode root) {
+        // A later setting may change a key within this value, which is applied to other documents too.
+        Node own = Aliases.copyOf(path, value.node());
         Node at = root;
         List<String> steps = steps(root);
         for (int i = 0; i < steps.size(); i++) {
             boolean last = i == steps.size() - 1;
             if (at instanceof MappingNode map
                     && String.join(".", steps.subList(0, i + 1)).equals(COUNTED)) {
-                Node old = enter(map, steps.get(i), last ? value.node() : emptyMap(), false);
+                Node old = enter(map, steps.get(i), last ? own : emptyMap(), false);
                 if (last && value.isScalar() && old instanceof MappingNode counted) {
                     enter(counted, COUNT, value.node(), true);
                     break;
@@ -90,13 +92,19 @@ public record Setting(String path, YamlValue value, String yaml) {
                     enter(map, steps.get(i), counted, true);
                 }
             }
-            Optional<Node> next = step(at, steps.get(i), last ? value.node() : emptyMap(), last);
+            Optional<Node> next = step(at, steps.get(i), last ? own : emptyMap(), last);
             if (next.isEmpty()) {
                 String source =
                         value.node().getStartMark().map(m -> m.getName()).orElse("");
                 return Optional.of(new Mistake(source, 0, 0, 1, path, "there is no '" + steps.get(i) + "' to set", ""));
             }
-            at = next.get();
+            if (!last
+                    && next.get() instanceof ScalarNode word
+                    && word.getValue().equals(steps.get(i + 1))) {
+                // The name of a policy or an orchestrator is short for a map from that name to its options.
+                next = step(at, steps.get(i), emptyMap(), true);
+            }
+            at = next.orElseThrow();
         }
         return Optional.empty();
     }

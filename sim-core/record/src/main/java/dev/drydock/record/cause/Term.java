@@ -114,7 +114,8 @@ public record Term(String kind, List<Term> arguments, String text, double low, d
                         .toList();
     }
 
-    boolean hasRow() {
+    /** Returns true for a kind of cause, and false for a plain value. */
+    public boolean hasRow() {
         return kind.contains(".");
     }
 

@@ -1,0 +1,195 @@
+package dev.drydock.scenario.cure;
+
+import dev.drydock.protocol.KeyRole;
+import dev.drydock.record.Amount;
+import dev.drydock.scenario.cure.Candidate.Direction;
+import dev.drydock.scenario.form.SchemaDefinitions;
+import dev.drydock.scenario.text.YamlPrinter;
+import dev.drydock.scenario.text.YamlValue;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Turns a key or one of the {@link Remedies} into candidates, as far as the roles of keys allow. */
+final class Changes {
+    private static final String GROUP = "nodes.group.";
+    private static final List<String> HASHING = List.of("ring-hash", "maglev", "rendezvous", "bounded-ring-hash");
+
+    private final VariantKeys keys;
+
+    Changes(VariantKeys keys) {
+        this.keys = keys;
+    }
+
+    /** Returns the candidates of a remedy at a service, a queue, a workload or the group. */
+    List<Candidate> of(String owner, String remedy) {
+        int condition = remedy.indexOf("? ");
+        if (condition > 0) {
+            boolean holds = keys.path(owner, remedy.substring(0, condition))
+                    .flatMap(path -> keys.value(path).or(() -> keys.written(path)))
+                    .filter(value -> !List.of().equals(value))
+                    .isPresent();
+            return holds ? of(owner, remedy.substring(condition + 2)) : List.of();
+        } else if (remedy.contains("=")) {
+            return settings(owner, remedy);
+        }
+        String[] words = remedy.split(" ", -1);
+        String start = words.length > 2 ? words[2] : "";
+        return keys.path(owner, words[0])
+                .map(path -> switch (words.length > 1 ? words[1] : "") {
+                    case "up" -> number(path, Direction.UP, start);
+                    case "down" -> number(path, Direction.DOWN, start);
+                    case "off" -> removal(path);
+                    default -> named(path);
+                })
+                .orElse(List.of());
+    }
+
+    /** A block stands for the keys that are written in it. */
+    private List<Candidate> named(String path) {
+        return Stream.concat(Stream.of(path), keys.allWritten().stream().filter(each -> each.startsWith(path + ".")))
+                .flatMap(each -> otherValues(each).stream())
+                .toList();
+    }
+
+    /** Returns the other values of a setting, or more of a capacity; nothing for any other key. */
+    List<Candidate> otherValues(String path) {
+        KeyRole role = keys.role(path);
+        if (role == KeyRole.CAPACITY) {
+            return more(path);
+        } else if (role != KeyRole.SETTING) {
+            return List.of();
+        }
+        List<?> words = words(path);
+        return words.isEmpty()
+                ? number(path, Direction.EITHER, "")
+                : words.stream()
+                        .filter(word -> !word.equals(keys.word(path)))
+                        .flatMap(word -> fixed(Map.of(path, word.toString())).stream())
+                        .toList();
+    }
+
+    private List<?> words(String path) {
+        if (path.endsWith(".balancer.policy")) {
+            if (keys.word(path.replace(".balancer.policy", ".servers.count")).equals("1")) {
+                return List.of();
+            }
+            // The model has no caches, so it cannot see what giving up affinity would cost.
+            return HASHING.contains(keys.word(path))
+                    ? List.of("bounded-ring-hash")
+                    : List.of("least-outstanding", "peak-ewma");
+        } else if (path.equals(GROUP + "shards.leaders.policy")) {
+            return List.of("by-load", "near-clients", "equal-counts");
+        } else if (path.equals(GROUP + "leader")) {
+            // One node at each place. Elsewhere, another leader would only dodge a fault.
+            List<?> places = keys.value(GROUP + "place").orElse(null) instanceof List<?> list ? list : List.of();
+            return places.stream()
+                    .distinct()
+                    .map(place -> "n" + (places.indexOf(place) + 1))
+                    .toList();
+        } else if (keys.value(path).orElse(null) instanceof Boolean on) {
+            return List.of(String.valueOf(!on));
+        } else if (path.endsWith(".discipline")) {
+            return List.of("fifo", "lifo"); // The others need to know the work, or to interrupt it.
+        }
+        return keys.value(path).orElse(null) instanceof String && schema(path).get("enum") instanceof List<?> all
+                ? all
+                : List.of();
+    }
+
+    private Map<String, Object> schema(String path) {
+        return keys.key(path)
+                .map(key -> key.form().schema(new SchemaDefinitions()))
+                .orElse(Map.of());
+    }
+
+    /** Raises a capacity where the scenario decides it. */
+    private List<Candidate> more(String path) {
+        String block = VariantKeys.parent(path);
+        String name = path.substring(block.length());
+        if (path.equals(GROUP + "count")) {
+            return keys.below(GROUP + "place").isEmpty()
+                    ? keys.value(path)
+                            .flatMap(count -> Amount.parse(count.toString()))
+                            .map(count -> fixed(Map.of(path, String.valueOf(((int) count.value() + 1) | 1))))
+                            .orElse(List.of())
+                    : List.of();
+        } else if (name.equals(".count") && keys.written(block + ".containers").isPresent()) {
+            return more(VariantKeys.CONTAINERS + keys.word(block + ".containers") + ".replicas");
+        } else if (name.equals(".replicas") && keys.value(block + ".autoscale").isPresent()) {
+            return more(block + ".autoscale.min");
+        }
+        List<String> groups = keys.below(block + ".groups");
+        return groups.isEmpty()
+                ? number(path, Direction.UP, "")
+                : groups.reversed().stream()
+                        .flatMap(group -> more(group + name).stream())
+                        .toList();
+    }
+
+    private List<Candidate> number(String path, Direction direction, String start) {
+        String[] ends = Amount.unambiguous(
+                        path, keys.value(path).map(String::valueOf).orElse(""))
+                .split("\\.\\.", -1);
+        double now = amount(ends[0]);
+        boolean off = keys.value(path).isEmpty() || now == 0;
+        String from = off ? start : ends[0];
+        if (!(amount(from) > 0)) {
+            return List.of();
+        }
+        boolean whole = from.matches("\\d+") && !mayHaveFraction(schema(path).get("type"));
+        double spread = off || ends.length == 1 ? 1 : amount(ends[1]) / now;
+        return List.of(new Candidate(
+                path, keys.role(path) == KeyRole.CAPACITY, keys.keeping(path), from, direction, whole, spread));
+    }
+
+    private static boolean mayHaveFraction(Object type) {
+        return "number".equals(type) || (type instanceof List<?> several && several.contains("number"));
+    }
+
+    private static double amount(String text) {
+        return Amount.parse(text).map(Amount::value).orElse(Double.NaN);
+    }
+
+    private List<Candidate> settings(String owner, String remedy) {
+        Map<String, String> values = new LinkedHashMap<>();
+        for (String setting : remedy.split(" & ", -1)) {
+            String[] sides = setting.split("=", 2);
+            Optional<String> path = keys.path(owner, sides[0]);
+            if (path.isEmpty()) {
+                return List.of();
+            }
+            Optional<Object> now = keys.value(path.get());
+            if (!(now.orElse(null) instanceof Map)
+                    && !now.map(YamlPrinter::flow).equals(Optional.of(sides[1]))) {
+                values.put(path.get(), sides[1]);
+            }
+        }
+        return values.isEmpty() ? List.of() : fixed(values);
+    }
+
+    private List<Candidate> fixed(Map<String, String> values) {
+        String first = values.keySet().iterator().next();
+        List<String> set = new ArrayList<>(keys.keeping(first));
+        values.forEach((path, value) -> set.add(path + "=" + value));
+        return List.of(Candidate.fixed(first, keys.role(first) == KeyRole.CAPACITY, set));
+    }
+
+    /** Sets the block around a key to its other keys. */
+    private List<Candidate> removal(String path) {
+        if (keys.written(path).isEmpty()) {
+            return List.of();
+        }
+        YamlValue block = keys.written(VariantKeys.parent(path)).orElseThrow();
+        Map<String, Object> rest = new LinkedHashMap<>();
+        block.entries().forEach((name, value) -> {
+            if (!value.path().equals(path)) {
+                rest.put(name, value.isNothing() ? Map.of() : value.plain());
+            }
+        });
+        return fixed(Map.of(block.path(), YamlPrinter.flow(rest)));
+    }
+}

@@ -1,0 +1,17 @@
+package dev.drydock.scenario.cure;
+
+/**
+ * Something that happens in a scenario, and that a rerun can leave out.
+ *
+ * @param key its whole path, such as {@code services.api.servers.faults[0]}
+ * @param written its value on one line
+ */
+public record Event(Kind kind, String key, String written) {
+    /** What happens. */
+    public enum Kind {
+        FAULT,
+        /** A change of containers, or an operator's task. */
+        UPDATE,
+        SPIKE
+    }
+}
