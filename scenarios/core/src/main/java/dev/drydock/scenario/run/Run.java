@@ -231,6 +231,12 @@ public abstract class Run {
         }
     }
 
+    /** Plans another round after the last, up to this number of trials of each variant. */
+    final synchronized void planMore(int trials) {
+        schedule.extend(Collections.nCopies(variants.size(), trials));
+        finished = false;
+    }
+
     /** Merges the trials that wait for earlier ones, which will never finish. */
     final synchronized void mergeWaiting() {
         waiting.values().forEach(this::mergeAfterGap);

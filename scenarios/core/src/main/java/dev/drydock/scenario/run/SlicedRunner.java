@@ -19,6 +19,9 @@ import java.util.function.BooleanSupplier;
  * answers cannot hold up the run.
  */
 public final class SlicedRunner extends Run {
+    /** Number of trials of each variant that come first if the warm-up is not fixed. */
+    public static final int PILOT_TRIALS = Pilot.TRIALS;
+
     private final int pilotTrials;
     private SlicedRunner pilot;
 
@@ -226,6 +229,11 @@ public final class SlicedRunner extends Run {
         if (pilot != null) {
             pilot.stop();
         }
+    }
+
+    /** Lets a run that has finished go on, until each variant has had this larger number of trials. */
+    public void extend(int trials) {
+        planMore(trials);
     }
 
     /** Ends the run once the trials that were given out have finished; before the first trial, once that has. */

@@ -11,7 +11,7 @@ import java.util.Optional;
 /** One trial that is simulated a little at a time, and checked when it ends. */
 public final class SlicedTrial {
     /** Events in a slice; they take about a millisecond. */
-    private static final int EVENTS = 1_000;
+    public static final int EVENTS = 1_000;
 
     private final TrialId id;
     private final TrialSpec spec;

@@ -103,6 +103,17 @@ final class Bisection {
         narrow();
     }
 
+    /**
+     * Searches between two values whose sides are known.
+     *
+     * @param resolution the gap is narrow enough at this share of its smaller end
+     */
+    void roughly(BigDecimal breaks, BigDecimal meets, double resolution) {
+        points.put(breaks, Look.of(Side.BREAKS, ""));
+        points.put(meets, Look.of(Side.MEETS, ""));
+        narrow(bracket -> bracket.width() > resolution * bracket.low().doubleValue());
+    }
+
     /** The way outwards from the values that were tried. */
     private final class Direction {
         private final NavigableMap<BigDecimal, Look> outwards;
@@ -170,9 +181,14 @@ final class Bisection {
     }
 
     private void narrow() {
+        narrow(any -> true);
+    }
+
+    private void narrow(Predicate<Bracket> isWide) {
         while (points.size() < MAX_POINTS) {
             List<BigDecimal> next =
                     neighbours((low, high) -> low.side() != high.side() || low.breaksOtherThan(high)).stream()
+                            .filter(isWide)
                             .flatMap(each -> next(each).stream())
                             .limit(MAX_POINTS - points.size())
                             .toList();

@@ -1,0 +1,213 @@
+package dev.drydock.scenario.cure;
+
+import dev.drydock.record.Cures;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Screens changes, and has those that pass confirmed. A number first takes a large step, because most effects only show then,
+ * and is then brought back to a round value with some margin. A change that adds capacity or has side effects waits while the
+ * budget allows looking for a better one.
+ */
+final class ChangeSearch {
+    /** The share of a bound that a value should leave, if a larger step leaves that much. */
+    private static final double MARGIN = 0.2;
+
+    /** Once something passes, only moves up to this turn are tried, times the number of cures that are wanted. */
+    private static final int PATIENCE = 10;
+
+    /** Number of candidates that are tried in pairs. */
+    private static final int PAIRED = 8;
+
+    /** Number of values that finding a round one usually takes. */
+    private static final int ROUNDING = 3;
+
+    private final Screen screen;
+    private final Findings findings;
+    private final int wanted;
+    private final int toConfirm;
+
+    /** The best move of each key that was not enough. */
+    private final Map<String, Lead> partial = new LinkedHashMap<>();
+
+    private final List<Lead> waiting = new ArrayList<>();
+
+    /** The keys that have given a cure, or can only postpone. */
+    private final Set<String> settled = new HashSet<>();
+
+    private final Set<List<String>> screened = new HashSet<>();
+
+    /** Moves, and what the screen says about them. */
+    private record Lead(List<Move> moves, Rerun rerun) {
+        boolean addsCapacity() {
+            return moves.stream().anyMatch(move -> move.candidate().isCapacity());
+        }
+
+        String key() {
+            return moves.getFirst().candidate().key();
+        }
+    }
+
+    ChangeSearch(Screen screen, Findings findings, int wanted) {
+        this.screen = screen;
+        this.findings = findings;
+        this.wanted = wanted;
+        this.toConfirm = Confirmation.trials(screen.failure(), screen.trials());
+    }
+
+    /** Returns false if it ends without a cure because the budget could not confirm another change. */
+    boolean run(List<Move.Planned> plan) {
+        for (Move.Planned planned : plan) {
+            if (planned.turn() > PATIENCE * wanted || !affords(1 + ROUNDING)) {
+                confirmWaiting();
+                if (!findings.cures.isEmpty()) {
+                    return true;
+                }
+            }
+            if (findings.cures.size() >= wanted || !affords(0)) {
+                return !findings.cures.isEmpty();
+            }
+            String key = planned.move().candidate().key();
+            if (!settled.contains(key)
+                    && waiting.stream().noneMatch(lead -> lead.key().equals(key))) {
+                follow(planned);
+            }
+        }
+        confirmWaiting();
+        return !findings.cures.isEmpty() || pairs();
+    }
+
+    /** Returns true if a change can still be confirmed after screening this many others. */
+    private boolean affords(int changes) {
+        return screen.reruns().affords(toConfirm + changes * screen.trials());
+    }
+
+    /** Takes larger steps while they help. */
+    private void follow(Move.Planned planned) {
+        Rerun before = screen.base();
+        for (Move move : Stream.concat(Stream.of(planned.move()), planned.further().stream())
+                .toList()) {
+            Optional<Lead> found = screened.add(Move.set(List.of(move))) ? look(List.of(move)) : Optional.empty();
+            if (found.isEmpty()) {
+                return;
+            }
+            Lead lead = found.get();
+            partial.merge(
+                    lead.key(),
+                    lead,
+                    (old, next) -> next.rerun().gainOver(old.rerun()) >= Screen.LEAST_GAIN ? next : old);
+            if (!lead.rerun().passes()) {
+                if (lead.rerun().gainOver(before) < Screen.LEAST_GAIN) {
+                    return;
+                }
+                before = lead.rerun();
+            } else if (lead.addsCapacity()
+                    || !SideEffects.of(screen.failure(), lead.rerun()).isEmpty()) {
+                waiting.add(lead);
+                return;
+            } else if (settle(lead)) {
+                return;
+            }
+        }
+    }
+
+    /** Screens moves; empty if they cannot be run, or lose many requests. */
+    private Optional<Lead> look(List<Move> moves) {
+        List<String> set = Move.set(moves);
+        Optional<Rerun> result = screen.with(set);
+        if (result.isEmpty()) {
+            return Optional.empty();
+        }
+        Rerun rerun = result.get();
+        moves.forEach(move -> findings.tried.add(move.candidate().key()));
+        boolean loses = SideEffects.losesMany(screen.failure(), rerun);
+        if (loses == rerun.passes()) {
+            findings.missed(screen, set, rerun, loses ? Cures.Flaw.LOSES : Cures.Flaw.FAILS);
+        }
+        return loses ? Optional.empty() : Optional.of(new Lead(moves, rerun));
+    }
+
+    private void confirmWaiting() {
+        waiting.sort(Comparator.comparing(Lead::addsCapacity));
+        while (!waiting.isEmpty() && findings.cures.size() < wanted) {
+            settle(waiting.removeFirst());
+        }
+    }
+
+    /** Tries pairs of those that helped most, and then of the most promising, since two may only help together. */
+    private boolean pairs() {
+        List<Lead> best = partial.values().stream()
+                .filter(lead -> !settled.contains(lead.key()))
+                .sorted(Comparator.comparingLong(
+                        lead -> -(long) (lead.rerun().gainOver(screen.base()) / Screen.LEAST_GAIN)))
+                .limit(PAIRED)
+                .toList();
+        for (int second = 1; second < best.size(); second++) {
+            for (int first = 0; first < second && findings.cures.isEmpty(); first++) {
+                if (!affords(0)) {
+                    return false;
+                }
+                // A block is set before a key within it.
+                List<Move> both = Stream.of(best.get(first), best.get(second))
+                        .sorted(Comparator.comparing(Lead::key))
+                        .map(lead -> lead.moves().getFirst())
+                        .toList();
+                look(both).filter(lead -> lead.rerun().passes()).ifPresent(this::settle);
+            }
+        }
+        return true;
+    }
+
+    /** Confirms the smallest change that passes, or else a larger one. Returns false if one larger still may be a cure. */
+    private boolean settle(Lead lead) {
+        for (List<Move> moves : smallestFirst(lead)) {
+            List<String> set = Move.set(moves);
+            Confirmation result = Confirmation.of(screen, set);
+            Rerun rerun = result.rerun();
+            result.flaw()
+                    .ifPresentOrElse(
+                            flaw -> findings.missed(screen, set, rerun, flaw),
+                            () -> findings.cures.add(new Cures.Cure(
+                                    screen.reruns().selected(set),
+                                    lead.addsCapacity(),
+                                    screen.failure().shiftTo(rerun),
+                                    SideEffects.of(screen.failure(), rerun))));
+            // A larger value would postpone the failure beyond the longer trial too.
+            if (result.flaw().isEmpty() || result.flaw().get() == Cures.Flaw.POSTPONES) {
+                settled.add(lead.key());
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private List<List<Move>> smallestFirst(Lead lead) {
+        double margin = Math.min(MARGIN, 0.8 * lead.rerun().margin());
+        List<List<Move>> all = new ArrayList<>(List.of(lead.moves()));
+        for (Move move : lead.moves()) {
+            if (move.candidate().isNumber()) {
+                List<Move> smallest = all.removeFirst();
+                Function<String, List<Move>> at = value -> smallest.stream()
+                        .map(each -> each.equals(move) ? new Move(move.candidate(), value) : each)
+                        .toList();
+                List<String> values = Move.values(move.candidate())
+                        .nearest(
+                                move.value(),
+                                value -> look(at.apply(value))
+                                        .filter(each -> each.rerun().passes()
+                                                && each.rerun().margin() >= margin)
+                                        .isPresent());
+                all.addAll(0, values.stream().map(at).toList());
+            }
+        }
+        return all;
+    }
+}

@@ -1,0 +1,141 @@
+package dev.drydock.scenario.cure;
+
+import dev.drydock.record.Cures;
+import dev.drydock.record.RunRecord;
+import dev.drydock.scenario.run.RunPrograms;
+import dev.drydock.scenario.run.ScenarioRun;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Reruns a failed scenario to find which events are to blame, and which changes make it pass. It runs on the calling thread and
+ * stores no trial. Its result depends only on the scenario, its record and the budget.
+ */
+public final class CureSearch {
+    /** No further event is examined once this share of the budget is spent. */
+    private static final double FOR_BLAME = 0.4;
+
+    /** A search needs about this many trials before it has something to confirm. */
+    private static final int LEAST_SCREENED = 4;
+
+    private final Failure failure;
+    private final CureBudget budget;
+    private final Reruns reruns;
+    private Findings findings = new Findings();
+    private volatile boolean stopped;
+
+    /** Both are null until the search begins. */
+    private Candidates candidates;
+
+    private List<Move.Planned> plan;
+
+    /** Null until the search is over. */
+    private Cures.End end;
+
+    /** @throws IllegalArgumentException unless the search {@linkplain #applies applies} */
+    public CureSearch(ScenarioRun run, RunRecord record, CureBudget budget) {
+        if (!applies(run, record)) {
+            throw new IllegalArgumentException("the run must have a failure that a change can cure: ask applies first");
+        }
+        this.failure = Failure.of(record).orElseThrow();
+        this.budget = budget;
+        this.reruns = new Reruns(run, failure, failure.selection(run), budget);
+        boolean guests = run.loaded()
+                .variants()
+                .get(failure.index())
+                .scenario()
+                .trial(run.protocols())
+                .guests()
+                .isPresent();
+        if ((guests && !budget.thorough()) || !reruns.affords(LEAST_SCREENED + Confirmation.trials(failure, 1))) {
+            end = Cures.End.TOO_LARGE;
+        }
+    }
+
+    /**
+     * Returns true if a whole, repeatable run was not good enough for a bound, made no progress or did not recover. A run that
+     * breaks a law has found a bug, and gets no cure.
+     */
+    public static boolean applies(ScenarioRun run, RunRecord record) {
+        return !record.interrupted()
+                && record.search() == null
+                && record.comparing() == null
+                && Failure.of(record).isPresent()
+                && RunPrograms.areRepeatable(run.loaded().variants(), run.protocols());
+    }
+
+    /** Searches to the end. */
+    public Cures run() {
+        advance(() -> false);
+        return result();
+    }
+
+    /**
+     * Searches until the slice or the search is over.
+     *
+     * @param sliceIsOver asked about every millisecond
+     * @return false if the search is over
+     */
+    public boolean advance(BooleanSupplier sliceIsOver) {
+        if (end == null && !stopped) {
+            try {
+                reruns.resume(() -> stopped || sliceIsOver.getAsBoolean());
+                end = search() ? Cures.End.DONE : Cures.End.BUDGET;
+            } catch (Reruns.Halt halt) {
+                end = reruns.isUsedUp() ? Cures.End.BUDGET : null;
+            }
+        }
+        if (end == null && !stopped) {
+            return true;
+        }
+        reruns.close();
+        return false;
+    }
+
+    private boolean search() {
+        if (candidates == null) {
+            candidates = reruns.candidates(failure);
+            plan = Move.plan(candidates.changes());
+        }
+        findings = new Findings();
+        Optional<Screen> screen = Screen.of(failure, reruns);
+        if (screen.isEmpty()) {
+            return true;
+        }
+        new EventBlame(screen.get(), candidates).addTo(findings, FOR_BLAME);
+        return new ChangeSearch(screen.get(), findings, budget.cures()).run(plan);
+    }
+
+    /** Ends the search within a millisecond or so; any thread may call it. */
+    public void stop() {
+        stopped = true;
+    }
+
+    /** Returns the part of the budget that is spent, from 0 to 1. Most searches end early. */
+    public double share() {
+        return reruns.share();
+    }
+
+    /** Returns the number of changed scenarios that were simulated so far. */
+    public int reruns() {
+        return reruns.count();
+    }
+
+    /** Returns what has been found; before the end, as if the search was stopped. Call it between slices. */
+    public Cures result() {
+        return new Cures(
+                failure.index(),
+                failure.expectation(),
+                reruns.selected(List.of()),
+                findings.blamed,
+                findings.harmless,
+                findings.bestFirst(),
+                findings.closest(),
+                findings.tried.stream().distinct().toList(),
+                reruns.count(),
+                reruns.spent(),
+                end == null ? Cures.End.STOPPED : end,
+                budget.thorough());
+    }
+}

@@ -1,0 +1,51 @@
+package dev.drydock.scenario.cure;
+
+import dev.drydock.record.Cures;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** What a search has found so far. It can be halted at any rerun, so each step leaves its results here. */
+final class Findings {
+    final List<Cures.Event> blamed = new ArrayList<>();
+    final List<Cures.Event> harmless = new ArrayList<>();
+    final List<Cures.Cure> cures = new ArrayList<>();
+    final List<String> tried = new ArrayList<>();
+
+    /** The changes that helped, by their settings. */
+    private final Map<List<String>, Near> misses = new LinkedHashMap<>();
+
+    private record Near(Cures.Miss miss, double distance) {}
+
+    /** Notes a change that is no cure, in place of what fewer trials said about it. */
+    void missed(Screen screen, List<String> set, Rerun rerun, Cures.Flaw flaw) {
+        Failure failure = screen.failure();
+        boolean mayBeChance = failure.valueIn(failure.record())
+                .flatMap(before -> failure.valueIn(rerun.record()).filter(after -> !SideEffects.differ(before, after)))
+                .isPresent();
+        misses.remove(set);
+        if (rerun.gainOver(screen.base()) >= Screen.LEAST_GAIN && !mayBeChance) {
+            Cures.Miss miss = new Cures.Miss(screen.reruns().selected(set), failure.shiftTo(rerun), flaw);
+            misses.put(set, new Near(miss, flaw == Cures.Flaw.LOSES ? Double.MAX_VALUE : rerun.distance()));
+        }
+    }
+
+    /** Returns settings before capacity, and in each those without side effects first. */
+    List<Cures.Cure> bestFirst() {
+        return cures.stream()
+                .sorted(Comparator.comparing(Cures.Cure::capacity)
+                        .thenComparing(cure -> !cure.worse().isEmpty()))
+                .toList();
+    }
+
+    /** Returns null if there is a cure, or nothing helped. */
+    Cures.Miss closest() {
+        return misses.values().stream()
+                .filter(any -> cures.isEmpty())
+                .min(Comparator.comparingDouble(Near::distance))
+                .map(Near::miss)
+                .orElse(null);
+    }
+}

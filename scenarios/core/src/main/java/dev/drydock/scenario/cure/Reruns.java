@@ -1,0 +1,239 @@
+package dev.drydock.scenario.cure;
+
+import dev.drydock.protocol.InputException;
+import dev.drydock.scenario.Measuring;
+import dev.drydock.scenario.Precision;
+import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.Variant;
+import dev.drydock.scenario.form.Quantity;
+import dev.drydock.scenario.run.PointRuns;
+import dev.drydock.scenario.run.ScenarioRun;
+import dev.drydock.scenario.run.SlicedRunner;
+import dev.drydock.scenario.run.SlicedTrial;
+import dev.drydock.scenario.run.TooLittleMemory;
+import dev.drydock.scenario.run.TrialException;
+import dev.drydock.scenario.text.Setting;
+import java.io.Serial;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Simulates the failed variant with further settings, and charges the budget for it.
+ *
+ * <p>The search is plain sequential code, but a host without threads needs it in slices. So the end of a slice {@linkplain
+ * Halt halts} the search, which later starts again from its beginning. It then gets the same results at the same cost, without
+ * simulating them, until it is where it was.
+ */
+final class Reruns {
+    /** Reading a scenario takes about as long as this many events. So does setting up and judging a trial. */
+    private static final long OVERHEAD = 4_000;
+
+    /** A rerun is given up when it has cost this many times as much as the failed variant would. */
+    private static final int EXPLOSION = 8;
+
+    /** Number of runners that are kept for further trials. */
+    private static final int KEPT = 4;
+
+    private final PointRuns runs;
+    private final Protocols protocols;
+    private final Variant original;
+    private final List<String> selection;
+    private final long costOfTrial;
+    private final long budget;
+    private final Map<Order, Result> results = new HashMap<>();
+    private final Map<List<String>, SlicedRunner> runners = new LinkedHashMap<>();
+    private final Set<List<String>> simulated = new HashSet<>();
+    private final Set<Order> charged = new HashSet<>();
+    private BooleanSupplier sliceIsOver = () -> false;
+    private long spent;
+
+    /** Null between two reruns. */
+    private Job job;
+
+    private record Order(List<String> set, int trials) {}
+
+    private record Result(Optional<Rerun> rerun, long cost) {}
+
+    /** @param start what had been spent before it */
+    private record Job(Order order, long start, long limit) {}
+
+    /** Leaves the search, because the slice is over or the budget is used up. */
+    static final class Halt extends RuntimeException {
+        @Serial
+        private static final long serialVersionUID = 1;
+    }
+
+    Reruns(ScenarioRun run, Failure failure, List<String> selection, CureBudget budget) {
+        this.runs = new PointRuns(run);
+        this.protocols = run.protocols();
+        this.original = run.loaded().variants().get(failure.index());
+        this.selection = selection;
+        this.costOfTrial = failure.eventsOfTrial() + OVERHEAD;
+        this.budget = budget.eventsFor(costOfTrial * failure.trials());
+    }
+
+    /** Finishes the rerun that was halted, and prepares for the search to start again. */
+    void resume(BooleanSupplier isOver) {
+        sliceIsOver = isOver;
+        if (job != null) {
+            finish();
+        }
+        charged.clear();
+        spent = 0;
+    }
+
+    /** Returns the result of the first trials; empty if the scenario is invalid with the settings, or explodes. */
+    Optional<Rerun> of(List<String> set, int trials) {
+        return of(new Order(set, trials), trials);
+    }
+
+    /** Returns the result of one trial that lasts several times as long. */
+    Optional<Rerun> longer(List<String> set, int times) {
+        List<String> all = new ArrayList<>(set);
+        all.add("duration="
+                + Quantity.DURATION.print(times * original.scenario().durationNanos()));
+        return of(new Order(all, 1), times);
+    }
+
+    private Optional<Rerun> of(Order order, int lengths) {
+        boolean isNew = charged.add(order);
+        if (!results.containsKey(order)) {
+            int pilots = original.scenario().measure().warmupNanos().isPresent() ? 0 : SlicedRunner.PILOT_TRIALS;
+            job = new Job(order, spent, EXPLOSION * costOfTrial * lengths * (order.trials() + pilots) / order.trials());
+            finish();
+        } else if (isNew) {
+            spent += results.get(order).cost();
+        }
+        return results.get(order).rerun();
+    }
+
+    private void finish() {
+        Optional<Rerun> rerun;
+        try {
+            rerun = simulate();
+        } catch (InputException | TooLittleMemory | TrialException impossible) {
+            rerun = Optional.empty();
+        }
+        if (rerun.isEmpty()) {
+            drop(job.order().set());
+        }
+        results.put(job.order(), new Result(rerun, spent - job.start()));
+        job = null;
+    }
+
+    private Optional<Rerun> simulate() {
+        if (spent == job.start() && !prepare(job.order())) {
+            return Optional.empty();
+        }
+        SlicedRunner runner = runners.get(job.order().set());
+        while (spent - job.start() < job.limit()) {
+            charge(SlicedTrial.EVENTS);
+            if (!runner.advance(() -> true)) {
+                return Optional.of(Rerun.of(runner));
+            }
+            if (sliceIsOver.getAsBoolean()) {
+                throw new Halt();
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Plans the trials that are missing; returns false if the settings make a sweep, or the real system would refuse them. */
+    private boolean prepare(Order order) {
+        SlicedRunner runner = runners.remove(order.set());
+        if (runner != null && runner.trials() < order.trials()) {
+            runner.extend(order.trials());
+        } else {
+            charge(OVERHEAD);
+            List<Variant> variants = runs.load(settings(order.set())).variants();
+            if (variants.size() > 1
+                    || !original.refused().containsAll(variants.getFirst().refused())) {
+                return false;
+            }
+            runner = new SlicedRunner(List.of(withoutPrecision(variants.getFirst())), protocols, order.trials());
+        }
+        if (runners.size() == KEPT) {
+            drop(runners.keySet().iterator().next());
+        }
+        runners.put(order.set(), runner);
+        charge(OVERHEAD * (order.trials() - runner.done()));
+        simulated.add(order.set());
+        return true;
+    }
+
+    private static Variant withoutPrecision(Variant variant) {
+        Measuring old = variant.scenario().measure();
+        Measuring fixed = new Measuring(
+                old.warmupNanos(),
+                old.trials(),
+                old.intervalNanos(),
+                old.confidence(),
+                old.untilLeader(),
+                Precision.NONE,
+                old.start());
+        return new Variant(variant.settings(), variant.scenario().measured(fixed));
+    }
+
+    private void charge(long events) {
+        spent = Math.min(budget, spent + events);
+        if (isUsedUp()) {
+            throw new Halt();
+        }
+    }
+
+    private void drop(List<String> set) {
+        Optional.ofNullable(runners.remove(set)).ifPresent(SlicedRunner::stop);
+    }
+
+    /** Ends the trial that is under way, if any. */
+    void close() {
+        List.copyOf(runners.keySet()).forEach(this::drop);
+    }
+
+    /** Returns the selection, followed by these settings. */
+    List<String> selected(List<String> set) {
+        return Stream.concat(selection.stream(), set.stream()).toList();
+    }
+
+    private List<Setting> settings(List<String> set) {
+        return selected(set).stream().map(Setting::parse).toList();
+    }
+
+    Candidates candidates(Failure failure) {
+        return new Candidates(
+                protocols,
+                original.scenario(),
+                runs.document(settings(List.of())).root(),
+                failure.record());
+    }
+
+    /** Returns true if what is left of the budget is likely to pay for this many trials. */
+    boolean affords(int trials) {
+        return trials * costOfTrial <= budget - spent;
+    }
+
+    boolean isUsedUp() {
+        return spent == budget;
+    }
+
+    long spent() {
+        return spent;
+    }
+
+    double share() {
+        return spent / (double) Math.max(1, budget);
+    }
+
+    /** Returns the number of changed scenarios that were simulated. */
+    int count() {
+        return simulated.size() - (simulated.contains(List.<String>of()) ? 1 : 0);
+    }
+}
