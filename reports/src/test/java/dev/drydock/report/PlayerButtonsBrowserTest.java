@@ -68,6 +68,20 @@ class PlayerButtonsBrowserTest {
     }
 
     @Test
+    void aCureIsAppliedOnlyInTheLabPage() throws Exception {
+        open(CuresShownTest.cured(CuresShownTest.MARKUP, 1));
+
+        assertThat(text("String(document.querySelector('.apply-cure').hidden)")).isEqualTo("true");
+        assertThat(text("""
+                new Promise(done => {
+                  window.applyInLab = set => done(set[0]);
+                  document.querySelector('.copy-cure').click();
+                  document.querySelector('.apply-cure').click();
+                })""")).isEqualTo(CuresShownTest.MARKUP);
+        assertThat(browser.problems()).isEmpty();
+    }
+
+    @Test
     void aFailureIsOpenedAtItsMoment() throws Exception {
         open(SampleFailures.twoLeaders());
         String asked = text("""

@@ -89,10 +89,7 @@ public final class CureWords {
     private Advice none() {
         String reruns = CountText.grouped(found.reruns(), "rerun");
         String result = switch (found.end()) {
-            case TOO_LARGE ->
-                found.thorough()
-                        ? "This run is too large to search for a cure; shorten its duration or lower its load."
-                        : "This run is too large for a quick search for a cure.";
+            case TOO_LARGE -> "This run is too large for a quick search for a cure.";
             case STOPPED -> "The search for a cure was stopped after " + reruns + ".";
             case BUDGET -> "No cure was found within the budget (" + reruns + ").";
             case DONE ->

@@ -29,6 +29,8 @@ public final class GivenOptions {
             "--log-stderr",
             "--jobs",
             "--story-time",
+            "--cure",
+            "--no-cure",
             "--trial",
             "--variant",
             "--restart",

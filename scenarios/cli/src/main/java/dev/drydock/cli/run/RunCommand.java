@@ -45,6 +45,9 @@ public final class RunCommand implements Callable<Integer> {
     private SearchOptions search;
 
     @Mixin
+    private CureOptions cure;
+
+    @Mixin
     private WatchOption watch;
 
     @Spec
@@ -52,7 +55,8 @@ public final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return new SimulatedRun(spec, options, search)
+        cure.check(spec);
+        return new SimulatedRun(spec, options, search, cure)
                 .run(
                         watch,
                         (given, run) -> given.run()

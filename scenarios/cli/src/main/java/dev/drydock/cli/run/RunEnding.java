@@ -3,6 +3,7 @@ package dev.drydock.cli.run;
 import dev.drydock.cli.junit.JunitOption;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
+import dev.drydock.cli.terminal.Interruption;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.Reuse;
@@ -15,6 +16,7 @@ import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.files.RunHead;
 import dev.drydock.record.monitor.Monitoring;
 import dev.drydock.report.Reports;
+import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.scenario.failure.ShortStories;
 import dev.drydock.scenario.run.DrydockVersion;
 import dev.drydock.scenario.run.Records;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Saves and prints what a simulated run has come to. The answer is printed before the files are written, and the line that
@@ -67,36 +70,49 @@ record RunEnding(
 
     /** Saves and prints a run, and returns the exit status. */
     int keep(RunRecord record, Runner runner) {
-        boolean answered = answer(record, runner, place.home());
+        boolean answered = answer(record, runner, place.home(), false);
         Saved saved = save(record, runner, options.results.withReport(), answered);
         return print(record, runner, saved, answered, record.interrupted());
     }
 
-    /** Like the other method, with the story of a failure. The run is saved before that is looked for. */
-    int keep(RunRecord record, Runner runner, RunStories stories) {
+    /** Like the other method, with the story or the cure of a failure. The run is saved before that is looked for. */
+    int keep(RunRecord record, Runner runner, RunStories stories, Optional<Supplier<RunRecord>> cure) {
         Optional<ShortStories.Search> search = stories.searchFor(record);
         if (search.isEmpty()) {
-            return keep(record, runner);
+            return cure.isEmpty() ? keep(record, runner) : cure(record, runner, cure.get(), stories.interruption());
         }
         Saved saved = save(record, runner, false, false);
         RunRecord told = stories.added(record, search.get(), saved.folder());
         boolean hurries = stories.isInterrupted();
-        boolean answered = !hurries && answer(told, runner, saved.folder());
+        boolean answered = !hurries && answer(told, runner, saved.folder(), false);
         amend(told, saved, hurries);
         return print(told, runner, saved, answered, hurries);
+    }
+
+    private int cure(RunRecord record, Runner runner, Supplier<RunRecord> search, Interruption stop) {
+        boolean answered = answer(record, runner, place.home(), true);
+        Saved saved = save(record, runner, false, answered);
+        if (!answered && results.isText()) {
+            results.note(RunOutcome.word(record) + " " + RunOutcome.sentence(record, false));
+        }
+        RunRecord cured = search.get();
+        results.print(answered ? results.cures(cured) : "");
+        boolean hurries = stop.isAsked();
+        amend(cured, saved, hurries);
+        return print(cured, runner, saved, answered, hurries);
     }
 
     /**
      * Prints the answer now, and returns true, unless it has to wait for the files: JSON names the folder, a repetition is
      * judged by its files, and notes on logs, monitoring or an interruption may have to come before the answer.
      */
-    private boolean answer(RunRecord record, Runner runner, RunFolder folder) {
+    private boolean answer(RunRecord record, Runner runner, RunFolder folder, boolean curesFollow) {
         boolean hasNotes =
                 record.interrupted() || monitoring.isPresent() || !runner.logs().isEmpty();
         if (!results.isText() || origin.repeats() || hasNotes) {
             return false;
         }
-        results.printAnswer(record, folder, screen -> {});
+        results.printAnswer(record, folder, curesFollow, screen -> {});
         return true;
     }
 
@@ -152,7 +168,7 @@ record RunEnding(
         return new Saved(folder, monitor, missing);
     }
 
-    /** Adds the story and the report to a saved run. Figures take long, and are left out for a user who is waiting. */
+    /** Adds story, cures and report to a saved run. Figures take long, and are left out for a user who is waiting. */
     private void amend(RunRecord record, Saved saved, boolean hurries) {
         try (PendingFolder more = PendingFolder.in(saved.folder(), results::warnAlways)) {
             RunFolder files = more.files();
@@ -163,7 +179,8 @@ record RunEnding(
                 saved.missing().addAll(Records.page(record, files, results::warn));
             }
             if (!more.commitTo(place.fingerprint())) {
-                results.warn("the story and the report were not saved, because something else has changed "
+                results.warn("the " + (record.cures() == null ? "story" : "cures")
+                        + " and the report were not saved, because something else has changed "
                         + saved.folder().path() + " meanwhile; repeat the command with another --out");
             }
         } catch (RecordFileException e) {
@@ -171,7 +188,7 @@ record RunEnding(
         }
     }
 
-    /** Writes a record again, now with its story, and the script of that. */
+    /** Writes a record again, now with its cures or story, and the script of that. */
     void writeTold(RunRecord record, Optional<Reuse> reused, RunFolder files) {
         files.write(record, place.fingerprint(), DrydockVersion.build(), reused.orElse(null));
         ShortStory.of(record)

@@ -9,6 +9,7 @@ import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.JsonReport;
 import dev.drydock.report.TextReport;
 import dev.drydock.report.block.Screen;
+import dev.drydock.report.cure.CureText;
 import dev.drydock.report.player.PlayerCommand;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.wording.Quantities;
@@ -81,12 +82,18 @@ public record RunResults(CommandSpec spec, boolean json, boolean quiet) {
      * @param folder where the run is going to be; a short screen keeps room for its name
      * @param more adds parts after those of the run
      */
-    void printAnswer(RunRecord record, RunFolder folder, Consumer<Screen> more) {
+    void printAnswer(RunRecord record, RunFolder folder, boolean curesFollow, Consumer<Screen> more) {
         TextStyle style = Console.style(spec.commandLine());
-        Screen screen = new Screen(style.less(style.rows(report(folder))));
+        int following = style.rows(report(folder)) + (curesFollow ? CureText.room(record, style) : 0);
+        Screen screen = new Screen(style.less(following));
         TextReport.describe(record, Optional.empty(), PlayerCommand.ofStory(record, folder.path()), screen);
         more.accept(screen);
         print(screen.render());
+    }
+
+    /** Returns the lines that follow an answer which was printed before the search for a cure. */
+    String cures(RunRecord record) {
+        return CureText.of(record, Console.style(spec.commandLine()));
     }
 
     /** Prints the last line of the text, which names the report only if it exists. */

@@ -10,6 +10,8 @@ import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.answer.FailureAnswer;
+import dev.drydock.report.cure.CureText;
+import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.wording.EndingWords;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.Interrupted;
@@ -124,7 +126,12 @@ public final class RunTests {
                 .orElse("");
         String command =
                 failure.map(Failure::command).filter(each -> !each.isEmpty()).orElse(run.command());
-        return TestCase.failed(name, sentence, sentence + cause + again(command));
+        return TestCase.failed(name, sentence, sentence + cause + again(command) + cures(variant));
+    }
+
+    private String cures(int variant) {
+        boolean wasRerun = run.cures() != null && run.cures().variant() == variant;
+        return wasRerun ? "\n\n" + CureText.of(run, TextStyle.PLAIN).stripTrailing() : "";
     }
 
     private static String again(String command) {

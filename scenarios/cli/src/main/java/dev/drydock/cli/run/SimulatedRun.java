@@ -11,6 +11,7 @@ import dev.drydock.cli.terminal.Interruption;
 import dev.drydock.cli.watch.WatchOption;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
+import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.RunFile;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.monitor.Monitoring;
@@ -36,14 +37,16 @@ final class SimulatedRun {
     private final CommandSpec spec;
     private final RunOptions options;
     private final SearchOptions searching;
+    private final CureOptions curing;
     private final RunResults results;
 
     SimulatedRun(CommandSpec spec, RunOptions options) {
-        this(spec, options, null);
+        this(spec, options, null, null);
     }
 
-    /** @param searching null for a command that does not search */
-    SimulatedRun(CommandSpec spec, RunOptions options, SearchOptions searching) {
+    /** The last two are null for a command that does not search. */
+    SimulatedRun(CommandSpec spec, RunOptions options, SearchOptions searching, CureOptions curing) {
+        this.curing = curing;
         this.searching = searching;
         this.spec = spec;
         this.options = options;
@@ -149,7 +152,9 @@ final class SimulatedRun {
             if (boundary.isPresent()) {
                 return closing(engine, () -> SearchRun.run(boundary.get(), store, results))
                         .map(done -> watched.isPresent()
-                                ? watched.get().ending(ending).keep(done.record(), done.run(), Optional.empty())
+                                ? watched.get()
+                                        .ending(ending)
+                                        .keep(done.record(), done.run(), Optional.empty(), Optional.empty())
                                 : ending.keep(done.record(), done.run()))
                         .orElse(Exit.FAILED);
             }
@@ -166,14 +171,19 @@ final class SimulatedRun {
                         .map(lines -> logs.stopped(problem, lines, loaded.variants(), place.home()))
                         .orElse(problem);
             }
-            if (watched.isPresent()) {
-                return watched.get().ending(ending).keep(run.record(runner), runner, Optional.of(stories));
-            }
+            Optional<WatchedEnding> ofPass = watched.map(each -> each.ending(ending));
             Optional<Shard> shard = options.store.shard();
             if (shard.isPresent()) {
                 return ending.keep(shard.get(), runner, run.command());
+            } else if (runner.done() == 0) {
+                return ending.nothing();
             }
-            return runner.done() == 0 ? ending.nothing() : ending.keep(run.record(runner), runner, stories);
+            RunRecord record = run.record(runner);
+            Optional<Supplier<RunRecord>> cure =
+                    curing == null ? Optional.empty() : curing.searchFor(run, record, results, interruption);
+            return ofPass.isPresent()
+                    ? ofPass.get().keep(record, runner, Optional.of(stories), cure)
+                    : ending.keep(record, runner, stories, cure);
         }
     }
 

@@ -22,6 +22,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Saves and prints a run under {@code --watch}, in the order in which people wait for it: the answer, the record with its
@@ -30,21 +31,26 @@ import java.util.function.Function;
 record WatchedEnding(RunEnding usual, Pass pass, SinceLast answers, WatchedTrials trials, WatchedReport report) {
 
     /** Returns the exit status. */
-    int keep(RunRecord record, Runner runner, Optional<RunStories> stories) {
+    int keep(RunRecord record, Runner runner, Optional<RunStories> stories, Optional<Supplier<RunRecord>> cure) {
         Optional<ShortStories.Search> search = stories.flatMap(each -> each.searchFor(record));
         // A program that reads the JSON expects the files to be there.
         boolean early = search.isEmpty() && !usual.results().json();
         if (early) {
-            answer(record, runner);
+            answer(record, runner, cure.isPresent());
         }
         RunEnding.Saved saved = usual.save(record, runner, Optional.empty(), false, true, files -> page(record, files));
         RunFolder folder = saved.folder();
         trials.completed(folder, usual.place().fingerprint());
         report.saved(folder);
-        RunRecord told = search.map(each -> withStory(record, stories.orElseThrow(), each, folder))
+        RunRecord told = search.<Supplier<RunRecord>>map(
+                        each -> () -> stories.orElseThrow().added(record, each, folder))
+                .or(() -> cure)
+                .map(step -> amended(pass.await(step), folder))
                 .orElse(record);
-        if (!early) {
-            answer(told, runner);
+        if (early) {
+            usual.results().print(usual.results().cures(told));
+        } else {
+            answer(told, runner, false);
         }
         usual.results().printWhere(folder);
         if (!saved.missing().isEmpty()) {
@@ -61,8 +67,7 @@ record WatchedEnding(RunEnding usual, Pass pass, SinceLast answers, WatchedTrial
         return Exit.of(told);
     }
 
-    private RunRecord withStory(RunRecord record, RunStories stories, ShortStories.Search search, RunFolder folder) {
-        RunRecord told = pass.await(() -> stories.added(record, search, folder));
+    private RunRecord amended(RunRecord told, RunFolder folder) {
         add(folder, files -> {
             usual.writeTold(told, Optional.empty(), files);
             page(told, files);
@@ -88,7 +93,7 @@ record WatchedEnding(RunEnding usual, Pass pass, SinceLast answers, WatchedTrial
         }
     }
 
-    private void answer(RunRecord record, Runner runner) {
+    private void answer(RunRecord record, Runner runner, boolean curesFollow) {
         RunResults results = usual.results();
         RunFolder folder = usual.place().home();
         long simulated =
@@ -100,7 +105,7 @@ record WatchedEnding(RunEnding usual, Pass pass, SinceLast answers, WatchedTrial
             out.println(answer.json(simulated));
             out.flush();
         } else if (!results.quiet()) {
-            results.printAnswer(record, folder, screen -> {
+            results.printAnswer(record, folder, curesFollow, screen -> {
                 answer.describe(screen);
                 screen.add(Screen.Need.ESSENTIAL, screen.style().faint(effort(record, simulated, runner.done())))
                         .joined()

@@ -36,6 +36,7 @@ public final class Interruption implements AutoCloseable {
     private Duration timeLimit;
     private String leftBehind = "";
     private boolean closed;
+    private boolean keepsStatus;
 
     /**
      * Starts handling signals, in the background. Until {@link #stopping} is called, a signal ends the process.
@@ -199,7 +200,12 @@ public final class Interruption implements AutoCloseable {
      * Exit status of the command: that of the signal if one arrived, such as 130 after Ctrl-C, otherwise the given one.
      */
     public synchronized int exitStatus(int otherwise) {
-        return status != 0 ? status : otherwise;
+        return status != 0 && !keepsStatus ? status : otherwise;
+    }
+
+    /** Says that the result is complete, so that the first signal no longer changes the exit status. */
+    public synchronized void keepExitStatus() {
+        keepsStatus = true;
     }
 
     /** Waits until signals are handled; before that, a signal ends the process silently. */

@@ -30,6 +30,8 @@ class GivenOptionsTest {
             "--log-stderr",
             "--jobs",
             "--story-time",
+            "--cure",
+            "--no-cure",
             "--trial",
             "--variant",
             "--restart",

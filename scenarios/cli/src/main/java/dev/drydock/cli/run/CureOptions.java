@@ -1,0 +1,95 @@
+package dev.drydock.cli.run;
+
+import dev.drydock.cli.given.GivenOptions;
+import dev.drydock.cli.terminal.Console;
+import dev.drydock.cli.terminal.Interruption;
+import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.text.CountText;
+import dev.drydock.record.RunRecord;
+import dev.drydock.scenario.cure.CureBudget;
+import dev.drydock.scenario.cure.CureSearch;
+import dev.drydock.scenario.run.ScenarioRun;
+import dev.drydock.verdict.RunVerdict;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+
+/** Searches for a cure of a failed run, as far as the options say. */
+public final class CureOptions {
+    @Option(names = "--cure", description = "If the run fails, search longer for changes that make it pass.")
+    private boolean thorough;
+
+    @Option(names = "--no-cure", description = "Do not search for such changes. Default: a quick search.")
+    private boolean never;
+
+    /** Refuses {@code --cure} beside an option that rules out a search. */
+    public void check(CommandSpec spec) {
+        for (String name : thorough ? new GivenOptions(spec).names() : List.<String>of()) {
+            if (List.of("--no-cure", "--trial", "--shard", "--find", "--live").contains(name)) {
+                throw new InputException("--cure cannot be combined with " + name + ": remove one of them");
+            }
+        }
+    }
+
+    /** Returns the search that a run gets, if any. */
+    Optional<Supplier<RunRecord>> searchFor(ScenarioRun run, RunRecord record, RunResults results, Interruption stop) {
+        if (!allows(record) || RunVerdict.isAsExpected(record)) {
+            return Optional.empty();
+        } else if (CureSearch.applies(run, record)) {
+            return Optional.of(() -> search(record, budget -> new CureSearch(run, record, budget), results, stop));
+        } else if (thorough) {
+            results.note(
+                    "--cure has no effect here: a broken law, an unchecked expectation, a ranking and a run in real time get no cure.");
+        }
+        return Optional.empty();
+    }
+
+    /** Returns false if the user wants no search, or has stopped the run. */
+    public boolean allows(RunRecord record) {
+        return !never && !record.interrupted();
+    }
+
+    /** Returns the record with the result of a search, or unchanged if that meets a bug. */
+    public RunRecord search(
+            RunRecord record, Function<CureBudget, CureSearch> within, RunResults results, Interruption stop) {
+        stop.keepExitStatus();
+        try {
+            CureSearch search = within.apply(thorough ? CureBudget.LARGE : CureBudget.SMALL);
+            stop.stopping("Stopping the search for a cure ...", search::stop);
+            finish(search, results, stop.hearsSignals() ? "Ctrl-C" : "A save");
+            return record.withCures(search.result());
+        } catch (RuntimeException | Error bug) {
+            if (System.getenv("DRYDOCK_DEBUG") != null) {
+                bug.printStackTrace(results.spec().commandLine().getErr());
+            }
+            results.warnAlways("the search for a cure failed, but the results are valid: " + bug
+                    + ". Add --no-cure to skip it, or put DRYDOCK_DEBUG=1 in front for the stack trace");
+            return record;
+        } finally {
+            stop.stopping(Interruption.WRITING, () -> {});
+        }
+    }
+
+    /** A terminal gets one line of progress that disappears again; a log gets a line every ten seconds of {@code --cure}. */
+    private void finish(CureSearch search, RunResults results, String stopper) {
+        boolean redraws = Console.showsProgress() && !results.quiet();
+        for (boolean goesOn = true; goesOn; ) {
+            String line = "Trying cures: " + CountText.grouped(search.reruns(), "rerun") + ", "
+                    + Math.round(100 * search.share()) + " % of budget. " + stopper + " stops it.";
+            if (redraws) {
+                System.err.print("\r" + line + "\u001b[K");
+            } else if (thorough) {
+                results.note(line);
+            }
+            long end = System.nanoTime() + (redraws ? 200_000_000 : 10_000_000_000L);
+            try {
+                goesOn = search.advance(() -> System.nanoTime() - end > 0);
+            } finally {
+                System.err.print(redraws ? "\r\u001b[K" : "");
+            }
+        }
+    }
+}
