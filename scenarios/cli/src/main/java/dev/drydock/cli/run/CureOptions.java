@@ -42,7 +42,7 @@ public final class CureOptions {
             return Optional.of(() -> search(record, budget -> new CureSearch(run, record, budget), results, stop));
         } else if (thorough) {
             results.note(
-                    "--cure has no effect here: a broken law, an unchecked expectation, a ranking and a run in real time get no cure.");
+                    "--cure has no effect here: it is for a simulated system that is correct but not good enough, and not for rankings.");
         }
         return Optional.empty();
     }

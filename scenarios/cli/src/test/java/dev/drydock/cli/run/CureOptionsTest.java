@@ -106,7 +106,7 @@ class CureOptionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"services.api.work={constant: 3ms}", "sweep={services.api.work: [1ms, 3ms, 1s]}"})
+    @ValueSource(strings = {"services.api.servers={count: 3}", "sweep={services.api.work: [1ms, 3ms, 1s]}"})
     @DisabledOnOs(OS.WINDOWS)
     void theCommandOnOneScreenPassesWhenPastedIntoAShell(String own) throws IOException {
         Done done = Done.inTerminal(80, 24, words("--seed", 5, "--set", own));

@@ -18,6 +18,7 @@ final class LaterComponents {
         if (!run.has("systems")) {
             ((ObjectNode) run).putObject("systems");
         }
+        run.path("cures").findValues("measure").forEach(LaterComponents::fillMeasure);
         for (JsonNode variant : run.path("variants")) {
             lists(variant, "known", "refused");
             fillCauses(variant);
@@ -28,10 +29,7 @@ final class LaterComponents {
             variant.path("expectations").forEach(expectation -> nulls(expectation, "grounds"));
             for (JsonNode summary : variant.path("summary")) {
                 lists(summary, "censored");
-                nulls(summary.path("measure"), "owner", "traits");
-                if (summary.path("measure").path("traits").isObject()) {
-                    nulls(summary.path("measure").path("traits"), "noun");
-                }
+                fillMeasure(summary.path("measure"));
             }
             variant.path("trials").forEach(LaterComponents::fillTrial);
         }
@@ -45,6 +43,13 @@ final class LaterComponents {
         trial.path("verdicts").forEach(LaterComponents::fillVerdict);
         trial.path("timeline").forEach(event -> nulls(event, "mark"));
         trial.path("series").forEach(point -> nulls(point, "delay"));
+    }
+
+    private static void fillMeasure(JsonNode measure) {
+        nulls(measure, "owner", "traits");
+        if (measure.path("traits").isObject()) {
+            nulls(measure.path("traits"), "noun");
+        }
     }
 
     private static void fillVerdict(JsonNode verdict) {
