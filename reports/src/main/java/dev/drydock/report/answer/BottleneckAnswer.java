@@ -24,20 +24,22 @@ final class BottleneckAnswer {
     private final List<VariantRecord> tops = new ArrayList<>();
     private final LongSummaryStatistics percent = new LongSummaryStatistics();
     private final Bottleneck limit;
+    private final boolean withKeys;
     private boolean unsettlesAll = true;
 
-    private BottleneckAnswer(Bottleneck limit) {
+    private BottleneckAnswer(Bottleneck limit, boolean withKeys) {
         this.limit = limit;
+        this.withKeys = withKeys;
     }
 
     /** Returns the sentence of the answer, with up to two saturated resources, and then the details. */
-    static List<String> of(RunRecord run, List<VariantRecord> variants) {
+    static List<String> of(RunRecord run, List<VariantRecord> variants, boolean withKeys) {
         Map<List<Object>, BottleneckAnswer> alike = new LinkedHashMap<>();
         for (List<VariantRecord> curve : Bottleneck.curves(variants)) {
             VariantRecord top = Bottleneck.top(curve);
             Bottleneck limit = Bottleneck.of(top).orElseThrow();
             BottleneckAnswer same = alike.computeIfAbsent(
-                    List.of(limit.kind(), limit.who(), limit.key()), any -> new BottleneckAnswer(limit));
+                    List.of(limit.kind(), limit.who(), limit.key()), any -> new BottleneckAnswer(limit, withKeys));
             same.variants.addAll(curve);
             same.tops.add(top);
             same.percent.accept(Math.round(100 * limit.utilisation()));
@@ -52,7 +54,8 @@ final class BottleneckAnswer {
                 && all.get(1).limit.isSaturated()
                 && VariantNames.keys(run).size() == 1;
         List<String> clauses = new ArrayList<>();
-        all.forEach(each -> clauses.add(words.with(each.variants) + each.clause(!two || !clauses.isEmpty())));
+        all.forEach(
+                each -> clauses.add(words.with(each.variants) + each.clause(withKeys && (!two || !clauses.isEmpty()))));
         if (two) {
             clauses.remove(1);
             clauses.set(
@@ -65,7 +68,7 @@ final class BottleneckAnswer {
     }
 
     private String clause(boolean withKey) {
-        String time = limit.waitedFor().map(Cause::reason).orElse("");
+        String time = limit.waitedFor().map(this::reason).orElse("");
         return switch (limit.kind()) {
             case CLIENTS ->
                 "no node was saturated with this many clients"
@@ -98,6 +101,10 @@ final class BottleneckAnswer {
         return String.join(", ", keys);
     }
 
+    private String reason(Cause cause) {
+        return withKeys ? cause.reason() : cause.clause();
+    }
+
     private boolean lacksCpu() {
         return limit.kind() == Bottleneck.Kind.PROCESSOR
                 && limit.waitedFor()
@@ -113,7 +120,7 @@ final class BottleneckAnswer {
                 ? busiest()
                 : limit.waitedFor()
                         .filter(any -> limit.kind() == Bottleneck.Kind.WINDOW || lacksCpu())
-                        .map(cause -> "operations spent time " + cause.reason());
+                        .map(cause -> "operations spent time " + reason(cause));
     }
 
     private Optional<String> busiest() {

@@ -26,8 +26,9 @@ import java.util.stream.Stream;
  *
  * @param where names its variants
  * @param after the result that it follows, and whose value it explains; empty if it must make sense alone
+ * @param withKeys false to leave out the keys of causes
  */
-record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Finding> after) {
+record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Finding> after, boolean withKeys) {
     /** A cause with at least this part is the only one worth a word. */
     private static final double NEARLY_ALL = 0.95;
 
@@ -66,13 +67,11 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
                         + amount(cause.amount(), cause) + " to " + amount(other.amount(), cause));
         // Too few replicas are only a symptom if something kept the autoscaler from adding more.
         return Stream.of(
-                        Stream.of((followsItsVariants() ? "" : where)
-                                + opening
-                                + held.orElse(cause.cause().reason())),
+                        Stream.of((followsItsVariants() ? "" : where) + opening + held.orElse(reason(cause.cause()))),
                         held
                                 .map(any -> "with too few replicas, "
                                         + (cause.fate() == Fate.HAPPENED ? "" : what(cause) + " because ")
-                                        + cause.cause().reason())
+                                        + reason(cause.cause()))
                                 .stream(),
                         relief.stream(),
                         otherReason(blame))
@@ -105,21 +104,23 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
         long workloads = Variants.measures(run).stream()
                 .filter(measure -> measure.plainName().equals(Measures.REPLICAS))
                 .count();
-        return (workloads > 1 ? "for " + held.of().owner() + ", " : "")
-                + held.cause().reason();
+        return (workloads > 1 ? "for " + held.of().owner() + ", " : "") + reason(held.cause());
     }
 
-    /** Names a variant that has as much of the cause, but needs another cure. */
+    /** Names a variant that has as much of the cause, but for another reason. */
     private Stream<String> otherReason(Blame blame) {
         CauseSummary cause = blame.cause();
         return run.variants().stream()
                 .flatMap(variant -> Blame.in(variant, cause)
                         .filter(same -> same.amount() >= NEARLY_ALL * cause.amount()
                                 && !same.cause().key().equals(finding.key()))
-                        .map(same ->
-                                against(blame.variant(), variant) + same.cause().reason())
+                        .map(same -> against(blame.variant(), variant) + reason(same.cause()))
                         .stream())
                 .limit(1);
+    }
+
+    private String reason(Cause cause) {
+        return withKeys ? cause.reason() : cause.clause();
     }
 
     private static String amount(double amount, CauseSummary like) {
@@ -134,7 +135,7 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
         return Stream.concat(
                 Stream.of((followsItsVariants() ? "" : where)
                         + spent
-                        + cause.reason()
+                        + reason(cause)
                         + HeldAutoscaler.beside(cause, delay.variant())
                                 .map(held -> ", and " + obstacle(held))
                                 .orElse("")),

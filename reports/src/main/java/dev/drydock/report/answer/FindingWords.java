@@ -63,7 +63,7 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
                                 run, Questions.checks(run), chosen.results().size() == 1));
             case CAUSE -> cause(finding).sentences();
             case BOTTLENECK -> bottleneck(finding);
-            case GROUP_LIMIT -> BottleneckAnswer.of(run, finding.variants());
+            case GROUP_LIMIT -> BottleneckAnswer.of(run, finding.variants(), namesKeys());
             case HOT_MACHINE ->
                 said(
                         finding,
@@ -205,7 +205,13 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
                 question.run(),
                 cause,
                 where(cause),
-                explained().filter(any -> chosen.cause().equals(Optional.of(cause))));
+                explained().filter(any -> chosen.cause().equals(Optional.of(cause))),
+                namesKeys());
+    }
+
+    /** Returns false after a failure, where a key would read as advice that has not been tried. */
+    private boolean namesKeys() {
+        return !question.asks(Finding.Kind.FAILURE);
     }
 
     /** Returns true if the words of a finding take the place of the full stop before them. */

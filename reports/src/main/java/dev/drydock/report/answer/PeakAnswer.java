@@ -26,7 +26,8 @@ record PeakAnswer(RunRecord run, LoadCurves curves) {
         if (stated.stream().allMatch(variant -> Bottleneck.of(variant).isPresent())
                 && (first.shape() != Peak.Shape.OPEN
                         || Bottleneck.of(first.limited()).orElseThrow().isSaturated())) {
-            sentences.add(BottleneckAnswer.of(run.withVariants(stated), stated).getFirst());
+            sentences.add(
+                    BottleneckAnswer.of(run.withVariants(stated), stated, true).getFirst());
         }
         tie(best).filter(any -> !alike).map(Words::sentence).ifPresent(sentences::add);
         doubt(first).map(Words::sentence).ifPresent(sentences::add);

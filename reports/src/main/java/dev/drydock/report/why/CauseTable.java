@@ -39,7 +39,7 @@ final class CauseTable {
         boolean shares = causes.stream().allMatch(row -> row.getFirst().share() > 0);
         columns.addAll(
                 single ? List.of(Column.number("share"), shares ? count.ifItFits() : count) : variants.columns());
-        columns.add(Column.text("key"));
+        columns.add(Column.text("belongs to"));
         List<List<Cell>> rows = new ArrayList<>();
         for (List<CauseSummary> same : causes) {
             CauseSummary cause = same.getFirst();

@@ -40,7 +40,7 @@ final class TimeTable {
             columns.add(Column.number("mean").ifItFits());
         }
         columns.addAll(single ? List.of(Column.number("median"), Column.number("slowest 1 %")) : variants.columns());
-        columns.add(Column.text("key"));
+        columns.add(Column.text("belongs to"));
         List<List<Cell>> rows = new ArrayList<>();
         for (Cause part : times.parts()) {
             if (!single && inBand(run, times, part, band).findAny().isEmpty()) {

@@ -13,7 +13,8 @@ public final class WhyJson {
     static final String OWNER = "The service, queue or workload; empty for the clients of a group.";
     static final String NOUN = "What is counted, such as request, message or operation.";
     static final String NAME = "The same in all variants and runs.";
-    static final String KEY = "The key of the scenario that changes it; may be empty.";
+    static final String KEY =
+            "The key of the scenario that it belongs to; may be empty. Changing it has not been tried.";
 
     private WhyJson() {}
 

@@ -28,11 +28,7 @@ public record HotMachineWords(HotMachine found, boolean stated) {
                         subject() + " has " + percent(found.hot(Quantity.SIZE) / found.usual(Quantity.SIZE))
                                 + " of the average processing power";
                     case OTHER_WORK ->
-                        hot()
-                                + average(found.heat())
-                                + found.fault()
-                                        .map(what -> ", under the fault " + what)
-                                        .orElse(", which neither its leaders nor its size explain");
+                        hot() + average(found.heat()) + ", which neither its leaders nor its size explain";
                     case HOT_SHARD ->
                         subject() + " led "
                                 + found.shard()

@@ -56,12 +56,20 @@ class ChosenCausesTest {
             services: { api: { traffic: { arrivals: { poisson: 30/s } }, work: 5ms, servers: { faults: [ $ { at: (2500|6000)ms, for: 3000ms, crash: s1 } ] }, balancer: { policy: random } } }
             answer: errors
 
-            timeout-api-queue servers.faults
+            timeout-api-queue holdsCore
             services:
               api: { traffic: { arrivals: { poisson: 40/s } }, work: 2ms, holdsCore: true, servers: { cores: (4|6) }, caller: { timeout: 1000ms }, calls: [ { service: cache }, { service: store } ], balancer: { policy: random } }
               cache: { work: 1ms, servers: { faults: [ $ ] }, balancer: { policy: random } }
               store: { work: 20ms, servers: { cores: 9, faults: [ { at: (4000|5500)ms, for: 5000ms, pause: all } ] }, balancer: { policy: random } }
             expect: [ api.errors < 1% ]
+
+            erring-server servers.faults
+            services: { api: { traffic: { arrivals: { poisson: 30/s } }, work: 5ms, servers: { count: (2|4), faults: [ $ { errors: all, share: (10|30)% } ] }, balancer: { policy: random } } }
+            answer: errors
+
+            api-queue connections.connectCost
+            services: { api: { traffic: { arrivals: { poisson: 28/s } }, work: 20ms, servers: { count: 2, faults: [ $ ] }, balancer: { policy: round-robin, connections: { mode: http-proxy, protocol: http1, maxRequests: 1, connectCost: (30|40)ms } } } }
+            expect: [ sojourn.(mean|p50) < 30ms ]
 
             consumer-crashed sessionTimeout
             queues: { api: { kafka: { partitions: (3|6), sessionTimeout: (6500|8000)ms }, publish: { poisson: 20/s }, consumers: { count: 3, work: 10ms, faults: [ $ { at: 4000ms, crash: (s1|s3) } ] } } }
@@ -112,6 +120,18 @@ class ChosenCausesTest {
                 .contains("a crashed server")
                 .doesNotContainPattern("s\\d");
         assertThat(reason(run(scenario.formatted("s4"), 6))).contains("s4");
+    }
+
+    @Test
+    void onlyAnAnswerWithoutAFailureNamesTheKeyOfItsCause() {
+        String scenario =
+                "services: { api: { traffic: { arrivals: { poisson: 10/s } }, work: 5ms, balancer: { policy: random },"
+                        + " servers: { count: 2, faults: [ { at: 3s, crash: s1 } ] } } }\n";
+        RunRecord failed = run(scenario + "expect: [ errors < 1% ]", 2);
+
+        assertThat(Answer.of(failed).orElseThrow()).endsWith("the crashed server s1.");
+        assertThat(reason(failed)).endsWith("s1 (balancer.health: not set)");
+        assertThat(Answer.of(run(scenario + "answer: errors", 2)).orElseThrow()).contains(reason(failed));
     }
 
     private static String reason(RunRecord run) {

@@ -58,7 +58,7 @@ class HotMachinesTest {
                 SPREAD + COSTLY
                         + "machines={groups: [{count: 2, cpu: 4}, {count: 1, cpu: 1}]}; answer=shards.busy.max | 33 % of the average processing power",
                 SPREAD + COSTLY
-                        + "faults=[{at: 1s, slow: m2, factor: 3}]; answer=shards.busy.max | under the fault slow m2",
+                        + "faults=[{at: 1s, slow: m2, factor: 3}]; answer=shards.busy.max | neither its leaders nor its size explain",
                 "nodes.group.shards.count=1; measure.trials=4; answer=shards.load.max | (which varies)",
                 PILED
                         + "machines.count=12; workload.keys={zipf: {count: 1200, exponent: 1}}; faults=[{at: 500ms, for: 2s, crash: all}]; answer=shards.load.max | led shard 1,",

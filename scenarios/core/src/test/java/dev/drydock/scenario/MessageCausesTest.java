@@ -236,13 +236,13 @@ class MessageCausesTest {
         String failing = "for: 5s, sinkhole: all / for: 100ms, sinkhole: all";
         String stuck = "pause: all / for: 100ms, pause: all";
 
-        isLargestUntilCured(scenario, stuck, "orders.unfinished", "calls", "servers.faults");
+        isLargestUntilCured(scenario, stuck, "orders.unfinished", "calls", "calls");
         isLargestUntilCured(
                 scenario.replace("rabbitmq: { prefetch: 1 }", "kafka: { partitions: 2, maxPollInterval: 9s }"),
                 stuck,
                 "orders.unfinished",
                 "calls",
-                "servers.faults");
+                "calls");
         isLargestUntilCured(scenario, failing, "orders.redelivered", "call-failed", "calls");
         isLargestUntilCured(scenario, failing, "orders.sojourn", "call-failed", "calls");
         assertThat(trial(scenario.replace("$", "for: 5s, sinkhole: all")).times())

@@ -118,7 +118,7 @@ class SlowFaultCausesTest {
     void electionsThatASlowedNetworkMakesFailNameTheFault() {
         TrialRecord trial = trial("", "arrivals: { poisson: 30/s }", "{ at: 1s, for: 3s, network: { slower: 200 } }");
 
-        assertThat(largest(trial).reason()).contains("failing elections", "the fault slower", "electionTimeout");
+        assertThat(largest(trial).reason()).contains("failing elections", "a round of votes takes", "electionTimeout");
     }
 
     /** Proposers that collide back off for far longer than a round trip of 200 microseconds. */

@@ -23,7 +23,7 @@ final class CausesPage {
         Markdown page = new Markdown("Reference: causes");
         page.paragraph("""
                 Which [causes](results.md#why-it-happened) can a run report? These are their names in JSON and CSV, what they say,
-                and the key that changes each. Capitals stand for a value or another cause: `timeout-PART` with `SERVICE-queue`
+                and the key that each belongs to. Capitals stand for a value or another cause: `timeout-PART` with `SERVICE-queue`
                 gives `timeout-db-queue`, and `high-METRIC` with `cpu` gives `high-cpu`.
                 A detail can follow a cause, and its key then replaces that of the cause. Where the
                 table has no key, the run chooses one, or names none.""");

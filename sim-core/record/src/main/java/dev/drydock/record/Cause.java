@@ -12,9 +12,9 @@ import java.util.Objects;
  * @param name identifies the cause across trials and variants, in JSON and in CSV, such as {@code not-listening}
  * @param title a noun phrase of up to about 40 characters that is the same in all variants, such as {@code requests to
  *     stopped pods} or {@code the queue of db}. It labels rows and bars
- * @param reason a clause that can follow "because", or for a part of the time "spent", and that ends with the key to
- *     change, such as {@code waiting for a frozen node (workload.timeout: 2s)}
- * @param key the key of the scenario file that changes it, such as {@code maxPollInterval}; empty if there is none
+ * @param reason a clause that can follow "because", or for a part of the time "spent", and that ends with its
+ *     key, such as {@code waiting for a frozen node (workload.timeout: 2s)}
+ * @param key the key of the scenario file that it belongs to, such as {@code maxPollInterval}; empty if there is none
  * @param shortage true if it keeps an autoscaler from adding replicas that are needed
  * @param keyOwner the called service that has the key, if the cause is a wait for it at another one; otherwise empty
  * @param traits what rules need to know about it
@@ -73,6 +73,15 @@ public record Cause(
     /** Returns these words with a key that belongs to a called service. */
     public Cause withKeyOwner(String service) {
         return new Cause(name, title, reason, key, shortage, service, traits, null);
+    }
+
+    /** Returns the reason without its key; the whole reason if it has only words, or a kind that this version does not know. */
+    public String clause() {
+        try {
+            return term == null ? reason : TermText.clause(term);
+        } catch (IllegalArgumentException unknownKind) {
+            return reason;
+        }
     }
 
     /** Returns true if it has this trait. */

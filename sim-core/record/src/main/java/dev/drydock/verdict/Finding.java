@@ -11,7 +11,7 @@ import java.util.Optional;
  * the answer.
  *
  * @param subject the name of the measure, cause, check, service or limit that it is about; empty if the kind says all
- * @param key of the scenario, that changes it; may be empty
+ * @param key of the scenario, that it belongs to; may be empty
  * @param variants those in which it was found
  * @param weight orders findings of one kind, such as the share of requests that were lost
  * @param explanation the numbers behind a {@link Kind#CAUSE}

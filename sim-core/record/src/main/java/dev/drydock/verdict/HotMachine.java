@@ -2,7 +2,6 @@ package dev.drydock.verdict;
 
 import static dev.drydock.record.course.MachineLoads.average;
 
-import dev.drydock.record.FaultBand;
 import dev.drydock.record.NodeResource;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShardMeasures;
@@ -137,11 +136,6 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
         return common(each -> each.loads.hottestShard());
     }
 
-    /** Returns the fault that was on the busiest machine for half of the time, if it is the same in all its trials. */
-    public Optional<String> fault() {
-        return common(InTrial::fault).flatMap(what -> what);
-    }
-
     /** Returns true if in all its trials a machine ended with under half of the average of leaders, and of its own before it was down. */
     public boolean leadersStayedAway() {
         return trials.stream().map(each -> each.loads).allMatch(loads -> {
@@ -265,22 +259,6 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
                 needed += Math.abs(change);
             }
             return machine().isEmpty() && travelled > 2 * needed + 4 * Math.max(1, excess(Quantity.LEADERS));
-        }
-
-        private Optional<String> fault() {
-            return Recovery.faults(trial).stream()
-                    .filter(fault -> 2
-                                    * periods.stream()
-                                            .filter(period -> fault.fromNanos() < period.untilNanos
-                                                    && period.fromNanos < fault.untilNanos()
-                                                    && fault.disruption()
-                                                            .nodes()
-                                                            .contains(loads.names()
-                                                                    .get(period.highest(heat))))
-                                            .count()
-                            >= periods.size())
-                    .map(FaultBand::what)
-                    .findFirst();
         }
 
         private Optional<String> machine() {

@@ -33,7 +33,7 @@ class MessageAnswersTest {
                 """.formatted(STUCK));
 
         assertThat(run.answer())
-                .contains("messages were never handled", "maxAttempts")
+                .contains("messages were never handled", "blocks its partition")
                 .doesNotContain("request");
         assertThat(run.text()).contains("Never handled").doesNotContain("Requests");
         assertThat(run.page()).contains("Messages in flight");
@@ -43,7 +43,7 @@ class MessageAnswersTest {
     }
 
     @Test
-    void aSweepThatChangesNothingStillNamesTheFaultBehindAnOverload() {
+    void aSweepThatChangesNothingStillNamesTheServiceBehindAnOverload() {
         Answered run = Answered.by(folder, "run", """
                 duration: 40s
                 measure: { trials: 2 }
@@ -55,8 +55,7 @@ class MessageAnswersTest {
                 sweep: { queues.jobs.consumers.count: [2, 3] }
                 """);
 
-        assertThat(run.answer()).contains("store, which a fault had slowed");
-        assertThat(run.text()).containsPattern("busy consumers .* servers.faults of store");
+        assertThat(run.answer()).contains("the wait for store");
     }
 
     @Test

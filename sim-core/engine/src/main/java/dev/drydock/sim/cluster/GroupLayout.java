@@ -83,13 +83,13 @@ final class GroupLayout implements GroupCondition.Layout {
         NodeWaits waits = leader < 0 ? null : nodes.get(leader).waits();
         long half = timeout.minNanos() / 2;
         if (waits != null && (waits.blocked() > 0 || waits.backlog() > half)) {
-            return late(GroupKind.BUSY.of(slow.onProcessor(leader, half)));
+            return late(GroupKind.BUSY.of());
         } else if (waits != null && around.disk().blocking() && Math.max(waits.unwritten(), waits.held(half)) > half) {
-            return late(GroupKind.BLOCKED.of(slow.onDisk(leader, half)));
+            return late(GroupKind.BLOCKED.of());
         }
         long round = roundOfVotes();
         if (round > half && half > 0) {
-            return late(GroupKind.LONG_ROUND.of(Term.time(round), slow.onRounds(withoutLearners().length)));
+            return late(GroupKind.LONG_ROUND.of(Term.time(round)));
         } else if (leader < 0 && timeout.maxNanos() - timeout.minNanos() <= 2 * round) {
             return late(GroupKind.SPLIT_VOTES.of());
         } else if (nodes.stream().anyMatch(node -> network.loss(node.index()) >= HEAVY_LOSS)) {

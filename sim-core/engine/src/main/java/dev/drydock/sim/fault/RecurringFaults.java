@@ -236,14 +236,6 @@ public abstract class RecurringFaults<F extends RecurringFaults.Recurring, M> im
         return occurrences.stream().map(this::band).toList();
     }
 
-    /** Returns the {@linkplain #bands() bands} of one specification. */
-    public final List<FaultBand> bands(F fault) {
-        return occurrences.stream()
-                .filter(occurrence -> occurrence.fault.equals(fault))
-                .map(this::band)
-                .toList();
-    }
-
     private FaultBand band(Occurrence occurrence) {
         return new FaultBand(
                 occurrence.what,

@@ -18,9 +18,9 @@ public final class SlowFaults {
     /** Starts without faults, with the clock of the trial. */
     public SlowFaults(Simulation simulation, NodeNames names) {
         this.names = names;
-        processors = new Slowdowns(simulation, OperationCause.SLOW_PROCESSOR, "slow");
-        disks = new Slowdowns(simulation, OperationCause.SLOW_DISK, "slowDisk");
-        network = new Slowdowns(simulation, OperationCause.SLOW_NETWORK, "slower");
+        processors = new Slowdowns(simulation, OperationCause.SLOW_PROCESSOR);
+        disks = new Slowdowns(simulation, OperationCause.SLOW_DISK);
+        network = new Slowdowns(simulation, OperationCause.SLOW_NETWORK);
     }
 
     /** Lets the causes name the faults of all shards, and their nodes. */
@@ -51,21 +51,6 @@ public final class SlowFaults {
     /** Returns {@code slow-processor} if a fault at least doubles the times of a node's processor now, or else {@code processor}. */
     public OperationCause ofProcessor(int node) {
         return processors.orElse(OperationCause.PROCESSOR, node);
-    }
-
-    /** Returns the fault that has slowed a node's processor within this time, if any, as a detail. */
-    public Term onProcessor(int node, long withinNanos) {
-        return processors.fault(node, withinNanos);
-    }
-
-    /** Returns the same for its disk. */
-    public Term onDisk(int node, long withinNanos) {
-        return disks.fault(node, withinNanos);
-    }
-
-    /** Returns the fault that now slows a round among a majority of this many nodes, if any, as a detail. */
-    public Term onRounds(int nodes) {
-        return network.ifMoreThan(0, disks.ifMoreThan((nodes - 1) / 2, Term.NOTHING));
     }
 
     boolean isCalmSince(long since) {

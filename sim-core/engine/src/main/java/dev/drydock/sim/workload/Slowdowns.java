@@ -22,7 +22,6 @@ final class Slowdowns {
 
     private final Simulation simulation;
 
-    private final String key;
     private final List<Spell> spells = new ArrayList<>();
 
     /** The spells that have not ended. */
@@ -46,11 +45,9 @@ final class Slowdowns {
         long givenBefore;
     }
 
-    Slowdowns(Simulation simulation, OperationCause cause, String key) {
+    Slowdowns(Simulation simulation, OperationCause cause) {
         this.simulation = simulation;
         this.cause = cause;
-
-        this.key = key;
     }
 
     /**
@@ -78,17 +75,6 @@ final class Slowdowns {
             spells.add(spell);
             open.add(spell);
         }
-    }
-
-    /** Returns the fault as a detail if it slows more than this many nodes now. */
-    Term ifMoreThan(int nodes, Term otherwise) {
-        return open.size() > nodes ? GroupKind.UNDER_FAULT.of(key) : otherwise;
-    }
-
-    /** Returns the fault as a detail if a node has been slowed within this time. */
-    Term fault(int node, long withinNanos) {
-        boolean slowed = factor(node, simulation.now() - withinNanos, simulation.now()) > 1;
-        return slowed ? GroupKind.UNDER_FAULT.of(key) : Term.NOTHING;
     }
 
     /** Returns true if nothing has been slowed since this time. */

@@ -6,7 +6,7 @@ public enum CauseTrait {
     WORK,
     /** Time that is lost to a CPU limit, or to other threads on the machine. */
     LACK_OF_CPU,
-    /** A fault or a pause of a called service, or a wait in a called group. */
+    /** A wait in a called group; in runs of version 0.4, a fault or a pause of a called service. */
     CALLEE_FAULT,
     /** A partition or a queue has no working consumer. */
     PAUSE,

@@ -19,12 +19,6 @@ public enum CommonKind implements CauseKind {
     // A called service.
     OVERLOADED("{service}, which is overloaded", "{key} of {service}"),
     NEARLY_FULL("{service}, which is {share} busy", "{key} of {service}"),
-    SLOWED("{service}, which a fault had slowed", "servers.faults of {service}", CauseTrait.CALLEE_FAULT),
-    FROZEN("{service}, which a fault had frozen", "servers.faults of {service}", CauseTrait.CALLEE_FAULT),
-    SWALLOWING(
-            "{service}, where a fault left calls unanswered", "servers.faults of {service}", CauseTrait.CALLEE_FAULT),
-    HELD_UP("{service}, which faults had held up", "servers.faults of {service}", CauseTrait.CALLEE_FAULT),
-    PAUSING("{service}, whose servers paused", "servers.pauses of {service}", CauseTrait.CALLEE_FAULT),
 
     // Why containers lack processor time.
     QUOTA("{workload} gets {quota} in each {period}", "cpuLimit: {limit}", CauseTrait.NEEDS_REPLICAS),

@@ -273,9 +273,9 @@ public enum GroupKind implements CauseKind {
     FAILED("failed", ""),
 
     // Why nodes were not heard in time.
-    BUSY(": its processor was busy for too long{fault}", ""),
-    BLOCKED(": its blocking disk held it up{fault}", ""),
-    LONG_ROUND(": a round of votes takes {time}{fault}", ""),
+    BUSY(": its processor was busy for too long", ""),
+    BLOCKED(": its blocking disk held it up", ""),
+    LONG_ROUND(": a round of votes takes {time}", ""),
     UNDER_FAULT(" under the fault {kind}", ""),
     SPLIT_VOTES(": the nodes start them at the same time", ""),
     LOSSY(": the network lost too many messages", "network.loss"),

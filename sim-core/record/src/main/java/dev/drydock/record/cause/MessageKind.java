@@ -107,7 +107,7 @@ public enum MessageKind implements CauseKind {
     LONG_BATCH("a poll of {messages} outlasts the maxPollInterval of {interval}", "maxPollRecords"),
     LONG_HANDLER("polls took too long, so consumers kept rejoining", "maxPollInterval: {interval}"),
     POLLS_HELD("polls outlasted maxPollInterval, waiting for {callee}", ""),
-    UNEVEN("one consumer has {most} of {all} partitions; {other} would spread them", "assignor: {name}"),
+    UNEVEN("one consumer has {most} of {all} partitions", "assignor: {name}"),
     NO_PARTITION("{idle} of {all} consumers had no partition", ""),
     BLOCKS("a poison message blocks its partition for ever", "maxAttempts: not set"),
     RETRIES_BLOCK(", and retries blocked the partition", ""),

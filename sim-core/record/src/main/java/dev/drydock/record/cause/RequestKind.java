@@ -243,6 +243,7 @@ public enum RequestKind implements CauseKind {
 
     // Why requests wait.
     BUSY(", which was {share} busy", "{count key}"),
+    HANDSHAKES(", which spent most of its work on opening connections", "connections.connectCost"),
     TOO_SMALL(", which cannot serve all the traffic", "{count key}"),
     UNEXPLAINED(", which was {share} busy on average", ""),
     MOSTLY_IDLE(", although that was only {share} busy", "{limit}"),
@@ -258,6 +259,7 @@ public enum RequestKind implements CauseKind {
     HEDGED(", behind copies whose answers were not needed", "caller.hedge"),
     UNTOLD(", behind work that callers had given up", "caller.tell: false"),
     HOLDING(", whose threads were waiting for {callees:service}", "holdsCore", CauseTrait.NEEDS_REPLICAS),
+    HOLDING_ANY(", whose threads were waiting for their calls", "holdsCore", CauseTrait.NEEDS_REPLICAS),
     HELD_BY(", whose threads were waiting for {callee}", ""),
     HELD_IN_GROUP(", whose threads were in the group, {cause:alt}", "holdsCore", CauseTrait.NEEDS_REPLICAS),
     THE_GROUP("the group: {cause}", "", CauseTrait.CALLEE_FAULT),

@@ -93,7 +93,7 @@ public record Term(String kind, List<Term> arguments, String text, double low, d
         return CommonKind.SET.of(this, key, value);
     }
 
-    /** Returns the key of the scenario that changes it; empty if there is none. */
+    /** Returns the key of the scenario that it belongs to; empty if there is none. */
     public String key() {
         return TermText.setting(this).key();
     }

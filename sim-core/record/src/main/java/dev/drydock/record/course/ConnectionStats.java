@@ -21,7 +21,7 @@ public final class ConnectionStats {
         BROKEN("connections.broken"),
         LOOKUP("connections.lookups");
 
-        private final String measure;
+        public final String measure;
 
         Event(String measure) {
             this.measure = measure;

@@ -71,9 +71,10 @@ class CauseMergerTest {
 
     @Test
     void aCauseHasTheKeyAndTheTraitsOfItsDetails() {
-        Cause cause = merged(queue(RequestKind.BEHIND.of(CommonKind.FROZEN.of("pay"))));
+        Cause cause = merged(
+                queue(RequestKind.BEHIND.of(CommonKind.AUTOSCALED.of(CommonKind.OVERLOADED.of("pay", "autoscale")))));
 
-        assertThat(cause.keyInWords()).isEqualTo("servers.faults of pay");
-        assertThat(cause.traits()).containsExactly(CauseTrait.CALLEE_FAULT);
+        assertThat(cause.keyInWords()).isEqualTo("autoscale of pay");
+        assertThat(cause.traits()).containsExactly(CauseTrait.NEEDS_REPLICAS);
     }
 }

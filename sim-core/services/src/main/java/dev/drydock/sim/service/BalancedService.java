@@ -17,7 +17,6 @@ import dev.drydock.sim.registry.DiscoverySpec;
 import dev.drydock.sim.service.balancer.Balancers;
 import dev.drydock.sim.service.call.Calls;
 import dev.drydock.sim.service.call.FanOut;
-import dev.drydock.sim.service.cause.CalleeFault;
 import dev.drydock.sim.service.cause.Facts;
 import dev.drydock.sim.service.cause.GroupRules;
 import dev.drydock.sim.service.cause.Inquiry;
@@ -31,6 +30,7 @@ import dev.drydock.sim.service.measure.InProgress;
 import dev.drydock.sim.service.measure.MeteredDiscovery;
 import dev.drydock.sim.service.server.DirectChecks;
 import dev.drydock.sim.service.server.SimServer;
+import dev.drydock.sim.service.spec.ConnectionSpec;
 import dev.drydock.sim.service.spec.PolicySpec;
 import dev.drydock.sim.service.spec.ServerSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
@@ -259,6 +259,12 @@ final class BalancedService extends Service implements ServerPool.Users {
             busiest = Math.max(busiest, load.utilisation());
         }
         double offered = work / spec.servers().capacity();
+        double handshakes = measures.getOrDefault(prefix + ConnectionStats.Event.OPENED.measure, 0.0)
+                * spec.balancer()
+                        .connections()
+                        .map(ConnectionSpec::connectCostNanos)
+                        .orElse(0L)
+                / (measuredPart.endNanos() - measuredPart.warmupNanos());
         balancers
                 .causes()
                 .measured(new Facts(
@@ -282,17 +288,13 @@ final class BalancedService extends Service implements ServerPool.Users {
                         balancers.diagnosis().countKey(),
                         pool == null ? Optional.empty() : pool.reset(),
                         spec.calls().holdsCore() && (pool == null ? 2 * offered < utilisation : threadsMostlyWait()),
+                        handshakes > work,
                         servers.cpuSupply()));
     }
 
     /** Returns what the trial has shown about it, once it is measured. */
     Facts facts() {
         return balancers.causes().facts();
-    }
-
-    @Override
-    void exposedTo(List<CalleeFault> faults) {
-        balancers.causes().exposedTo(faults);
     }
 
     @Override

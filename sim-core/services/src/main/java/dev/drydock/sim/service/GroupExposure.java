@@ -49,10 +49,8 @@ final class GroupExposure {
     }
 
     private static boolean isSteady(Service service) {
-        return service.spec.servers().faults().isEmpty()
-                && service.spec.traffic().stream()
-                        .noneMatch(traffic -> traffic.arrivals() instanceof ArrivalSpec.Profile)
-                && (service.pool() == null || service.servers.all().stream().allMatch(SimServer::speaks));
+        return service.spec.traffic().stream().noneMatch(traffic -> traffic.arrivals() instanceof ArrivalSpec.Profile)
+                && service.servers.all().stream().allMatch(SimServer::speaks);
     }
 
     /** Returns the group's troubles that were over by the end of the load. */

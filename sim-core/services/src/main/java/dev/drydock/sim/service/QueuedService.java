@@ -13,7 +13,6 @@ import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.service.call.CalledGroup;
 import dev.drydock.sim.service.call.Calls;
-import dev.drydock.sim.service.cause.CalleeFault;
 import dev.drydock.sim.service.cause.GroupRules;
 import dev.drydock.sim.service.cause.OverloadedCallee;
 import dev.drydock.sim.service.measure.InProgress;
@@ -370,11 +369,6 @@ final class QueuedService extends Service implements InProgress {
     void record(String prefix, Recording recording) {
         parts.ledger().causes().record(prefix, answers, rules(), recording);
         parts.ledger().stats().record(spec.name(), recording);
-    }
-
-    @Override
-    void exposedTo(List<CalleeFault> faults) {
-        parts.ledger().causes().exposedTo(faults);
     }
 
     @Override

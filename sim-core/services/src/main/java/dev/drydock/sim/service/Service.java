@@ -12,7 +12,6 @@ import dev.drydock.sim.service.call.CalledGroup;
 import dev.drydock.sim.service.call.Calls;
 import dev.drydock.sim.service.call.Calls.Callee;
 import dev.drydock.sim.service.call.GroupCall;
-import dev.drydock.sim.service.cause.CalleeFault;
 import dev.drydock.sim.service.cause.GroupRules;
 import dev.drydock.sim.service.cause.Inquiry;
 import dev.drydock.sim.service.cause.OverloadedCallee;
@@ -106,9 +105,6 @@ abstract class Service {
             pool().behind = Optional.of(callee);
         }
     }
-
-    /** Notes after the trial which faults of other services can have held it up. */
-    abstract void exposedTo(List<CalleeFault> faults);
 
     /** Starts to note what is compared with the times of the group, for which it waits. */
     void watchGroup() {}

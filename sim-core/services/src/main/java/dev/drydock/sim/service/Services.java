@@ -156,9 +156,7 @@ public final class Services implements Part, EndState {
         queues().forEach(Service::start);
         for (int i = 0; i < services.size(); i++) {
             SimServers servers = services.get(i).servers;
-            if (services.size() > 1) {
-                servers.keepPauses();
-            }
+
             faults.get(i)
                     .start(
                             simulation,
@@ -244,12 +242,6 @@ public final class Services implements Part, EndState {
                 balanced.beyondCapacity(steady.isBeyondCapacity(service));
             }
         });
-        CalleeFaults calleeFaults = new CalleeFaults(spec, services, faults, callee -> {
-            String prefix = prefix(services.indexOf(callee));
-            return measures.getOrDefault(prefix + Measures.ERRORS, 0.0)
-                    + measures.getOrDefault(prefix + Measures.UNFINISHED, 0.0);
-        });
-        services.forEach(service -> service.exposedTo(calleeFaults.behind(service)));
     }
 
     @Override

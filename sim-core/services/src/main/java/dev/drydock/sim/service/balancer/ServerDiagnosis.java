@@ -120,6 +120,9 @@ final class ServerDiagnosis {
         if (replicas == null && all.servers.count() <= MOST_EXAMINED && !anyWorks(MOST_EXAMINED)) {
             return Circumstance.ONLY_SERVER;
         }
+        if (replicas == null && all.servers.count() <= MOST_EXAMINED && allFailLike(condition)) {
+            return Circumstance.ALL_ALIKE;
+        }
         if (roster.isInPanic()) {
             return Circumstance.PANIC;
         }
@@ -270,6 +273,16 @@ final class ServerDiagnosis {
             }
         }
         return false;
+    }
+
+    private boolean allFailLike(Condition condition) {
+        for (int server = 0; server < all.servers.count(); server++) {
+            Condition other = all.servers.at(server).condition();
+            if (other.errors() != condition.errors() || other.loses() != condition.loses()) {
+                return false;
+            }
+        }
+        return condition.speaks() && condition.errors() + condition.loses() > 0;
     }
 
     private boolean works(int server) {

@@ -4,6 +4,8 @@ package dev.drydock.sim.service.cause;
 public enum Circumstance {
     // Why a server that does not work still got the attempt.
     ONLY_SERVER,
+    /** All servers had the same fault, and still answered some attempts. */
+    ALL_ALIKE,
     UNWATCHED,
     /** Its machine was dead, and a gRPC client still had a connection to it. */
     STILL_CONNECTED,

@@ -50,6 +50,8 @@ final class CrowdingRules {
         }
         if (facts.calling()) {
             return calls(service);
+        } else if (facts.handshakes()) {
+            return RequestKind.HANDSHAKES.of();
         }
         Term load = service.beyondCapacity
                 ? RequestKind.TOO_SMALL.of(facts.countKey())
@@ -96,7 +98,10 @@ final class CrowdingRules {
                         .filter(any -> callees.size() == 1)
                         .flatMap(GroupRules::longestWait)
                         .map(RequestKind.HELD_IN_GROUP::of))
-                .orElse(RequestKind.HOLDING.of(Term.some(callees)));
+                .orElse(
+                        callees.size() == 1
+                                ? RequestKind.HOLDING.of(Term.some(callees))
+                                : RequestKind.HOLDING_ANY.of());
     }
 
     /** Finds servers that clients had not looked up, although they connect to all that they know. More servers would not help. */

@@ -38,7 +38,6 @@ final class DelayRules {
                 queue(spec)
                         .with(group(blame)
                                 .map(RequestKind.HELD_BY::of)
-                                .or(() -> faultyCallee(blame).map(RequestKind.BEHIND::of))
                                 .filter(any -> spec.calls().holdsCore())
                                 .orElseGet(() -> CrowdingRules.of(blame.owner)));
             case NETWORK -> RequestKind.NETWORK.of(service);
@@ -80,22 +79,14 @@ final class DelayRules {
         return slowCallee(blame);
     }
 
-    /** Returns the calls to the service down the chain whose fault explains a blame, or else to one that cannot serve more. */
+    /** Returns the calls to the group if that explains a blame, or else to a service down the chain that cannot serve more. */
     private static Optional<Term> slowCallee(RequestBlame blame) {
-        return group(blame)
-                .map(RequestKind.CALLS_TO::of)
-                .or(() -> faultyCallee(blame))
-                .or(() -> CrowdingRules.fullCallee(blame.owner));
+        return group(blame).map(RequestKind.CALLS_TO::of).or(() -> CrowdingRules.fullCallee(blame.owner));
     }
 
     /** Returns the group with its own cause, if that explains the losses of a blame, or else its waits. */
     private static Optional<Term> group(RequestBlame blame) {
         return GroupRules.holdingUp(blame.owner.groups, blame.losses, blame.waits);
-    }
-
-    private static Optional<Term> faultyCallee(RequestBlame blame) {
-        return CalleeFault.explaining(blame.owner.calleeFaults, blame.losses)
-                .map(fault -> RequestKind.CALLS_TO.of(fault.term()));
     }
 
     /** A higher limit only moves the queue to the servers if it already keeps all their cores at work. */

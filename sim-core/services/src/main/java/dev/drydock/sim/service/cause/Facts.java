@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param countKey the key that sets the number of its servers
  * @param reset the last reset of that number
  * @param calling whether its busy cores spent most of their time waiting for calls
+ * @param handshakes whether opening connections gave it more work than the requests did
  * @param cpu null unless its servers run in containers
  */
 public record Facts(
@@ -40,6 +41,7 @@ public record Facts(
         String countKey,
         Optional<Reset> reset,
         boolean calling,
+        boolean handshakes,
         CpuSupply cpu) {
     /** From this utilisation on, no policy avoids long queues. */
     public static final double BUSY = 0.8;

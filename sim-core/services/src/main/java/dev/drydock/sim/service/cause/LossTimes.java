@@ -15,7 +15,7 @@ public final class LossTimes {
     private long gap = 1;
     private long untilSample = 1;
 
-    /** Creates the times for a service. They are kept only if it calls others, whose faults they are compared with. */
+    /** Creates the times for a service. They are kept only if it calls others, and so may wait for the group. */
     public LossTimes(ServiceSpec of) {
         times = of.calls().calls().isEmpty() ? null : NONE;
     }

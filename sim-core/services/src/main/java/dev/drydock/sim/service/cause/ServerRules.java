@@ -74,6 +74,7 @@ final class ServerRules {
         }
         return switch (why) {
             case ONLY_SERVER -> RequestKind.ONLY_SERVER.of();
+            case ALL_ALIKE -> Term.NOTHING.keyed("servers.faults");
             case STILL_CONNECTED -> (pings(spec) ? RequestKind.UNTIL_PING : RequestKind.NO_PINGS).of();
             case FROZEN_AND_CONNECTED -> (pings(spec) ? RequestKind.NO_PING_FAILED : RequestKind.NO_KEEPALIVE).of();
             case PANIC -> RequestKind.PANIC.of();

@@ -28,7 +28,7 @@ public final class ServiceCauses {
     Facts facts;
 
     Optional<OverloadedCallee> behind = Optional.empty();
-    List<CalleeFault> calleeFaults = List.of();
+
     boolean beyondCapacity;
 
     /** Null unless it calls the group. */
@@ -247,11 +247,6 @@ public final class ServiceCauses {
     /** Notes whether the traffic asks more of the service than it can serve. */
     public void beyondCapacity(boolean beyond) {
         beyondCapacity = beyond;
-    }
-
-    /** Notes the faults of the services that it waits for. */
-    public void exposedTo(List<CalleeFault> faults) {
-        calleeFaults = faults;
     }
 
     /** Sets what the trial has measured; all services need that before any of them is recorded. */

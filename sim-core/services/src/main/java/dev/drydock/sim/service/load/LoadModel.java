@@ -92,14 +92,6 @@ public final class LoadModel {
         return List.copyOf(excesses);
     }
 
-    /** Returns the rate at a service as a share of the most that it can serve; empty unless the rate is exact and there is such a bound. */
-    public Optional<Double> load(ServiceSpec service) {
-        return Optional.of(tiers.get(service.name()))
-                .filter(tier -> Double.isFinite(tier.capacity().perSecond())
-                        && tier.flows().stream().allMatch(flow -> flow.precision() == Precision.EXACT))
-                .map(Tier::load);
-    }
-
     /** Returns the rate per second at a service if it is known and within the known capacity of all its servers together. */
     public Optional<Double> fitting(ServiceSpec service) {
         Tier tier = tiers.get(service.name());

@@ -117,9 +117,6 @@ final class Pace extends Entity {
                 ? pauses.lasting().sample(pausing)
                 : Math.max(1, pauses.every().sample(pausing));
         pause.arm(lasts);
-        if (pausedNow) {
-            server.all.logPause(lasts);
-        }
         server.reportFreeze();
     }
 

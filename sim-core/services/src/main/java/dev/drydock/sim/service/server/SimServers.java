@@ -6,8 +6,6 @@ import dev.drydock.engine.server.Condition;
 import dev.drydock.engine.server.Intake;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.protocol.balance.LoadChanges;
-import dev.drydock.record.Disruption;
-import dev.drydock.record.FaultBand;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.processor.ControlGroup;
 import dev.drydock.sim.registry.Discovery;
@@ -15,7 +13,6 @@ import dev.drydock.sim.service.spec.CallsSpec;
 import dev.drydock.sim.service.spec.ContainerServers;
 import dev.drydock.sim.service.spec.ServerSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +20,6 @@ import java.util.TreeMap;
 
 /** The servers of one service, by number, and the jobs that are there or in transit. */
 public final class SimServers {
-    private static final int MOST_PAUSES = 1000;
 
     final Simulation simulation;
     /** Shared by the servers that do not run in containers. */
@@ -54,9 +50,6 @@ public final class SimServers {
 
     /** Null until it is asked for. */
     private LoadLog log;
-
-    /** Null unless they are kept. */
-    private List<FaultBand> pauses;
 
     ServerObserver observer;
     ConditionListener conditions = (server, condition) -> {};
@@ -265,29 +258,6 @@ public final class SimServers {
         if (log != null) {
             log.add(server.number, server.rate() / server.usual());
         }
-    }
-
-    /** Keeps the times of the servers' own pauses from now on. */
-    public void keepPauses() {
-        pauses = new ArrayList<>();
-    }
-
-    /** Logs a pause that begins now. */
-    void logPause(long nanos) {
-        if (pauses != null && pauses.size() == MOST_PAUSES) {
-            pauses = null;
-        } else if (pauses != null) {
-            pauses.add(new FaultBand(
-                    "pause",
-                    simulation.now(),
-                    simulation.now() + nanos,
-                    Disruption.of(Disruption.Target.SERVERS, Disruption.PAUSE, "")));
-        }
-    }
-
-    /** Returns the pauses in the order of their starts; none unless all were kept. */
-    public List<FaultBand> pauses() {
-        return pauses == null ? List.of() : pauses;
     }
 
     /** Gives a server work whose result is not needed. */

@@ -10,11 +10,9 @@ import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.TimeSplit;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
-import dev.drydock.sim.service.cause.CalleeFault;
 import dev.drydock.sim.service.cause.LossTimes;
 import dev.drydock.sim.service.cause.OverloadedCallee;
 import dev.drydock.sim.service.spec.ServiceSpec;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -59,7 +57,7 @@ public final class MessageCauses {
     private Supplier<QueueRules> rules;
 
     Optional<OverloadedCallee> behind = Optional.empty();
-    private List<CalleeFault> calleeFaults = List.of();
+
     /** Null unless messages are followed to or from other queues. */
     private Leftovers leftovers;
     /** Whether it has no consumers, and its messages go on when they expire. */
@@ -114,16 +112,10 @@ public final class MessageCauses {
         behind = Optional.of(callee);
     }
 
-    /** Notes the faults of the services that it waits for. */
-    public void exposedTo(List<CalleeFault> faults) {
-        calleeFaults = faults;
-    }
-
-    /** Returns the fault of a called service that explains the overlong polls, or else the losses of waiting messages. */
-    Optional<Term> calleeFault(Reason why) {
+    /** Returns the group with its cause, if that explains the overlong polls, or else the losses of waiting messages. */
+    Optional<Term> holdingGroup(Reason why) {
         LossTimes losses = why == Reason.LONG_POLL ? longPolls : lostWaiting;
-        return group().flatMap(known -> known.holdingUp(losses))
-                .or(() -> CalleeFault.explaining(calleeFaults, losses).map(CalleeFault::term));
+        return group().flatMap(known -> known.holdingUp(losses));
     }
 
     /** Returns the group with its cause, if that explains most of the time of messages. */

@@ -53,20 +53,20 @@ public class QueueRules {
         return switch (reason) {
             // While a called service is full or held up, neither more consumers nor a fairer share shortens the wait.
             case LOAD, BACKLOG, PREFETCH, SINGLE_ACTIVE, ASSIGNOR, PARTITIONS, HOT_PARTITION, BURSTS, CALLS ->
-                causes.calleeFault(reason)
-                        .filter(fault -> reason != Reason.BACKLOG)
+                causes.holdingGroup(reason)
+                        .filter(group -> reason != Reason.BACKLOG)
                         .or(() ->
                                 causes.behind.filter(callee -> waitsForCalls()).map(OverloadedCallee::term))
                         .map(MessageKind.HELD::of)
                         .orElse(own);
-            default -> withFault(reason, own);
+            default -> withGroup(reason, own);
         };
     }
 
-    /** Replaces the reason for overlong polls if a fault made them so long. */
-    private Term withFault(Reason reason, Term why) {
-        return causes.calleeFault(reason)
-                .filter(fault -> reason == Reason.LONG_POLL)
+    /** Replaces the reason for overlong polls if the group made them so long. */
+    private Term withGroup(Reason reason, Term why) {
+        return causes.holdingGroup(reason)
+                .filter(group -> reason == Reason.LONG_POLL)
                 .map(MessageKind.POLLS_HELD::of)
                 .orElse(why);
     }
@@ -233,14 +233,14 @@ public class QueueRules {
     }
 
     final Cause repetition(String things, Reason reason) {
-        return Cause.of(MessageKind.REPEATED.of(reason.term(), things, withFault(reason, repeated(reason))));
+        return Cause.of(MessageKind.REPEATED.of(reason.term(), things, withGroup(reason, repeated(reason))));
     }
 
     final Cause rebalance(Reason reason) {
         return Cause.of(
                 reason == Reason.REBALANCE
                         ? MessageKind.JOINS.of(joinedOrLeft())
-                        : MessageKind.REPEATED.of(reason.term(), "rebalances", withFault(reason, waited(reason))));
+                        : MessageKind.REPEATED.of(reason.term(), "rebalances", withGroup(reason, waited(reason))));
     }
 
     final Term time(Reason reason) {
@@ -254,9 +254,9 @@ public class QueueRules {
     }
 
     private Term inCalls() {
-        Optional<Term> fault = causes.calleeFault(Reason.CALLS);
+        Optional<Term> group = causes.holdingGroup(Reason.CALLS);
         return causes.behind
-                .map(callee -> MessageKind.IN_CALLS.of(fault.orElse(callee.term())))
+                .map(callee -> MessageKind.IN_CALLS.of(group.orElse(callee.term())))
                 .or(() -> causes.slowGroup().map(MessageKind.IN_CALLS::of))
                 .orElse(MessageKind.IN_CALLS.of(callees()).keyed("calls"));
     }

@@ -48,7 +48,6 @@ final class KafkaRules extends QueueRules {
                 MessageKind.UNEVEN.of(
                         Math.round(spec.busiestShare(Math.max(1, consumers)) * all),
                         all,
-                        spec.evenAssignor().key(),
                         spec.strategy().key());
             case PARTITIONS ->
                 (consumers > all ? MessageKind.NO_PARTITION.of(consumers - all, consumers) : Reason.ASSIGNOR.term())
