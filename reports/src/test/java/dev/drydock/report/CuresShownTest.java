@@ -35,7 +35,8 @@ class CuresShownTest {
                         7,
                         1000,
                         end,
-                        thorough));
+                        thorough,
+                        List.of()));
     }
 
     static RunRecord cured(String setting, int cures) {

@@ -99,7 +99,11 @@ public final class CureWords {
         };
         String tried = found.tried().isEmpty()
                 ? ""
-                : "Tried: " + Words.few(found.tried().stream().map(this::key).toList()) + ".";
+                : "Tried: "
+                        + Words.few(found.tried().stream()
+                                .map(each -> spelled(each).orElseGet(() -> key(each)))
+                                .toList())
+                        + ".";
         boolean goesOn = found.end() == Cures.End.STOPPED || (found.end() != Cures.End.DONE && !found.thorough());
         return new Advice(
                 joined(result, tried, closest(), goesOn ? "To search further:" : ""),
@@ -131,10 +135,22 @@ public final class CureWords {
         return Words.listed(
                 set.stream()
                         .skip(found.selection().size())
-                        .map(setting -> setting.split("=", 2))
-                        .map(parts -> parts[1].equals("null") ? "no " + key(parts[0]) : key(parts[0]) + ": " + parts[1])
+                        .map(setting -> spelled(setting).orElseGet(() -> written(setting)))
+                        .filter(words -> !words.isEmpty())
                         .toList(),
                 "and");
+    }
+
+    private String written(String setting) {
+        String[] parts = setting.split("=", 2);
+        return parts[1].equals("null") ? "no " + key(parts[0]) : key(parts[0]) + ": " + parts[1];
+    }
+
+    private Optional<String> spelled(String keyOrSetting) {
+        return found.spellings().stream()
+                .filter(each -> each.inScenario().equals(keyOrSetting))
+                .map(Cures.Spelling::inFiles)
+                .findFirst();
     }
 
     /** Shortens the key of a service or queue, and leaves out its name if it is the only one. */

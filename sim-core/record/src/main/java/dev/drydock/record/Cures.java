@@ -16,6 +16,7 @@ import java.util.List;
  * @param reruns number of changed scenarios that were simulated
  * @param events what they took of the budget
  * @param thorough true if it had the large budget, so that asking for more would not help
+ * @param spellings of the keys and settings, if the user wrote other files than a scenario
  */
 public record Cures(
         int variant,
@@ -29,14 +30,23 @@ public record Cures(
         int reruns,
         long events,
         End end,
-        boolean thorough) {
+        boolean thorough,
+        List<Spelling> spellings) {
     public Cures {
         selection = List.copyOf(selection);
         blamed = List.copyOf(blamed);
         harmless = List.copyOf(harmless);
         cures = List.copyOf(cures);
         tried = List.copyOf(tried);
+        spellings = List.copyOf(spellings);
     }
+
+    /**
+     * A key or a setting as a manifest or a Compose file has it.
+     *
+     * @param inFiles empty for a setting that only repeats what they say
+     */
+    public record Spelling(String inScenario, String inFiles) {}
 
     /** Why the search ended. */
     public enum End {

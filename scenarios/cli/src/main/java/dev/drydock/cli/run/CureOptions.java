@@ -47,6 +47,11 @@ public final class CureOptions {
         return Optional.empty();
     }
 
+    /** Returns true if neither option is given. */
+    public boolean isDefault() {
+        return !thorough && !never;
+    }
+
     /** Returns false if the user wants no search, or has stopped the run. */
     public boolean allows(RunRecord record) {
         return !never && !record.interrupted();

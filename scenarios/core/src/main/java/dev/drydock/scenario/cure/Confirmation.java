@@ -62,6 +62,10 @@ record Confirmation(Rerun rerun, Optional<Cures.Flaw> flaw) {
                 .longer(set, LONGER)
                 .filter(longer ->
                         Failure.failedChecks(longer.record()).findAny().isPresent()
+                                || screen.failure()
+                                        .goal()
+                                        .filter(goal -> !goal.isMetBy(longer.record()))
+                                        .isPresent()
                                 || longer.rulings().stream()
                                         .anyMatch(ruling -> ruling.bound().isDemand() && returns(ruling, usual)))
                 .isPresent();

@@ -35,10 +35,22 @@ public final class CureSearch {
 
     /** @throws IllegalArgumentException unless the search {@linkplain #applies applies} */
     public CureSearch(ScenarioRun run, RunRecord record, CureBudget budget) {
-        if (!applies(run, record)) {
-            throw new IllegalArgumentException("the run must have a failure that a change can cure: ask applies first");
-        }
-        this.failure = Failure.of(record).orElseThrow();
+        this(
+                run,
+                budget,
+                Failure.of(record)
+                        .filter(any -> applies(run, record))
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                "the run must have a failure that a change can cure: ask applies first")));
+    }
+
+    /** Prepares a search for the changes that meet a command's own goal. */
+    public CureSearch(ScenarioRun run, RunRecord record, CureBudget budget, CureGoal goal) {
+        this(run, budget, Failure.of(record, goal));
+    }
+
+    private CureSearch(ScenarioRun run, CureBudget budget, Failure failure) {
+        this.failure = failure;
         this.budget = budget;
         this.reruns = new Reruns(run, failure, failure.selection(run), budget);
         boolean guests = run.loaded()
@@ -95,15 +107,17 @@ public final class CureSearch {
 
     private boolean search() {
         if (candidates == null) {
-            candidates = reruns.candidates(failure);
-            plan = Move.plan(candidates.changes());
+            candidates = reruns.candidates();
+            plan = Move.plan(failure.goal().map(CureGoal::changes).orElseGet(candidates::changes));
         }
         findings = new Findings();
         Optional<Screen> screen = Screen.of(failure, reruns);
         if (screen.isEmpty()) {
             return true;
         }
-        new EventBlame(screen.get(), candidates).addTo(findings, FOR_BLAME);
+        if (failure.goal().isEmpty()) {
+            new EventBlame(screen.get(), candidates).addTo(findings, FOR_BLAME);
+        }
         return new ChangeSearch(screen.get(), findings, budget.cures()).run(plan);
     }
 
@@ -136,6 +150,7 @@ public final class CureSearch {
                 reruns.count(),
                 reruns.spent(),
                 end == null ? Cures.End.STOPPED : end,
-                budget.thorough());
+                budget.thorough(),
+                failure.goal().map(findings::spelledBy).orElse(List.of()));
     }
 }

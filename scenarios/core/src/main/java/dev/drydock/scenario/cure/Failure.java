@@ -19,6 +19,7 @@ import dev.drydock.scenario.run.PointRuns;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.YamlPrinter;
 import dev.drydock.verdict.Bound;
+import dev.drydock.verdict.RunVerdict;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,8 +33,10 @@ import java.util.stream.Stream;
  * @param index of the variant, from 0
  * @param expectation the text of its first failed bound, or else the name of its failed check
  * @param measure of that bound
+ * @param goal of a command with its own judge
  */
-record Failure(int index, VariantRecord record, String expectation, Optional<Measure> measure) {
+record Failure(
+        int index, VariantRecord record, String expectation, Optional<Measure> measure, Optional<CureGoal> goal) {
     /** Any other failed check is a bug, which a setting could only hide. */
     private static final List<String> CURABLE = List.of(Checks.PROGRESS, Checks.COMPLETE);
 
@@ -58,11 +61,22 @@ record Failure(int index, VariantRecord record, String expectation, Optional<Mea
                 if (measure.isEmpty()) {
                     return Optional.empty();
                 }
-                first = first.or(() -> Optional.of(new Failure(index, variant, each.text(), measure)));
+                first = first.or(
+                        () -> Optional.of(new Failure(index, variant, each.text(), measure, Optional.empty())));
             }
         }
-        return first.or(() ->
-                failedChecks(variant).findFirst().map(check -> new Failure(index, variant, check, Optional.empty())));
+        return first.or(() -> failedChecks(variant)
+                .findFirst()
+                .map(check -> new Failure(index, variant, check, Optional.empty(), Optional.empty())));
+    }
+
+    static Failure of(RunRecord run, CureGoal goal) {
+        return new Failure(
+                goal.variant(), run.variants().get(goal.variant()), goal.name(), goal.measure(), Optional.of(goal));
+    }
+
+    boolean isCuredIn(VariantRecord rerun) {
+        return RunVerdict.isFine(rerun) && goal.map(own -> own.isMetBy(rerun)).orElse(true);
     }
 
     static Stream<String> failedChecks(VariantRecord variant) {

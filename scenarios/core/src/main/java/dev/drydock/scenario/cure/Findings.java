@@ -40,6 +40,17 @@ final class Findings {
                 .toList();
     }
 
+    /** Returns the goal's words for all keys and settings here. */
+    List<Cures.Spelling> spelledBy(CureGoal goal) {
+        List<String> all = new ArrayList<>(tried);
+        cures.forEach(cure -> all.addAll(cure.set()));
+        misses.keySet().forEach(all::addAll);
+        return all.stream()
+                .distinct()
+                .map(each -> new Cures.Spelling(each, goal.spelled(each)))
+                .toList();
+    }
+
     /** Returns null if there is a cure, or nothing helped. */
     Cures.Miss closest() {
         return misses.values().stream()

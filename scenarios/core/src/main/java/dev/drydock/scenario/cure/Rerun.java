@@ -8,7 +8,6 @@ import dev.drydock.scenario.Expect;
 import dev.drydock.scenario.run.PointRuns;
 import dev.drydock.scenario.run.SlicedRunner;
 import dev.drydock.verdict.Ruling;
-import dev.drydock.verdict.RunVerdict;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -19,7 +18,7 @@ import java.util.stream.Stream;
  * @param record without trials, histograms and causes
  * @param rulings on all bounds
  */
-record Rerun(VariantRecord record, List<Ruling> rulings) {
+record Rerun(VariantRecord record, List<Ruling> rulings, boolean passes) {
     /** The distance of a bound without a value: nothing says that it came closer. */
     private static final double UNKNOWN = 1e9;
 
@@ -29,7 +28,7 @@ record Rerun(VariantRecord record, List<Ruling> rulings) {
     /** Standard errors by which a mean must be inside its bound, for another run to pass too. */
     private static final double SAFE = 2;
 
-    static Rerun of(SlicedRunner runner) {
+    static Rerun of(SlicedRunner runner, Failure failure) {
         VariantRecord all = runner.records().getFirst();
         return new Rerun(
                 new VariantRecord(
@@ -44,11 +43,8 @@ record Rerun(VariantRecord record, List<Ruling> rulings) {
                 runner.variants().getFirst().expectations().stream()
                         .filter(Expect.Bound.class::isInstance)
                         .flatMap(bound -> PointRuns.rulings(runner, (Expect.Bound) bound).stream())
-                        .toList());
-    }
-
-    boolean passes() {
-        return RunVerdict.isFine(record);
+                        .toList(),
+                failure.isCuredIn(all));
     }
 
     /** Returns how far it is from passing: the excesses over the bounds, each relative to its bound, and 1 for each check. */

@@ -42,6 +42,7 @@ final class Reruns {
     /** Number of runners that are kept for further trials. */
     private static final int KEPT = 4;
 
+    private final Failure failure;
     private final PointRuns runs;
     private final Protocols protocols;
     private final Variant original;
@@ -72,6 +73,7 @@ final class Reruns {
     }
 
     Reruns(ScenarioRun run, Failure failure, List<String> selection, CureBudget budget) {
+        this.failure = failure;
         this.runs = new PointRuns(run);
         this.protocols = run.protocols();
         this.original = run.loaded().variants().get(failure.index());
@@ -137,7 +139,7 @@ final class Reruns {
         while (spent - job.start() < job.limit()) {
             charge(SlicedTrial.EVENTS);
             if (!runner.advance(() -> true)) {
-                return Optional.of(Rerun.of(runner));
+                return Optional.of(Rerun.of(runner, failure));
             }
             if (sliceIsOver.getAsBoolean()) {
                 throw new Halt();
@@ -207,7 +209,7 @@ final class Reruns {
         return selected(set).stream().map(Setting::parse).toList();
     }
 
-    Candidates candidates(Failure failure) {
+    Candidates candidates() {
         return new Candidates(
                 protocols,
                 original.scenario(),
