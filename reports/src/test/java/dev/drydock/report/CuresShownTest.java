@@ -47,7 +47,7 @@ class CuresShownTest {
     @Test
     void aCureHasItsNumberItsPriceAndItsCommand() {
         assertThat(TextReport.render(cured("a=[1, 2]", 1), NARROW)).endsWith("""
-                To blame: faults[0] (crash). Without it, the run passed.
+                To blame: faults[0] (crash). A rerun without it passed.
                 With a: [1, 2], the wait fell to 27.0 ms, and the run passed. But the loss rose
                 from 0 % to 2 %.
                   drydock run my.yaml --set 'a=[1, 2]'

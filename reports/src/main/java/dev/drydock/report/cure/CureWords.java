@@ -56,7 +56,7 @@ public final class CureWords {
                 .toList());
         String without = "";
         if (events.stream().allMatch(Cures.Event::passes)) {
-            without = " Without " + (events.size() == 1 ? "it" : "any one of them") + ", the run passed.";
+            without = events.size() == 1 ? " A rerun without it passed." : " Reruns without any one of them passed.";
         } else if (events.size() == 1) {
             without = " Without it, " + effect(events.getFirst().shift(), "but") + "the run still failed.";
         }
@@ -94,7 +94,7 @@ public final class CureWords {
             case BUDGET -> "No cure was found within the budget (" + reruns + ").";
             case DONE ->
                 found.tried().isEmpty()
-                        ? "No cure was found: there was no setting to try."
+                        ? "No cure was found: no setting could be tried."
                         : "No cure was found in " + reruns + ".";
         };
         String tried = found.tried().isEmpty()

@@ -96,13 +96,11 @@ class CureOptionsTest {
         return PlugIns.folder(folder, Meddling.class);
     }
 
-    private int duringTheSearch(Runnable action) throws IOException {
+    private int run(PrintWriter err, Object... more) {
         return Drydock.commandLine()
                 .setOut(new PrintWriter(screen))
-                .setErr(new PrintWriter(screen))
-                .execute(Stream.of(words("--plugin", meddling(action)))
-                        .map(Object::toString)
-                        .toArray(String[]::new));
+                .setErr(err)
+                .execute(Stream.of(words(more)).map(Object::toString).toArray(String[]::new));
     }
 
     @ParameterizedTest
@@ -174,22 +172,28 @@ class CureOptionsTest {
     }
 
     @Test
-    void aBugInTheSearchKeepsTheResults() throws IOException {
-        int status = duringTheSearch(() -> {
-            screen.write("Searching.");
-            throw new InternalError("planted");
-        });
+    void aBugInTheSearchKeepsTheResults() {
+        PrintWriter failing = new PrintWriter(screen) {
+            @Override
+            public void println(String line) {
+                super.println(line);
+                if (line.startsWith("Trying")) {
+                    throw new IllegalStateException("planted");
+                }
+            }
+        };
+
+        int status = run(failing, "--cure");
 
         assertThat(status).isEqualTo(1);
-        assertThat(screen.toString())
-                .containsSubsequence("Failed.", "Searching.", "cure failed", "planted", "Record: ");
+        assertThat(screen.toString()).containsSubsequence("Failed.", "Trying", "cure failed", "planted", "Record: ");
         assertThat(stored()).isNull();
     }
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
     void aSignalEndsOnlyTheSearch() throws IOException {
-        int status = duringTheSearch(() -> {
+        Path plugin = meddling(() -> {
             try {
                 new ProcessBuilder(
                                 "sh",
@@ -206,7 +210,7 @@ class CureOptionsTest {
                                     .noneMatch(thread -> thread.getName().startsWith("SIGTERM")));
         });
 
-        assertThat(status).isEqualTo(1);
+        assertThat(run(new PrintWriter(screen), "--plugin", plugin)).isEqualTo(1);
         assertThat(screen.toString()).containsSubsequence("Failed.", "was stopped", "--cure", "Record: ");
         assertThat(stored().end()).isEqualTo(Cures.End.STOPPED);
         assertThat(RunFolder.open(out).read().interrupted()).isFalse();
