@@ -143,7 +143,7 @@ public final class TextReport {
                                 + outcome.substring(word.length())
                                 + live.map(text -> "\n" + text.verdict(style)).orElse(""))
                 .last(OUTCOME);
-        CureText.addTo(screen, whole).last(OUTCOME);
+        CureText.addTo(screen, whole).last(OUTCOME + 1);
     }
 
     private void notices(List<String> notices) {

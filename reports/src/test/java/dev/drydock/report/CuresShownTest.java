@@ -55,11 +55,21 @@ class CuresShownTest {
     }
 
     @Test
+    void neighbouringKeysShareTheirPath() {
+        Cures.Cure cure = new Cures.Cure(
+                List.of("services.db.a.b=1", "services.db.a.c=2", "services.web.a.c=3"), false, null, List.of());
+
+        assertThat(CureText.of(run(List.of(cure), null, Cures.End.DONE, false), NARROW))
+                .contains("With db.a.b: 1, c: 2 and web.a.c: 3, the run passed.");
+    }
+
+    @Test
     void aShortScreenHasTheCuresThatFit() {
         RunRecord run = cured("a=1", 3);
 
         assertThat(CureText.of(run, NARROW).split("--set", -1)).hasSize(4);
-        assertThat(CureText.of(run, new TextStyle(false, true, 80, 23))).containsOnlyOnce("--set");
+        assertThat(CureText.of(run, new TextStyle(false, true, 80, 23)).split("--set", -1))
+                .hasSize(3);
     }
 
     @ParameterizedTest

@@ -8,7 +8,7 @@ import dev.drydock.report.text.TextStyle;
 /** The cures of a run for a terminal. A short screen has the best one, and as many others as fit. */
 public final class CureText {
     /** Rows for what is to blame, a cure, what it makes worse, and its settings in the command. */
-    private static final int ROWS = 5;
+    private static final int ROWS = 6;
 
     private CureText() {}
 

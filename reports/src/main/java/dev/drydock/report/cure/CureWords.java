@@ -8,6 +8,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Words;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -130,20 +131,19 @@ public final class CureWords {
         return Stream.of(sentences).filter(each -> !each.isEmpty()).collect(Collectors.joining(" "));
     }
 
-    /** Writes settings as in a file, without those that only select the variant. */
+    /** Writes settings as in a file, without those that select the variant. Neighbours share the path before their keys. */
     private String change(List<String> set) {
-        return Words.listed(
-                set.stream()
-                        .skip(found.selection().size())
-                        .map(setting -> spelled(setting).orElseGet(() -> written(setting)))
-                        .filter(words -> !words.isEmpty())
-                        .toList(),
-                "and");
-    }
-
-    private String written(String setting) {
-        String[] parts = setting.split("=", 2);
-        return parts[1].equals("null") ? "no " + key(parts[0]) : key(parts[0]) + ": " + parts[1];
+        List<String> words = new ArrayList<>();
+        String lastPath = "";
+        for (String setting : set.subList(found.selection().size(), set.size())) {
+            String[] parts = setting.split("=", 2);
+            String path = parts[0].substring(0, parts[0].lastIndexOf('.') + 1);
+            String key = path.equals(lastPath) ? parts[0].substring(path.length()) : key(parts[0]);
+            words.add(spelled(setting).orElse(key + ": " + parts[1]));
+            lastPath = path;
+        }
+        words.removeIf(String::isEmpty);
+        return Words.listed(words, "and");
     }
 
     private Optional<String> spelled(String keyOrSetting) {
@@ -153,11 +153,11 @@ public final class CureWords {
                 .findFirst();
     }
 
-    /** Shortens the key of a service or queue, and leaves out its name if it is the only one. */
+    /** Shortens the key of a workload, service or queue; a lone service or queue needs no name. */
     private String key(String full) {
         boolean alone = run.setup().services().size() + run.setup().queues().size() == 1
                 && run.setup().group() == null;
-        return full.replaceFirst("^(services|queues)\\." + (alone ? "[^.]+\\." : ""), "");
+        return full.replaceFirst("^nodes\\.containers\\.|^(services|queues)\\." + (alone ? "[^.]+\\." : ""), "");
     }
 
     /** Returns a clause and the word that leads on from it; nothing if the measure has not visibly changed. */
