@@ -1,7 +1,7 @@
 scenario: A thousand shards on twenty machines
 duration: 30s
 network: { latency: 200us..400us }
-machines: { count: 20, cpu: 4 }
+machines: { count: 20 }
 nodes:
   group: { protocol: raft, count: 3, shards: 1000 }
 workload:

@@ -137,6 +137,25 @@ table_kafka() {
   done
 }
 
+# shards_row TITLE SETTING...: the whole command on one core, and then warm trials of 10 s.
+shards_row() (
+  local large
+  large=$(IFS=';' && shift && echo "$here/shards.yaml;duration=10s${*:+;$*}")
+  local settings=("${@:2}")
+  taskset -cp 0 "$BASHPID" >/dev/null
+  {
+    DRYDOCK_OPTS=-Xmx1g timed run "$here/shards.yaml" "${settings[@]/#/--set=}" --restart --out "$work/run"
+    program study.WarmTrials 1 "$large;nodes.group.shards=100" "$large"
+  } | jq -sr --arg title "$1" "$formats"' [$title, (.[0][0], .[0][3] / 1024, 1e9 * .[1] / .[3], 1e9 * .[5] / .[7] | figure)] | row'
+)
+
+table_shards() {
+  heading 'what takes simulated time' 'wall time, s' 'peak memory, MiB' 'ns an event, 100 shards' '1,000 shards'
+  shards_row 'the network'
+  shards_row 'also processors and disks' 'nodes.cpu={ perMessage: 20us, perRequest: 50us, perApply: 10us }' \
+    'nodes.disk={ sync: 1ms, bandwidth: 500MB/s }' machines.cpu=4
+}
+
 # gossip_row TITLE COMMAND OPTION...: the command is a YAML list.
 gossip_row() {
   run_row "$1" 3 "$here/gossip.yaml" --allow-programs --no-report --set "nodes.program.run=$2" "${@:3}"
