@@ -5,7 +5,7 @@ package dev.drydock.protocol;
  * same new state and the same effects. They read no clock and draw no random numbers; {@link Effects#setTimer} takes a
  * range instead, from which the driver draws.
  *
- * <p>An instance holds only configuration, and one instance serves all nodes of a group. All that a node knows is in
+ * <p>An instance holds only configuration, and one instance serves all nodes, of every shard. All that a node knows is in
  * its state, which is lost in a crash. To survive one, it must be written with {@link Effects#persist} and rebuilt by
  * {@link #start}.
  *

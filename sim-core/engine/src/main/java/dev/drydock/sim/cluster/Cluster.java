@@ -209,7 +209,7 @@ final class Cluster<S, M extends Message> {
             GroupSpec group, ProtocolSpec<S, M, O> protocol, Surroundings around, NodeObserver<S> listener) {
         long tick = protocol.provider().tick(protocol.options()).toNanos();
         NodeObserver<S> observer = watchingConnections(protocol, around, listener);
-        Protocol<S, M> shared = protocol.create();
+        Protocol<S, M> shared = store.instance;
         for (int number = 1; number <= group.count(); number++) {
             Protocol<S, M> own = group.leaders().isEmpty()
                     ? shared

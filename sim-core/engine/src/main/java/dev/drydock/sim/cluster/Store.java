@@ -2,6 +2,7 @@ package dev.drydock.sim.cluster;
 
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.Message;
+import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.ShardMeasures;
@@ -35,6 +36,10 @@ import java.util.stream.IntStream;
 final class Store<S, M extends Message> {
     final ClusterSpec spec;
     final ProtocolSpec<S, M, ?> protocol;
+
+    /** Serves the nodes of all groups. */
+    final Protocol<S, M> instance;
+
     final Simulation simulation;
     final SharedRecorder recorder;
     final List<Cluster<S, M>> groups = new ArrayList<>();
@@ -72,6 +77,7 @@ final class Store<S, M extends Message> {
     Store(ClusterSpec spec, ProtocolSpec<S, M, ?> protocol, Simulation world, Tracing tracing, Resident resident) {
         this.spec = spec;
         this.protocol = protocol;
+        instance = protocol.create();
         simulation = world.main();
         recorder = new SharedRecorder(spec, simulation, tracing, this::lastDisturbance);
         int count = spec.division().shards();
