@@ -26,6 +26,9 @@ import java.util.Optional;
  */
 public final class ChosenStaysChosen implements Invariant<MultiPaxosState> {
 
+    /** From this many proposals for a slot on, one replaces those of its value in earlier ballots, which can show no more. */
+    private static final int MANY = 16;
+
     private record Chosen(Ballot ballot, Value value) {}
 
     private final transient Changes<MultiPaxosState, Ballot, Value> changes;
@@ -102,6 +105,12 @@ public final class ChosenStaysChosen implements Invariant<MultiPaxosState> {
 
     private void checkProposed(Accepted<Ballot, Value> proposal, List<String> broken) {
         List<Accepted<Ballot, Value>> seen = proposed.find(proposal.slot());
+        if (seen != null && seen.size() >= MANY) {
+            seen = seen.stream()
+                    .filter(old -> old.ballot().isAfter(proposal.ballot())
+                            || !old.value().equals(proposal.value()))
+                    .toList();
+        }
         proposed.put(proposal.slot(), seen == null ? List.of(proposal) : Lists.plus(seen, proposal));
         Chosen found = chosen.find(proposal.slot());
         if (found != null) {
