@@ -29,6 +29,7 @@ import dev.drydock.verdict.Bottlenecks;
 import dev.drydock.verdict.Finding;
 import dev.drydock.verdict.ForgetfulDisks;
 import dev.drydock.verdict.HotMachine;
+import dev.drydock.verdict.LeaderlessKeys;
 import dev.drydock.verdict.LeftOut;
 import dev.drydock.verdict.PooledPercentile;
 import dev.drydock.verdict.Question;
@@ -74,6 +75,10 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
                                                 && run.variants().size() == 1
                                                 && question.measures().size() == 1)
                                 .clause());
+            case LEADERLESS_KEYS ->
+                said(
+                        finding,
+                        leaderless(LeaderlessKeys.of(run, finding.variant()).orElseThrow()));
             case DISK_LOSS ->
                 said(
                         finding,
@@ -358,5 +363,13 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
                 + measure.name()
                 + (trials == 1 ? "" : ", which is " + Means.pooled(pooled))
                 + (disturbed ? "" : ": run longer trials, not more");
+    }
+
+    private static String leaderless(LeaderlessKeys keys) {
+        return (keys.noMajority()
+                        ? "shards had no majority to elect a leader"
+                        : "shards kept their majority and waited for an election")
+                + ", mostly during "
+                + (keys.faults().size() == 1 ? "the fault " + keys.faults().getFirst() : "the faults");
     }
 }

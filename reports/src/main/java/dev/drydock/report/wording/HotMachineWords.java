@@ -40,7 +40,7 @@ public record HotMachineWords(HotMachine found, boolean stated) {
                         "leaders kept moving, and the busiest machine " + did(found.heat()) + average(found.heat());
                     case MANY_LEADERS ->
                         found.leadersStayedAway()
-                                ? "leaders did not move back:  " + name() + " " + did(Quantity.LEADERS)
+                                ? "leaders did not move back: " + name() + " " + did(Quantity.LEADERS)
                                         + average(Quantity.LEADERS)
                                         + (!stated && found.isSaturated() ? ", and was full" : "")
                                 : because(Quantity.LEADERS);

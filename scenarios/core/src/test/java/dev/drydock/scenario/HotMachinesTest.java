@@ -134,4 +134,19 @@ class HotMachinesTest {
                 .map(TimeMap.Row::name)
                 .startsWith("m1", "m4");
     }
+
+    @Test
+    void theAnswerSaysWhyKeysHadNoLeader() {
+        String asked = PILED + "answer=shards.leaderless.mean";
+
+        assertThat(Answer.of(run(asked + "; faults=[{at: 2s, for: 1s, crash: m1}]"))
+                        .orElseThrow())
+                .contains("waited for an election, mostly during the fault crash m1");
+        assertThat(Answer.of(run(asked + "; faults=[{at: 2s, crash: 2 of all}]"))
+                        .orElseThrow())
+                .contains("no majority to elect");
+        assertThat(Answer.of(run(asked + "; faults=[{at: 2s, for: 1s, crash: m2}]"))
+                        .orElseThrow())
+                .doesNotContain("elect");
+    }
 }

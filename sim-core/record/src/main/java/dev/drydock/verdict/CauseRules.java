@@ -47,6 +47,7 @@ record CauseRules(Question question) {
                 .orElse(false);
         return Stream.of(
                         hotMachine(measure, delay),
+                        leaderlessKeys(measure),
                         limits(measure, delay),
                         isLag(measure) ? snapshotLoops() : Stream.<Finding>empty(),
                         Blame.of(measure, variants).map(this::finding).stream(),
@@ -60,6 +61,15 @@ record CauseRules(Question question) {
                                 && !measure.traits().ownable()
                                 && Bottleneck.isReached(variant)))
                 .flatMap(each -> each);
+    }
+
+    private Stream<Finding> leaderlessKeys(Measure measure) {
+        return Optional.of(measure.name())
+                .filter(LeaderlessKeys::explains)
+                .flatMap(name -> HotMachine.hottest(question.explained(), name))
+                .filter(worst -> LeaderlessKeys.of(question.run(), worst).isPresent())
+                .map(worst -> Finding.of(Kind.LEADERLESS_KEYS, "", List.of(worst)))
+                .stream();
     }
 
     /** A hot machine explains how uneven the machines are, and if it is saturated, what a lack of capacity causes. */

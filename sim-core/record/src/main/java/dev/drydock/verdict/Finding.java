@@ -55,6 +55,8 @@ public record Finding(
         GROUP_LIMIT(Role.CAUSE),
         /** The {@link HotMachine} of a sharded group; the subject is the measure that compares machines, if one does. */
         HOT_MACHINE(Role.CAUSE),
+        /** The {@link LeaderlessKeys} of a sharded group. */
+        LEADERLESS_KEYS(Role.CAUSE),
         /** A check broke only after a disk had lost confirmed writes. */
         DISK_LOSS(Role.OVERTURNS),
         NO_STEADY_STATE(Role.OVERTURNS),

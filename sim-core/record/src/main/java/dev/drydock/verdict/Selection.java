@@ -88,6 +88,7 @@ public record Selection(List<Finding> results, Optional<Finding> cause, List<Fin
                 || first.kind() == Kind.CAUSE
                 || first.kind() == Kind.GROUP_LIMIT
                 || first.kind() == Kind.HOT_MACHINE
+                || first.kind() == Kind.LEADERLESS_KEYS
                 || first.kind().role() == Role.RESULT) {
             return first;
         }
