@@ -194,6 +194,11 @@ public final class ShardMeasures {
                         .with(traits -> traits.group("Shards by machine")));
     }
 
+    /** Returns the machine in the name of such a measure; empty for other names. */
+    public static Optional<String> machineOf(String name) {
+        return ofMachine(name).map(any -> name.substring(Quantity.MACHINE.length(), name.lastIndexOf('.')));
+    }
+
     /** Returns the quantity whose unevenness a measure describes; empty for all other measures. */
     public static Optional<Quantity> spreadOf(String name) {
         return name.equals(LEADERS_MAX_AT_END)

@@ -5,6 +5,7 @@ import dev.drydock.orchestrator.deployment.DeploymentSpec;
 import dev.drydock.record.FigureOptions;
 import dev.drydock.record.Measure;
 import dev.drydock.record.PlaceMeasures;
+import dev.drydock.record.ShardMeasures;
 import dev.drydock.scenario.Expect;
 import dev.drydock.scenario.MeasuredPlaces;
 import dev.drydock.scenario.NodeGroup;
@@ -162,7 +163,7 @@ public final class ScenarioLoader {
         return new Loaded(expectations.without(), variants, remarks);
     }
 
-    /** Refuses measures of places at which no variant has clients. */
+    /** Refuses measures of places at which no variant has clients, and of machines that none has. */
     private void checkPlaces(Scenario scenario, List<Variant> variants, Document document) throws Mistakes {
         Map<String, String> keys = new LinkedHashMap<>();
         for (int i = 0; i < scenario.expect().size(); i++) {
@@ -173,7 +174,9 @@ public final class ScenarioLoader {
         }
         scenario.answer().forEach(name -> keys.put(name, "answer"));
         scenario.measure().precision().bounds().keySet().forEach(name -> keys.put(name, "measure.precision"));
-        keys.keySet().removeIf(name -> PlaceMeasures.placeOf(name).isEmpty());
+        keys.keySet()
+                .removeIf(name -> PlaceMeasures.placeOf(name).isEmpty()
+                        && ShardMeasures.machineOf(name).isEmpty());
         if (!keys.isEmpty()) {
             MeasuredPlaces places = MeasuredPlaces.of(variants, protocols);
             keys.forEach((name, key) -> places.problem(name).ifPresent(document.at(key)::mistake));

@@ -146,6 +146,11 @@ class ShardKeysTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            answer=machine.m9.load                        | answer                  | no machine 'm9'
+            machines.count=33;answer=machine.m9.load      | answer                  | at most 32 machines
+            nodes.orchestrator={ swarm: { managers: group } };nodes.containers.web={} | nodes.group.shards | one group
+            workload.requests=[{ at: 1s, to: n1, send: read k1 }] | workload.requests | one group
+            nodes.group.protocol=program;nodes.program.run=[python3, store.py] | nodes.group.shards | not a library or a program
             shards=0                                      | nodes.group.shards      | at least 1
             shards=10001                                  | nodes.group.shards      | at most 10000
             shards=10000;group.count=6                    | nodes.group.shards      | at most 8333 shards
