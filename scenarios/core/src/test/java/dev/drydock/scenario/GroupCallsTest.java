@@ -19,6 +19,7 @@ import dev.drydock.record.Verdict;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.remark.Remark;
 import dev.drydock.scenario.run.ScenarioRun;
+import dev.drydock.scenario.theory.Theory;
 import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.cluster.GroupSpec;
 import dev.drydock.sim.cluster.ProtocolSpec;
@@ -369,5 +370,21 @@ class GroupCallsTest {
 
     private static void assertRefused(String scenario, String why) {
         assertThatThrownBy(() -> spec(scenario)).hasMessageContaining(why);
+    }
+
+    @Test
+    void queueingTheoryIsSilentOnAServiceThatCallsTheGroup() {
+        String plain =
+                "duration: 1s\nmeasure: { trials: 1 }\nservices:\n  api: { traffic: { arrivals: { poisson: 50/s } }, work: 1ms,"
+                        + " servers: { count: 1 }, balancer: { policy: random }";
+
+        assertThat(theory(plain + " }")).isNotEmpty();
+        assertThat(theory(RAFT + plain + ", calls: [{ service: group }] }")).isEmpty();
+    }
+
+    private static List<?> theory(String scenario) {
+        ScenarioRun run = ScenarioRun.of(InlineTrials.text(scenario));
+        return Theory.of(
+                run.loaded().scenario(), run.run().variants().getFirst().summary());
     }
 }

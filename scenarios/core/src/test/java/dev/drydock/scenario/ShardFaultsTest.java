@@ -118,4 +118,12 @@ class ShardFaultsTest {
 
         assertThat(beside - alone).isBetween(0.8e6, 1.2e6);
     }
+
+    @Test
+    void containersCountInTheUtilisationOfTheirMachine() {
+        double alone = run(CONTAINERS, SWARM).measures().get("shards.busy.max");
+        double beside = run(CONTAINERS, SWARM, "web.idleCpu=0.5").measures().get("shards.busy.max");
+
+        assertThat(beside - alone).isBetween(0.4, 0.51);
+    }
 }

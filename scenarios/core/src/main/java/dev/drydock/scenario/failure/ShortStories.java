@@ -9,7 +9,11 @@ import dev.drydock.report.wording.Failure;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.run.TrialSeeds;
+import dev.drydock.sim.measure.Part;
+import dev.drydock.sim.measure.Sharded;
+import dev.drydock.sim.measure.TrialRun;
 import dev.drydock.trial.TrialSpec;
+import dev.drydock.trial.Trials;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -58,7 +62,7 @@ public final class ShortStories {
 
     /**
      * Returns the search for the story of a trial that ended with an exception; empty without a group of nodes. It has
-     * nothing to say unless the protocol threw it, and with shards, unless it did so in the first.
+     * nothing to say unless the protocol threw it.
      *
      * @param variant from 0
      * @param number of the trial, from 1
@@ -71,9 +75,28 @@ public final class ShortStories {
         long seed =
                 TrialSeeds.of(run.loaded().variants().get(variant).scenario().seed(), number);
         return Optional.of(stop -> {
-            TrialStory story = new TrialStory(spec, seed, 1, name(run, variant, number), stop);
+            TrialStory story =
+                    new TrialStory(spec, seed, throwingShard(spec, seed, stop), name(run, variant, number), stop);
             return story.check().flatMap(story::about);
         });
+    }
+
+    /** Repeats a trial to find the shard, from 1, whose protocol throws; 1 if there is none. */
+    private static int throwingShard(TrialSpec spec, long seed, BooleanSupplier stop) {
+        if (spec.cluster().orElseThrow().division().shards() == 1) {
+            return 1;
+        }
+        List<Part> parts = List.of();
+        try {
+            TrialRun run = Trials.of(spec, seed, null);
+            parts = run.parts();
+            while (!stop.getAsBoolean() && run.step()) {}
+            return 1;
+        } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
+            return Sharded.shardOf(thrown, parts).orElse(0) + 1;
+        } finally {
+            parts.forEach(Part::close);
+        }
     }
 
     /** Returns true if the nodes of a variant, from 0, are guests: too slow for a search of schedules. */

@@ -1,6 +1,7 @@
 package dev.drydock.scenario.failure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Effects;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -46,7 +48,9 @@ class OneWrongShardTest {
     private enum Mistake {
         FORGETS_ALL,
         READS_NOTHING,
-        IGNORES_WRITES
+        IGNORES_WRITES,
+        INVENTS_VALUES,
+        THROWS
     }
 
     /** Raft, except for requests whose key matches a pattern. */
@@ -61,11 +65,16 @@ class OneWrongShardTest {
         public RaftState step(RaftState state, Input<RaftMessage> input, Effects<RaftMessage> effects) {
             if (!(input instanceof Input.Request<RaftMessage>(ClientRequest request))
                     || !(request.command() instanceof KeyValueCommand command ? command.key() : "").matches(keys)
-                    || request.command().readOnly() != (mistake == Mistake.READS_NOTHING)) {
+                    || request.command().readOnly()
+                            != (mistake == Mistake.READS_NOTHING || mistake == Mistake.INVENTS_VALUES)) {
                 return raft.step(state, input, effects);
             }
-            if (mistake == Mistake.READS_NOTHING) {
+            if (mistake == Mistake.THROWS) {
+                throw new IllegalStateException("no writes");
+            } else if (mistake == Mistake.READS_NOTHING) {
                 effects.reply(request.id(), new Reply.Answered(new KeyValueResult.Found(Optional.empty())));
+            } else if (mistake == Mistake.INVENTS_VALUES) {
+                effects.reply(request.id(), new Reply.Answered(new KeyValueResult.Found(Optional.of("invented"))));
             }
             return mistake == Mistake.FORGETS_ALL
                     ? raft.start(
@@ -89,8 +98,10 @@ class OneWrongShardTest {
                 HUNDRED, List.of(settings), new Protocols(all, own.policies(), own.placements(), own.orchestrators()));
     }
 
-    private static List<Failure> failures(Mistake mistake) {
-        List<Failure> all = Failure.of(run(mistake, "k36").run());
+    private static List<Failure> failures(Mistake mistake, String... settings) {
+        List<Failure> all = Failure.of(
+                run(mistake, "k36", Stream.of(settings).map(Setting::parse).toArray(Setting[]::new))
+                        .run());
         assertThat(all).isNotEmpty().allSatisfy(failure -> {
             assertThat(failure.cause()).startsWith("in shard 37, ").doesNotContain("other shard");
             assertThat(failure.violation().orElseThrow().shard()).isEqualTo(37);
@@ -130,5 +141,55 @@ class OneWrongShardTest {
     @Test
     void theAnswersOfOtherShardsDoNotHideWritesThatHang() {
         assertThat(failures(Mistake.IGNORES_WRITES)).extracting(Failure::what).containsExactly(Checks.PROGRESS);
+    }
+
+    @Test
+    void theShardIsNamedIfReadsMayBeStale() {
+        assertThat(failures(Mistake.INVENTS_VALUES, "nodes.raft.reads=stale", "duration=1s"))
+                .extracting(Failure::what)
+                .containsExactly(Checks.LINEARIZABLE_WRITES);
+    }
+
+    @Test
+    void theShardIsNamedInAHistoryThatIsCheckedInPieces() {
+        assertThat(failures(
+                        Mistake.INVENTS_VALUES,
+                        "nodes.group.count=1",
+                        "workload.operations={ read: 100% }",
+                        "workload.arrivals={ constant: 90000/s }"))
+                .extracting(Failure::what)
+                .containsExactly(Checks.LINEARIZABLE);
+    }
+
+    @Test
+    void aFewLostOperationsLeaveProgressUndecided() {
+        RunRecord record = run(
+                        Mistake.IGNORES_WRITES,
+                        "k36",
+                        Setting.parse("workload.operations={ write: 100% }"),
+                        Setting.parse("duration=300ms"))
+                .run();
+
+        assertThat(record.variants().getFirst().trials().getFirst().verdicts())
+                .filteredOn(verdict -> verdict.name().equals(Checks.PROGRESS))
+                .singleElement()
+                .satisfies(verdict -> assertThat(verdict.detail()).startsWith("not checked: shard 37 did not answer"));
+    }
+
+    @Test
+    void anExceptionNamesItsShardAndHasItsStory() {
+        ScenarioRun run = run(
+                Mistake.THROWS,
+                ".*",
+                Setting.parse("nodes.group.shards={ count: 4, by: hash }"),
+                Setting.parse("workload.keys={ uniform: 1 }"));
+
+        assertThatThrownBy(run::run).hasMessageContaining(" s in shard 4: ");
+        assertThat(ShortStories.ofException(run, 0, 1)
+                        .orElseThrow()
+                        .until(() -> false)
+                        .orElseThrow()
+                        .summary())
+                .startsWith("Shard 4 of trial 1");
     }
 }

@@ -152,6 +152,7 @@ public final class DeploymentRun extends Entity implements Part, EndState, Conta
         if (group != null) {
             group.shards().ifPresent(shards -> {
                 ShardMachines.connect(group, world.machines(), faults);
+                group.runBeside(engine::containerNanos);
                 for (int machine = 0; machine < shards.machines(); machine++) {
                     engine.share(machine, shards.machine(machine));
                 }

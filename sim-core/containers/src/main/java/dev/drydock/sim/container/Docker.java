@@ -103,8 +103,14 @@ public final class Docker extends Entity implements Engine, MachineObserver {
 
     /** Lets the replicas of shards compete with the containers of a machine for its cores. */
     public void share(int machine, SharedMachine replicas) {
+        processors.follow(machine);
         replicas.computeOn(processors.of(machine));
         shards.put(machine, replicas.controlGroup());
+    }
+
+    /** Returns the processor time that containers have used on a machine that they {@linkplain #share share}. */
+    public long containerNanos(int machine) {
+        return processors.usedNanos(machine);
     }
 
     /** Returns the control group of the replicas of shards on a machine; empty without shards. */

@@ -6,9 +6,12 @@ import dev.drydock.sim.processor.ControlGroup;
 import dev.drydock.sim.processor.CpuQuota;
 import dev.drydock.sim.processor.FairShare;
 import dev.drydock.sim.processor.Processor;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 
@@ -25,6 +28,10 @@ final class Processors {
     private final List<ContainerObserver> observers;
     private final IntFunction<Collection<DockerContainer>> containersOn;
     private final Processor[] processors;
+
+    /** By machine, if its use is followed: the control groups of all containers that it has had. */
+    private final Map<Integer, List<ControlGroup>> followed = new TreeMap<>();
+
     private boolean reportsChanges;
 
     Processors(
@@ -49,11 +56,26 @@ final class Processors {
         return processors[machine];
     }
 
+    /** Starts to follow the use of a machine that has had no container yet. */
+    void follow(int machine) {
+        followed.put(machine, new ArrayList<>());
+    }
+
+    /** Returns the processor time that containers have used on such a machine. */
+    long usedNanos(int machine) {
+        return followed.get(machine).stream()
+                .mapToLong(group -> (long) group.usedNanos())
+                .sum();
+    }
+
     /** Returns the control group of a container, which stays the same when its process starts again. */
     ControlGroup group(DockerContainer container) {
 
         if (container.group == null) {
             container.group = of(container.machine()).add(cgroups.cpuShares(container.spec()), quota(container));
+            if (followed.containsKey(container.machine())) {
+                followed.get(container.machine()).add(container.group);
+            }
             for (ContainerObserver observer : observers) {
                 if (observer instanceof ControlGroupObserver ofGroups) {
                     ofGroups.grouped(container, container.group);

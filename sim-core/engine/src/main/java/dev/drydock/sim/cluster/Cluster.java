@@ -213,7 +213,7 @@ final class Cluster<S, M extends Message> {
         for (int number = 1; number <= group.count(); number++) {
             Protocol<S, M> own = group.leaders().isEmpty()
                     ? shared
-                    : new HeadStart<>(shared, group.leaders().getFirst());
+                    : store.watched(new HeadStart<>(shared, group.leaders().getFirst()));
             SimNode<S, M> node = new SimNode<>(number, own, around, observer, replicas);
             if (tick > 0) {
                 node.countTicks(tick);

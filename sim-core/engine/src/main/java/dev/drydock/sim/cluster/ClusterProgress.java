@@ -3,9 +3,11 @@ package dev.drydock.sim.cluster;
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.ClientProgress;
+import dev.drydock.sim.shard.ShardVerdicts;
 import dev.drydock.sim.workload.WorkloadSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Judges whether the clients of a simulated group made progress after the last fault.
@@ -19,8 +21,26 @@ record ClusterProgress(ClusterSpec spec, Store<?, ?> store, long end) {
             return ofGroups.getFirst();
         }
         boolean hindered = store.groups.stream().anyMatch(ClusterProgress::isHindered);
-        return withPatience(new ClientProgress(store.lastDisturbance(), hindered, disturbance())
+        Verdict ofAll = withPatience(new ClientProgress(store.lastDisturbance(), hindered, disturbance())
                 .verdict(store.recorder.operations, end));
+        return ofAll.status() == Verdict.Status.HELD && store.recorder.answers != null ? doubt().orElse(ofAll) : ofAll;
+    }
+
+    /** The answers of other shards are no evidence for one whose last operations were lost. */
+    private Optional<Verdict> doubt() {
+        List<Integer> silent = IntStream.range(0, store.groups.size())
+                .filter(shard -> store.recorder.answers.isInDoubtAfter(shard, store.lastDisturbance()))
+                .boxed()
+                .toList();
+        return silent.stream()
+                .findFirst()
+                .map(first -> Verdict.notChecked(
+                        ClientProgress.NAME,
+                        "not checked: " + store.name(first) + " did not answer its last operations, "
+                                + (isHindered(store.groups.get(first))
+                                        ? "and faults lasted until the end"
+                                        : "but they were too few to judge")
+                                + ShardVerdicts.others(silent.size())));
     }
 
     /** Returns how a group has failed, in ways that the answers to all clients need not show. */

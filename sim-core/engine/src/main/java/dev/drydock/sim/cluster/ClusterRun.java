@@ -26,6 +26,7 @@ import dev.drydock.sim.fault.MachineMeans;
 import dev.drydock.sim.measure.EndState;
 import dev.drydock.sim.measure.HistoryLimit;
 import dev.drydock.sim.measure.Part;
+import dev.drydock.sim.measure.Sharded;
 import dev.drydock.sim.network.Network;
 import dev.drydock.sim.node.Replicas;
 import dev.drydock.sim.node.Resident;
@@ -40,15 +41,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntToLongFunction;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /** A group or its many shards in a simulation, which may contain other parts. */
-public final class ClusterRun<S, M extends Message> implements Part, EndState {
+public final class ClusterRun<S, M extends Message> implements Part, EndState, Sharded {
     private static final long PROMPT_NANOS = 1_000_000_000;
 
     private final ClusterSpec spec;
@@ -152,6 +155,16 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState {
     /** Returns the shards; empty for a group without any. */
     public Optional<ShardView> shards() {
         return Optional.ofNullable(store.shards);
+    }
+
+    @Override
+    public OptionalInt shardOf(Throwable thrown) {
+        return store.throwers.shardOf(thrown, spec.group().count());
+    }
+
+    /** Sets what tells the processor time that containers have used on each machine of shards. */
+    public void runBeside(IntToLongFunction containerNanos) {
+        store.shards.containerNanos = containerNanos;
     }
 
     /** Returns the means to damage the machines of shards; empty without shards. */

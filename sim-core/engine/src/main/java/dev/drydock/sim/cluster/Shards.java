@@ -17,6 +17,7 @@ import dev.drydock.sim.workload.NodeNames;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntToLongFunction;
 
 /** Puts the groups of a {@link Store} on their machines, and shows them to meters and policies. */
 final class Shards implements ShardView {
@@ -25,6 +26,7 @@ final class Shards implements ShardView {
 
     final List<SharedMachine> machines = new ArrayList<>();
     final MachineMeans means;
+    IntToLongFunction containerNanos = machine -> 0;
 
     private final Store<?, ?> store;
     private final ShardsSpec spec;
@@ -251,6 +253,11 @@ final class Shards implements ShardView {
     @Override
     public long busyNanos(int machine) {
         return machine(machine).cpuNanos();
+    }
+
+    @Override
+    public long containerNanos(int machine) {
+        return containerNanos.applyAsLong(machine);
     }
 
     @Override

@@ -42,6 +42,7 @@ final class Store<S, M extends Message> {
 
     final Simulation simulation;
     final SharedRecorder recorder;
+    final Throwers<S, M> throwers = new Throwers<>();
     final List<Cluster<S, M>> groups = new ArrayList<>();
 
     /** The group that the trace and the witness see. */
@@ -77,7 +78,7 @@ final class Store<S, M extends Message> {
     Store(ClusterSpec spec, ProtocolSpec<S, M, ?> protocol, Simulation world, Tracing tracing, Resident resident) {
         this.spec = spec;
         this.protocol = protocol;
-        instance = protocol.create();
+        instance = watched(protocol.create());
         simulation = world.main();
         recorder = new SharedRecorder(spec, simulation, tracing, this::lastDisturbance);
         int count = spec.division().shards();
@@ -120,6 +121,7 @@ final class Store<S, M extends Message> {
                             number == tracing.shownShard() ? tracing : muted,
                             null)));
         }
+        groups.forEach(group -> group.nodes.forEach(throwers::add));
         return new Shards(this, layout, world);
     }
 
@@ -170,6 +172,11 @@ final class Store<S, M extends Message> {
             all.splitByPlace(spec.clientPlaces());
         }
         return all;
+    }
+
+    /** Returns a protocol whose exceptions can be traced to their shard, if there are shards. */
+    Protocol<S, M> watched(Protocol<S, M> plain) {
+        return spec.group().shards().isPresent() ? throwers.watching(plain) : plain;
     }
 
     /** Starts all but the nodes. */

@@ -12,6 +12,7 @@ import dev.drydock.record.ReplicaPoint;
 import dev.drydock.record.RunningCheck;
 import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.ServerLoad;
+import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TraceEvent;
 import dev.drydock.record.TrialOutcome;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -280,13 +282,15 @@ public final class TrialRun {
                     "stopped at " + TimeText.seconds(simulation.now(), 3) + ": " + wrong.getMessage(), wrong);
         } catch (RuntimeException e) {
             close();
+            OptionalInt shard = Sharded.shardOf(e, parts);
             throw new IllegalStateException(
                     String.format(
                             Locale.ROOT,
-                            "trial %d (seed %d) failed at %.9f s: %s",
+                            "trial %d (seed %d) failed at %.9f s%s: %s",
                             number,
                             seed,
                             simulation.now() / 1e9,
+                            shard.isPresent() ? " in " + ShardMeasures.shardName(shard.getAsInt()) : "",
                             e),
                     e);
         }

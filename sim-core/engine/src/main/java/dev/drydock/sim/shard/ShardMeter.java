@@ -94,7 +94,7 @@ public final class ShardMeter implements Part, Sampled {
         }
         topShards = new int[view.machines()][(int) Math.ceilDiv(end, length)];
         answered = new Counters(view.machines(), view::answered);
-        cpu = new Counters(view.machines(), machine -> view.machine(machine).cpuNanos());
+        cpu = new Counters(view.machines(), machine -> view.busyNanos(machine) + view.containerNanos(machine));
         disk = new Counters(view.machines(), machine -> view.machine(machine).diskUsedNanos());
         card = new Counters(view.machines(), machine -> view.machine(machine).cardNanos());
         operations = new Counters(view.shards(), view::operations);

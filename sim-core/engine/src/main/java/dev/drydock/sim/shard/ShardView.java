@@ -76,6 +76,9 @@ public interface ShardView {
     /** Returns the processor time that the replicas on a machine have used, in nanoseconds. */
     long busyNanos(int machine);
 
+    /** Returns the processor time that containers have used on a machine. */
+    long containerNanos(int machine);
+
     /**
      * Asks a shard's operator to hand the leadership to a replica.
      *

@@ -21,6 +21,10 @@ public final class ShardAnswers {
     private final Shard[] shards;
     private long longest;
     private boolean open;
+
+    /** The shard of the longest outage, until it answers again. */
+    private Shard silent;
+
     private long answers;
 
     /** Operations that were given up before the last answer of their shard. */
@@ -72,12 +76,13 @@ public final class ShardAnswers {
         }
         if (!answered || countsFirstWait || shard.lastAnswer != NEVER) {
             // A shard with few operations may have recovered long before the next one came.
-            outage(shard.since, answered ? now - shard.idle : now);
+            outage(shard, answered ? now - shard.idle : now);
         }
         shard.waiting--;
         shard.lastEnd = now;
         shard.idle = 0;
         if (answered) {
+            silent = shard.equals(silent) ? null : silent;
             answers++;
             passingLosses += shard.losses;
             shard.losses = 0;
@@ -88,10 +93,11 @@ public final class ShardAnswers {
         }
     }
 
-    private void outage(long from, long until) {
-        long nanos = Math.min(until, window.endNanos()) - Math.max(from, window.warmupNanos());
+    private void outage(Shard shard, long until) {
+        long nanos = Math.min(until, window.endNanos()) - Math.max(shard.since, window.warmupNanos());
         if (nanos > longest) {
             longest = nanos;
+            silent = shard;
             open = until > window.endNanos();
         }
     }
@@ -104,11 +110,19 @@ public final class ShardAnswers {
     /** Says how a shard has stopped answering since some time after this one; empty if it has not, or if chance explains it. */
     public Optional<String> stallAfter(int index, long time) {
         Shard shard = shards[index];
-        double usual = passingLosses / (double) Math.max(1, answers + passingLosses);
         return Stream.of(shard.all, shard.writes, shard.reads)
-                .filter(stall -> stall.lastsAfter(time, usual, shards.length))
+                .filter(stall -> stall.lastsAfter(time, usualLoss(), shards.length))
                 .findFirst()
                 .map(Stall::words);
+    }
+
+    /** Returns true if a shard may have stopped answering after this time, even if too few operations were lost to tell. */
+    public boolean isInDoubtAfter(int index, long time) {
+        return shards[index].all.mayLastAfter(time, usualLoss(), shards.length);
+    }
+
+    private double usualLoss() {
+        return passingLosses / (double) Math.max(1, answers + passingLosses);
     }
 
     /** Makes the outage that of the worst shard, and removes the times that the answer of any shard would end. */
@@ -120,7 +134,7 @@ public final class ShardAnswers {
 
     /** Adds the outage if it had not ended with the load. */
     public void censored(Map<String, Double> measures, Map<String, Double> times) {
-        if (open && measures.containsKey(Measures.OUTAGE)) {
+        if ((open || silent != null) && measures.containsKey(Measures.OUTAGE)) {
             times.put(Measures.OUTAGE, (double) longest);
         }
     }

@@ -50,6 +50,17 @@ final class Stall {
                 return false;
             }
         }
+        return isUnlikely(usualShare, shards);
+    }
+
+    /** Returns true if the run, however short, went on after a time, and either had no reply since or is no bad luck. */
+    boolean mayLastAfter(long time, double usualShare, int shards) {
+        return run > 0
+                && starts[(int) ((run - 1) % starts.length)] > time
+                && (lastReply <= time || isUnlikely(usualShare, shards));
+    }
+
+    private boolean isUnlikely(double usualShare, int shards) {
         double share = Math.max(usualShare, (unanswered - run) / (double) Math.max(1, ended - run));
         double chance = shards;
         for (long i = 0; i < run && chance >= CHANCE; i++) {

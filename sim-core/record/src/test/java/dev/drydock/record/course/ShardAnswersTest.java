@@ -61,4 +61,23 @@ class ShardAnswersTest {
         }
         assertThat(answers.stallAfter(0, -1)).isEmpty();
     }
+
+    @Test
+    void aShardThatEndsWithOneLossIsInDoubtAndItsOutageHasNotEnded() {
+        write(0, 1, 2, Outcome.OK);
+        write(0, 10, 20, Outcome.INFO);
+        write(1, 30, 31, Outcome.OK);
+        Map<String, Double> unended = new TreeMap<>();
+        answers.censored(Map.of(Measures.OUTAGE, 10.0), unended);
+
+        assertThat(unended).containsEntry(Measures.OUTAGE, 10.0);
+        assertThat(answers.isInDoubtAfter(0, -1)).isTrue();
+        assertThat(answers.isInDoubtAfter(0, 15)).isFalse();
+        assertThat(answers.isInDoubtAfter(1, -1)).isFalse();
+
+        write(1, 40, 41, Outcome.INFO);
+        write(1, 42, 43, Outcome.OK);
+        assertThat(answers.isInDoubtAfter(0, -1)).isFalse();
+        assertThat(answers.isInDoubtAfter(0, 5)).isTrue();
+    }
 }
