@@ -135,7 +135,7 @@ services:
   web: { traffic: { arrivals: { constant: 20/s } }, work: 1ms, servers: { count: 1 }, balancer: { policy: random }, calls: [ { service: api } ] }
   api:
     work: 1ms
-    servers: { count: 1, faults: [ { at: 4s, crash: s1, for: 100ms } ] }
+    servers: { count: 2, faults: [ { at: 4s, crash: s1, for: 100ms } ] }
     balancer: { policy: random }
     calls: [ { service: group, operations: { write: 70%, read: 30% }, keys: { uniform: 20 } } ]
 measure: { warmup: 1s }

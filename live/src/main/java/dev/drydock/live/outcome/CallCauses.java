@@ -122,6 +122,8 @@ final class CallCauses {
         long at = (request.arrivedNanos() + request.awaitedUntil()) / 2;
         List<MadeCall> open = byServer.getOrDefault(server, new TreeMap<>()).subMap(at - longest, at).values().stream()
                 .filter(call -> call.ended() > at)
+                .filter(call -> !(call instanceof MadeCall.ToService kept
+                        && kept.callee().isEmpty()))
                 .toList();
         if (2 * open.stream().map(MadeCall::of).distinct().count()
                 <= served.servers().get(server).cores()) {
@@ -135,10 +137,7 @@ final class CallCauses {
                             .forEach((cause, nanos) ->
                                     waits.merge(RequestKind.HELD_IN_GROUP.of(cause), nanos, Long::sum));
                 case MadeCall.ToService sent ->
-                    waits.merge(
-                            RequestKind.HELD_BY.of(sent.callee().isEmpty() ? "the group" : sent.callee()),
-                            nanos(call),
-                            Long::sum);
+                    waits.merge(RequestKind.HELD_BY.of(sent.callee()), nanos(call), Long::sum);
             }
         }
         return Optional.of(RequestKind.QUEUE.of(served.service()).with(largest(waits)));
