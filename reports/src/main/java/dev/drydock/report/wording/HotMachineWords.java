@@ -1,6 +1,7 @@
 package dev.drydock.report.wording;
 
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.record.Measures;
 import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.ShardMeasures.Quantity;
 import dev.drydock.verdict.HotMachine;
@@ -24,6 +25,10 @@ public record HotMachineWords(HotMachine found, boolean stated) {
                     case ALL_FULL ->
                         "all machines were about full" + when() + ", " + percent(found.usual(Quantity.BUSY))
                                 + " busy on average";
+                    case HEARTBEATS ->
+                        "heartbeats were most of the work: the shards sent "
+                                + CountText.grouped(Math.round(found.mean(Measures.MESSAGES_PER_OPERATION)))
+                                + " messages for each operation";
                     case SMALLER ->
                         subject() + " has " + percent(found.hot(Quantity.SIZE) / found.usual(Quantity.SIZE))
                                 + " of the average processing power";

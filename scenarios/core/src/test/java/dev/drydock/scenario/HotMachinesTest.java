@@ -1,6 +1,7 @@
 package dev.drydock.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.drydock.record.Block;
@@ -66,12 +67,54 @@ class HotMachinesTest {
                 "faults=[{at: 1s, for: 1500ms, crash: m1}]; answer=shards.leaders.maxAtEnd | did not move back",
                 PILED
                         + "duration=15s; workload.arrivals={poisson: 30/s}; nodes.group.shards.leaders={policy: equal-counts, interval: 1s, delay: 3s}; answer=shards.leaders.imbalance | Leaders kept moving",
+                PILED
+                        + "duration=15s; workload.arrivals={poisson: 30/s}; nodes.group.shards.leaders={policy: equal-counts, interval: 1s, delay: 3s}; answer=shards.transfers | Leaders kept moving",
             })
     void theAnswerSaysWhyAMachineIsHot(String settings, String words) {
         String answer = Answer.of(run(settings)).orElseThrow();
 
         assertThat(answer).contains(words);
         assertThat(answer.split(" ", -1)).hasSizeLessThanOrEqualTo(60);
+    }
+
+    @Test
+    void heartbeatsAreNamedOnlyIfTheyAreTheWork() {
+        String idle = SPREAD
+                + "measure.warmup=2s; nodes.raft.heartbeat=20ms; workload.arrivals={constant: 30/s}; answer=shards.busy.max; ";
+
+        assertThat(Answer.of(run(idle + "nodes.cpu.perMessage=500us")).orElseThrow())
+                .contains("Heartbeats were most");
+        assertThat(Answer.of(run(idle + "nodes.cpu.perApply=10ms")).orElseThrow())
+                .contains("about even");
+    }
+
+    @Test
+    void shardsOnASlowedMachineAreNeitherStuckNorShortOfCores() {
+        RunRecord run = run(
+                SPREAD + COSTLY + "workload.timeout=300ms; workload.giveUp=600ms; nodes.raft.electionTimeout=5s..6s;"
+                        + " faults=[{at: 1s, slow: m2, factor: 10}]; answer=write.p99");
+
+        assertThat(run.variants().getFirst().causes())
+                .filteredOn(each -> each.fate().isLoss())
+                .extracting(each -> each.cause().name())
+                .contains("slow-processor")
+                .doesNotContain("cores-shared");
+        assertThat(run.variants().getFirst().trials().getFirst().verdicts())
+                .anyMatch(each -> each.detail().contains("because it was overloaded"));
+        assertThat(Answer.of(run).orElseThrow()).contains("slow", "m2").doesNotContain("no progress");
+    }
+
+    @Test
+    void placesAreNoKeyIfAllAreEquallyFar() {
+        assertThat(Answer.of(run("machines.zones=[a, b, c]; network.latency=5ms; answer=write.p50"))
+                        .orElseThrow())
+                .contains("(network.latency)");
+    }
+
+    @Test
+    void aKeyOfTheShardsIsSentThere() {
+        assertThatThrownBy(() -> run("nodes.group.leaders={policy: by-load}"))
+                .hasMessageContaining("belongs under 'shards'");
     }
 
     @Test

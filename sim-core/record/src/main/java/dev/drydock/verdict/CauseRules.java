@@ -32,6 +32,7 @@ record CauseRules(Question question) {
                         rules.limits(Bottleneck::overloads),
                         rules.losses(LeftOut.MANY),
                         question.measures().stream().flatMap(rules::indirect),
+                        question.measures().stream().flatMap(rules::backlog),
                         rules.snapshotLoops(),
                         rules.limits(
                                 variant -> !Variants.failedChecks(variant).isEmpty() && Bottleneck.isReached(variant)))
@@ -47,6 +48,7 @@ record CauseRules(Question question) {
                 .orElse(false);
         return Stream.of(
                         hotMachine(measure, delay),
+                        movingLeaders(measure),
                         leaderlessKeys(measure),
                         limits(measure, delay),
                         isLag(measure) ? snapshotLoops() : Stream.<Finding>empty(),
@@ -61,6 +63,20 @@ record CauseRules(Question question) {
                                 && !measure.traits().ownable()
                                 && Bottleneck.isReached(variant)))
                 .flatMap(each -> each);
+    }
+
+    /** Leaders that move back and forth explain how often they move. */
+    private Stream<Finding> movingLeaders(Measure measure) {
+        return Stream.of(measure.name())
+                .filter(List.of(ShardMeasures.TRANSFERS, ShardMeasures.LEADER_CHANGES)::contains)
+                .flatMap(name -> HotMachine.hottest(question.explained(), name).stream())
+                .flatMap(most -> Stream.of(ShardMeasures.Quantity.LOAD, ShardMeasures.Quantity.LEADERS)
+                        .map(ShardMeasures.Quantity::imbalance)
+                        .filter(subject -> HotMachine.of(question.run(), most, subject)
+                                .filter(hot -> hot.reason() == HotMachine.Reason.MOVING)
+                                .isPresent())
+                        .map(subject -> Finding.of(Kind.HOT_MACHINE, subject, List.of(most))))
+                .limit(1);
     }
 
     private Stream<Finding> leaderlessKeys(Measure measure) {
@@ -178,6 +194,18 @@ record CauseRules(Question question) {
             return 0;
         }
         return !question.chosen() || Delay.isOutage(measure) || Losses.lower(measure) ? LeftOut.MANY : MOST;
+    }
+
+    /** No arithmetic gives the capacity of a service that waits for the group, so the time of its requests must explain it. */
+    private Stream<Finding> backlog(Measure measure) {
+        List<VariantRecord> behind = question.explained().stream()
+                .filter(variant -> Variants.waitsForGroup(variant) && Overload.of(variant))
+                .toList();
+        return Variants.measure(question.run(), measure.sibling(Measures.SOJOURN + ".mean"))
+                .filter(any -> Losses.lower(measure) || Overload.isMeasure(measure))
+                .flatMap(sojourn -> Delay.of(sojourn, behind))
+                .map(this::finding)
+                .stream();
     }
 
     /** What interrupts a group also makes its clients give up or try again. Their own settings explain only an outage. */

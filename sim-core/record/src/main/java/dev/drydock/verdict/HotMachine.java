@@ -2,14 +2,17 @@ package dev.drydock.verdict;
 
 import static dev.drydock.record.course.MachineLoads.average;
 
+import dev.drydock.record.Measures;
 import dev.drydock.record.NodeResource;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.ShardMeasures.Quantity;
+import dev.drydock.record.TimeSpent;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.course.MachineLoads;
 import dev.drydock.record.course.MachineLoads.Period;
+import dev.drydock.record.course.OperationCause;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -40,11 +43,19 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
     /** A machine is named if it is the busiest for this share of the time. */
     private static final double MOSTLY = 0.8;
 
+    /** An operation itself needs far fewer messages than this, even with many replicas. */
+    private static final double MANY_MESSAGES = 50;
+
+    /** Operations that wait for processors for less than this share of the busy time are not most of the work on all replicas. */
+    private static final double LITTLE_WORK = 0.1;
+
     /** Why it is busier. */
     public enum Reason {
         /** It is not, by much. */
         EVEN,
         ALL_FULL,
+        /** All are about equally busy, mostly with messages that no operation needs. */
+        HEARTBEATS,
         /** It has fewer or slower cores. */
         SMALLER,
         /** Neither its size nor its load explains its utilisation. */
@@ -209,9 +220,9 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
         private Reason judge() {
             boolean full = heat == Quantity.BUSY && hot(heat) >= FULL;
             if (full && usual(heat) >= NEARLY_FULL) {
-                return Reason.ALL_FULL;
+                return isMostlyHeartbeats() ? Reason.HEARTBEATS : Reason.ALL_FULL;
             } else if (!full && factor(heat) < UNEVEN) {
-                return Reason.EVEN;
+                return isMostlyHeartbeats() ? Reason.HEARTBEATS : Reason.EVEN;
             }
             Quantity work = heat != Quantity.LEADERS && loads.has(Quantity.LOAD) ? Quantity.LOAD : Quantity.LEADERS;
             boolean byLeaders = loads.has(Quantity.LEADERS) && factor(Quantity.LEADERS) >= Math.sqrt(factor(work));
@@ -227,6 +238,22 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
                 return Reason.MOVING;
             }
             return byLeaders ? Reason.MANY_LEADERS : Reason.MORE_OPERATIONS;
+        }
+
+        /** Services, lost operations and elections are other work, which cannot be told apart here. */
+        private boolean isMostlyHeartbeats() {
+            double secondsEach = trial.times().stream()
+                    .filter(time -> time.measure().equals("all"))
+                    .flatMap(time -> time.parts().stream())
+                    .filter(part -> part.cause().name().equals(OperationCause.PROCESSOR.id()))
+                    .mapToDouble(part -> part.nanos(TimeSpent.Band.ALL) / 1e9)
+                    .sum();
+            return heat == Quantity.BUSY
+                    && loads.has(Quantity.LEADERS)
+                    && Stream.of(Measures.ARRIVALS, Measures.LOST_OPERATIONS, ShardMeasures.LEADER_CHANGES)
+                            .allMatch(other -> trial.measures().getOrDefault(other, 0.0) == 0)
+                    && trial.measures().getOrDefault(Measures.MESSAGES_PER_OPERATION, 0.0) >= MANY_MESSAGES
+                    && usual(Quantity.LOAD) * secondsEach < LITTLE_WORK * usual(heat) * usual(Quantity.SIZE);
         }
 
         /** Returns true if one shard has twice the usual load, and accounts for half of the machine's excess. */

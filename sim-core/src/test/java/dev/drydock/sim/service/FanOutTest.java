@@ -221,7 +221,8 @@ class FanOutTest {
                 .withMessage("services must not call each other in a cycle: api calls b calls api");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new ServicesSpec(List.of(a), Worlds.measure(0, SECOND)))
-                .withMessageContaining("api calls the service 'b', which does not exist");
+                .withMessageContaining("api calls the service 'b', which does not exist")
+                .withMessageEndingWith("write service: group");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> a.withFanOut(Optional.of(new FanOutSpec(2, 2, FanOutSpec.Spread.DISTINCT))))
                 .withMessageContaining("cannot ask 2 different servers of 1");

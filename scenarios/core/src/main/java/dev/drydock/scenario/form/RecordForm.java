@@ -164,7 +164,10 @@ public record RecordForm<R>(
         }
         return "unknown key"
                 + Nearest.to(name, names())
-                        .map(near -> "; did you mean '" + near + "'?")
+                        .map(near -> "; did you mean '" + near + "'?"
+                                + parentOf(name)
+                                        .map(parent -> " If not, it belongs under '" + parent + "'")
+                                        .orElse(""))
                         .or(() -> parentOf(name).map(parent -> "; it belongs under '" + parent + "'"))
                         .orElse("; valid keys are " + String.join(", ", names()));
     }
@@ -172,12 +175,22 @@ public record RecordForm<R>(
     /** Returns the key whose map has a key of this name, if there is exactly one. */
     private Optional<String> parentOf(String name) {
         List<String> parents = keys.stream()
-                .filter(key -> (key.form() instanceof NamedForm<?> named ? named.form() : key.form())
-                                instanceof RecordForm<?> inner
+                .filter(key -> longForm(key.form()) instanceof RecordForm<?> inner
                         && inner.names().contains(name))
                 .<String>map(Key::name)
                 .toList();
         return parents.size() == 1 ? Optional.of(parents.getFirst()) : Optional.empty();
+    }
+
+    /** Returns the map for which a name or a number is short; otherwise the form itself. */
+    private static Form<?> longForm(Form<?> form) {
+        if (form instanceof ChoiceForm<?> choice) {
+            var maps = choice.alternatives().stream()
+                    .filter(ChoiceForm.Alternative::isMap)
+                    .toList();
+            return maps.size() == 1 ? maps.getFirst().form() : form;
+        }
+        return form instanceof NamedForm<?> named ? named.form() : form;
     }
 
     private static <T> boolean read(

@@ -29,7 +29,8 @@ record ClusterProgress(ClusterSpec spec, Store<?, ?> store, long end) {
     /** The answers of other shards are no evidence for one whose last operations were lost. */
     private Optional<Verdict> doubt() {
         List<Integer> silent = IntStream.range(0, store.groups.size())
-                .filter(shard -> store.recorder.answers.isInDoubtAfter(shard, store.lastDisturbance()))
+                .filter(shard -> store.recorder.answers.isInDoubtAfter(shard, store.lastDisturbance())
+                        || stall(shard).isPresent())
                 .boxed()
                 .toList();
         return silent.stream()
@@ -39,11 +40,13 @@ record ClusterProgress(ClusterSpec spec, Store<?, ?> store, long end) {
                         "not checked: " + store.name(first) + " did not answer its last operations, "
                                 + (isHindered(store.groups.get(first))
                                         ? "and faults lasted until the end"
-                                        : "but they were too few to judge")
+                                        : store.causes.endsOverloaded(first)
+                                                ? "because it was overloaded"
+                                                : "but they were too few to judge")
                                 + ShardVerdicts.others(silent.size())));
     }
 
-    /** Returns how a group has failed, in ways that the answers to all clients need not show. */
+    /** Returns how a group has failed, in ways that the answers to all clients need not show. A shard that is only behind with its work has not. */
     private Optional<Verdict> failure(int shard) {
         Cluster<?, ?> group = store.groups.get(shard);
         Optional<Verdict> halted = group.haltedForNothing()
@@ -52,13 +55,17 @@ record ClusterProgress(ClusterSpec spec, Store<?, ?> store, long end) {
                         "too few nodes run, because some halted although no disk had a fault; "
                                 + store.name(shard, node) + " says: "
                                 + node.ownHalt().orElseThrow()));
-        if (halted.isPresent() || store.recorder.answers == null || isHindered(group)) {
+        if (halted.isPresent()
+                || store.recorder.answers == null
+                || isHindered(group)
+                || store.causes.endsOverloaded(shard)) {
             return halted;
         }
-        return store.recorder
-                .answers
-                .stallAfter(shard, store.lastDisturbance())
-                .map(words -> withPatience(Verdict.broken(ClientProgress.NAME, words)));
+        return stall(shard).map(words -> withPatience(Verdict.broken(ClientProgress.NAME, words)));
+    }
+
+    private Optional<String> stall(int shard) {
+        return store.recorder.answers.stallAfter(shard, store.lastDisturbance());
     }
 
     private static boolean isHindered(Cluster<?, ?> group) {

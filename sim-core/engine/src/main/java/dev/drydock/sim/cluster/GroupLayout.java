@@ -10,6 +10,7 @@ import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.OperationRules;
 import dev.drydock.sim.disk.DiskSpec;
 import dev.drydock.sim.network.Network;
+import dev.drydock.sim.network.Topology;
 import dev.drydock.sim.node.CpuSpec;
 import dev.drydock.sim.node.NodeLinks;
 import dev.drydock.sim.node.NodeWaits;
@@ -105,7 +106,7 @@ final class GroupLayout implements GroupCondition.Layout {
         long longest = tuning.timeout().map(TimeRange::minNanos).orElse(Long.MAX_VALUE) / 2;
         NodeWaits lacking = lateForLackOfCpu();
         if (lacking != null) {
-            return lacking.lack();
+            return slow.ofShortage(lacking);
         }
         for (SimNode<?, ?> node : nodes) {
             if (node.isRunning() && node.waits().backlog() - node.waits().blocked() > longest) {
@@ -189,10 +190,14 @@ final class GroupLayout implements GroupCondition.Layout {
         rules.detailLater(OperationCause.DISK, () -> Term.NOTHING.keyed(diskKey(spec.disk(), nodes)));
         boolean limited = spec.network().bitsPerSecond().isPresent();
         name(rules, OperationCause.BANDWIDTH, limited ? "network.bandwidth" : "network.links");
-        boolean spread = spec.group().sites().stream().distinct().count() > 1;
+        boolean uniform = spec.network().topology() instanceof Topology.Anywhere
+                && spec.network().links().isEmpty();
+        boolean spread = !uniform && spec.group().sites().stream().distinct().count() > 1;
         String places = spec.group().shards().isPresent() ? "machines" : "nodes.group.place";
         name(rules, OperationCause.REPLICATION, spread ? places : "network.latency");
-        name(rules, OperationCause.CLIENT_NETWORK, spread ? "workload.clients" : "network.latency");
+        boolean ownLatency =
+                spec.workload().flatMap(load -> load.clients().oneWay()).isPresent();
+        name(rules, OperationCause.CLIENT_NETWORK, spread || ownLatency ? "workload.clients" : "network.latency");
     }
 
     /** Returns the key of what has taken the disks longer: the bytes, or the fixed time of each write. */

@@ -7,6 +7,7 @@ import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.cause.Term;
 import dev.drydock.record.course.GroupCondition;
 import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.OperationCauses;
@@ -159,6 +160,7 @@ final class Store<S, M extends Message> {
                 spec, groups.stream().flatMap(group -> group.nodes.stream()).toList(), rules);
         if (shards != null) {
             rules.detailLater(OperationCause.CORES_SHARED, shards::shortOfCores);
+            rules.detailLater(OperationCause.LAGGING_TARGET, () -> Term.NOTHING.keyed("nodes.group.shards.leaders"));
         }
         if (workload.keys() instanceof KeySpec.Conflicts conflicts && conflicts.share() == 0) {
             rules.sharesNoKeys();

@@ -109,6 +109,11 @@ public final class NodeWaits extends Wait {
         return cpu.thread().lost.throttledShare();
     }
 
+    /** Returns true if it shares a machine with the replicas of other shards. */
+    public boolean sharesMachine() {
+        return node.nodesOnMachine() > 1;
+    }
+
     /** Returns the main reason for its {@link #shortage}. */
     public OperationCause lack() {
         return throttledShare() > 0.5 ? OperationCause.THROTTLED : OperationCause.CORES_SHARED;

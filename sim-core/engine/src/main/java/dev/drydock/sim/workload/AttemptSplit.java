@@ -52,7 +52,7 @@ final class AttemptSplit {
             left -= take(setbacks, condition.absence(attempt.node), absent - troubled, left);
         }
         NodeWaits node = nodes.get(attempt.node);
-        left -= takeLost(setbacks, node, attempt.queuedLost, left);
+        left -= takeLost(setbacks, attempt, node, attempt.queuedLost, left);
         left -= takeProcessor(setbacks, attempt, node, attempt.queued - attempt.queuedLost, left);
         if (left > 0) {
             left = splitRounds(attempt, setbacks, left, now);
@@ -72,7 +72,7 @@ final class AttemptSplit {
         }
         long back = setbacks.skip(now);
         back -= takeProcessor(setbacks, attempt, nodes.get(attempt.answerer), attempt.blocked, back);
-        back -= takeLost(setbacks, nodes.get(attempt.answerer), attempt.blockedLost, back);
+        back -= takeLost(setbacks, attempt, nodes.get(attempt.answerer), attempt.blockedLost, back);
         back -= take(setbacks, OperationCause.MESSAGE_LOST, attempt.replyResent, back);
         long sending = Bandwidth.of(network).cardBusyNanos(attempt.answerer) - attempt.cardBusy;
         addWay(setbacks, attempt, attempt.answerer, attempt.site, back, sending, now - back);
@@ -101,7 +101,7 @@ final class AttemptSplit {
         Meter saturated = null;
         for (int i = 0; i < path.length; i++) {
             AnswerPath.Hop hop = path.hop(i);
-            left -= takeLost(setbacks, hop.node, hop.lost, left);
+            left -= takeLost(setbacks, attempt, hop.node, hop.lost, left);
             saturated = path.before > 0 ? diagnosis.busiest(saturated, hop.node.node(), hop.to) : null;
         }
         // A loss of processor time is no sample of what earlier rounds took.
@@ -147,6 +147,7 @@ final class AttemptSplit {
         if (meter.resource == NodeResource.CPU) {
             long lost = takeLost(
                     setbacks,
+                    attempt,
                     node,
                     (long) (nanos * accounts.recent(accounts.of(NodeResource.CPU_WAIT, meter.node))),
                     nanos);
@@ -186,7 +187,7 @@ final class AttemptSplit {
             return 0;
         }
         NodeWaits node = diagnosis.shortest(now - attempt.arrived);
-        return takeLost(setbacks, node, EARLIER_ROUNDS * node.shortage(now - attempt.arrived), left - trip);
+        return takeLost(setbacks, attempt, node, EARLIER_ROUNDS * node.shortage(now - attempt.arrived), left - trip);
     }
 
     /** Takes the time for which a blocking disk held back the messages of the node, or of the one that it waited for. */
@@ -242,13 +243,15 @@ final class AttemptSplit {
     }
 
     /** Takes time that a node has lost in its container. */
-    private long takeLost(Setbacks setbacks, NodeWaits node, long nanos, long left) {
+    private long takeLost(Setbacks setbacks, AttemptTrace attempt, NodeWaits node, long nanos, long left) {
         long taken = Math.min(nanos, left);
         if (taken > 0) {
             note(PROCESSOR, node, taken);
             long throttled = (long) (taken * node.throttledShare());
             setbacks.add(OperationCause.THROTTLED, throttled);
-            setbacks.add(OperationCause.CORES_SHARED, taken - throttled);
+            long slowed = slow.ofCoreWait(node, taken - throttled, attempt.arrived, attempt.answered);
+            setbacks.add(OperationCause.SLOW_PROCESSOR, slowed);
+            setbacks.add(OperationCause.CORES_SHARED, taken - throttled - slowed);
         }
         return taken;
     }

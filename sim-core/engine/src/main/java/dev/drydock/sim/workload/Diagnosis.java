@@ -167,7 +167,7 @@ public final class Diagnosis {
             return null;
         } else if (2 * attempt.queued > now - attempt.sent) {
             return 2 * attempt.queuedLost > attempt.queued
-                    ? nodes.get(attempt.node).lack()
+                    ? ofShortage(nodes.get(attempt.node), attempt, now)
                     : ofProcessor(nodes.get(attempt.node), attempt, now);
         }
         return 2 * attempt.unsent > now - attempt.sent ? OperationCause.BANDWIDTH : null;
@@ -228,6 +228,13 @@ public final class Diagnosis {
                 : OperationCause.PROCESSOR;
     }
 
+    private OperationCause ofShortage(NodeWaits node, AttemptTrace attempt, long now) {
+        long age = now - attempt.sent;
+        return 2 * slow.ofCoreWait(node, age, attempt.sent, now) >= Math.max(1, age - 1)
+                ? OperationCause.SLOW_PROCESSOR
+                : node.lack();
+    }
+
     private OperationCause ofDisk(NodeWaits node, AttemptTrace attempt, long now) {
         long age = now - attempt.sent;
         return 2 * slow.disks.blame(node.node(), age, attempt.sent, now) >= age - 1
@@ -250,7 +257,9 @@ public final class Diagnosis {
         } else if (!vague || lost + node.worked() - attempt.workedBefore < SATURATED * age) {
             return cause;
         }
-        return lost >= LARGE_LOSS * age && node.ownWait(age) < age ? node.lack() : OperationCause.PROCESSOR;
+        return lost >= LARGE_LOSS * age && node.ownWait(age) < age
+                ? ofShortage(node, attempt, now)
+                : OperationCause.PROCESSOR;
     }
 
     /** Returns true if an attempt is older than the network explains, and the nodes that it needs have been busy for most of that time. */
@@ -297,7 +306,7 @@ public final class Diagnosis {
         }
         long most = Math.max(link, Math.max(processor, disk));
         if (lost > most && 3 * lost > age) {
-            return lacking.lack();
+            return ofShortage(lacking, attempt, now);
         } else if (3 * most > age) {
             return most == processor
                     ? OperationCause.PROCESSOR

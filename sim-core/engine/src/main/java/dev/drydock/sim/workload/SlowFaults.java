@@ -35,7 +35,8 @@ public final class SlowFaults {
 
     /** Notes the factor by which a node's processor is slowed from now on. */
     public void slowProcessor(NodeWaits node, double factor) {
-        processors.set(node.node(), factor, node.backlog(), node.worked() + node.backlog());
+        long lingering = node.backlog() + (node.sharesMachine() ? node.shortage(0) : 0);
+        processors.set(node.node(), factor, lingering, node.worked() + node.backlog());
     }
 
     /** Notes the factor by which a node's disk is slowed from now on. */
@@ -51,6 +52,16 @@ public final class SlowFaults {
     /** Returns {@code slow-processor} if a fault at least doubles the times of a node's processor now, or else {@code processor}. */
     public OperationCause ofProcessor(int node) {
         return processors.orElse(OperationCause.PROCESSOR, node);
+    }
+
+    /** Returns the part of a wait for a core that a fault has caused, by slowing all replicas of the node's machine. */
+    long ofCoreWait(NodeWaits node, long nanos, long from, long until) {
+        return node.sharesMachine() ? processors.blame(node.node(), nanos, from, until) : 0;
+    }
+
+    /** Returns why a node is short of processor time now. */
+    public OperationCause ofShortage(NodeWaits node) {
+        return node.sharesMachine() ? processors.orElse(node.lack(), node.node()) : node.lack();
     }
 
     boolean isCalmSince(long since) {

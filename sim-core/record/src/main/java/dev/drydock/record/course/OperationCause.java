@@ -65,6 +65,14 @@ public enum OperationCause {
         return kind.row().name();
     }
 
+    /** Returns true for a wait for a processor, a disk or a link that has too much to do. */
+    boolean isOverload() {
+        return switch (this) {
+            case PROCESSOR, SLOW_PROCESSOR, CORES_SHARED, THROTTLED, DISK, SLOW_DISK, BANDWIDTH -> true;
+            default -> false;
+        };
+    }
+
     /** Returns its index in {@link #ALL}. */
     @SuppressWarnings("EnumOrdinal") // It only indexes arrays, and is never stored.
     int number() {

@@ -38,6 +38,9 @@ public final class OperationCauses {
     private final CauseCounter retries = new CauseCounter(Fate.REPEATED);
     private boolean resends = true;
 
+    /** By shard: by how many its recent losses to overload outnumber the others. */
+    private final int[] overloadLead;
+
     /** The longest time after which a calling service gave an operation up; -1 if none did. */
     private long callerNanos = -1;
 
@@ -60,6 +63,7 @@ public final class OperationCauses {
     public OperationCauses(Window window, List<GroupCondition> conditions, long timeoutNanos, long giveUpNanos) {
         this.warmup = window.warmupNanos();
         this.conditions = conditions;
+        this.overloadLead = new int[conditions.size()];
         this.rules = condition().rules();
         this.ofLosses = new ShardWeights(conditions.size());
         this.ofRetries = new ShardWeights(conditions.size());
@@ -99,6 +103,11 @@ public final class OperationCauses {
     public int worstShard(OperationCause cause) {
         int shard = ofLosses.heaviest(cause.number());
         return shard >= 0 ? shard : Math.max(0, ofTimes.heaviest(cause.number()));
+    }
+
+    /** Returns true if a shard lost most of its last lost operations to a busy processor, disk or link. */
+    public boolean endsOverloaded(int shard) {
+        return overloadLead[shard] > 0;
     }
 
     /** Returns how long clients wait for the answer to an attempt. */
@@ -146,6 +155,8 @@ public final class OperationCauses {
                 && operation.outcome() != Outcome.OK
                 && !OperationStats.isRefused(operation)) {
             ofLosses.add(cause.number(), shard, 1);
+            int lead = overloadLead[shard] + (cause.isOverload() ? 1 : -1);
+            overloadLead[shard] = Math.max(-ClientProgress.STALLED, Math.min(ClientProgress.STALLED, lead));
             (operation.outcome() == Outcome.FAIL ? failed : unknown).count(cause.number(), operation.intendedNanos());
         }
     }

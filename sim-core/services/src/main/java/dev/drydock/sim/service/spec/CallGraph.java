@@ -45,7 +45,13 @@ final class CallGraph {
                 + String.join(", ", byName.keySet());
         Optional<RoutingSpec.Retry> retry = service.routing().retry();
         if (calls(service, target)) {
-            return new ServiceMistake(service, service.callsKey(), service.name() + " calls the service" + rest);
+            return new ServiceMistake(
+                    service,
+                    service.callsKey(),
+                    service.name() + " calls the service" + rest
+                            + (byName.containsKey(CallSpec.GROUP)
+                                    ? ""
+                                    : "; for a consensus group, write service: group"));
         }
         if (retry.filter(each -> each.via().contains(target)).isPresent()) {
             return new ServiceMistake(service, "retry.via", service.name() + " sends its retries to" + rest);
