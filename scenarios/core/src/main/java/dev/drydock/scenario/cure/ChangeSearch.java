@@ -109,8 +109,7 @@ final class ChangeSearch {
                     return;
                 }
                 before = lead.rerun();
-            } else if (lead.addsCapacity()
-                    || !SideEffects.of(screen.failure(), lead.rerun()).isEmpty()) {
+            } else if (rank(lead) > 0) {
                 waiting.add(lead);
                 return;
             } else if (settle(lead)) {
@@ -135,8 +134,10 @@ final class ChangeSearch {
         return loses ? Optional.empty() : Optional.of(new Lead(moves, rerun));
     }
 
-    private void confirmWaiting() {
-        waiting.sort(Comparator.comparing(Lead::addsCapacity));
+    private int rank(Lead lead) { return SideEffects.rank(lead.addsCapacity(), SideEffects.of(screen.failure(), lead.rerun())); }
+
+private void confirmWaiting() {
+        waiting.sort(Comparator.comparingInt(this::rank));
         while (!waiting.isEmpty() && findings.cures.size() < wanted) {
             settle(waiting.removeFirst());
         }

@@ -13,8 +13,8 @@ import java.util.function.BooleanSupplier;
  * stores no trial. Its result depends only on the scenario, its record and the budget.
  */
 public final class CureSearch {
-    /** No further event is examined once this share of the budget is spent. */
-    private static final double FOR_BLAME = 0.4;
+    /** Events get this share of the budget first, and later what the cures have left. */
+private static final double FOR_BLAME = 0.15;
 
     /** A search needs about this many trials before it has something to confirm. */
     private static final int LEAST_SCREENED = 4;
@@ -115,11 +115,13 @@ public final class CureSearch {
         if (screen.isEmpty()) {
             return true;
         }
-        if (failure.goal().isEmpty()) {
-            new EventBlame(screen.get(), candidates).addTo(findings, FOR_BLAME);
-        }
-        return new ChangeSearch(screen.get(), findings, budget.cures()).run(plan);
-    }
+        blame(screen.get(), FOR_BLAME);
+boolean done = new ChangeSearch(screen.get(), findings, budget.cures()).run(plan);
+blame(screen.get(), 1);
+return done; }
+
+private void blame(Screen screen, double share) {
+if (failure.goal().isEmpty()) { new EventBlame(screen, candidates, findings, share).run(); } }
 
     /** Ends the search within a millisecond or so; any thread may call it. */
     public void stop() {
@@ -142,8 +144,7 @@ public final class CureSearch {
                 failure.index(),
                 failure.expectation(),
                 reruns.selected(List.of()),
-                findings.blamed,
-                findings.harmless,
+                List.copyOf(findings.blamed.values()), List.copyOf(findings.harmless.values()),
                 findings.bestFirst(),
                 findings.closest(),
                 findings.tried.stream().distinct().toList(),

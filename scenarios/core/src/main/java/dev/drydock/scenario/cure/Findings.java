@@ -1,5 +1,6 @@
 package dev.drydock.scenario.cure;
 
+import java.util.TreeMap;
 import dev.drydock.record.Cures;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,8 +10,10 @@ import java.util.Map;
 
 /** What a search has found so far. It can be halted at any rerun, so each step leaves its results here. */
 final class Findings {
-    final List<Cures.Event> blamed = new ArrayList<>();
-    final List<Cures.Event> harmless = new ArrayList<>();
+    /** Both by the place of the event among all. */
+final Map<Integer, Cures.Event> blamed = new TreeMap<>();
+
+final Map<Integer, Cures.Event> harmless = new TreeMap<>();
     final List<Cures.Cure> cures = new ArrayList<>();
     final List<String> tried = new ArrayList<>();
 
@@ -32,11 +35,10 @@ final class Findings {
         }
     }
 
-    /** Returns settings before capacity, and in each those without side effects first. */
+    
     List<Cures.Cure> bestFirst() {
         return cures.stream()
-                .sorted(Comparator.comparing(Cures.Cure::capacity)
-                        .thenComparing(cure -> !cure.worse().isEmpty()))
+                .sorted(Comparator.comparingInt(cure -> SideEffects.rank(cure.capacity(), cure.worse())))
                 .toList();
     }
 

@@ -97,12 +97,13 @@ final class Reruns {
         return of(new Order(set, trials), trials);
     }
 
-    /** Returns the result of one trial that lasts several times as long. */
+    /** Returns the result of one trial that lasts several times as long, if the scenario allows that; empty if it explodes. */
     Optional<Rerun> longer(List<String> set, int times) {
         List<String> all = new ArrayList<>(set);
         all.add("duration="
                 + Quantity.DURATION.print(times * original.scenario().durationNanos()));
-        return of(new Order(all, 1), times);
+        Optional<Rerun> result = of(new Order(all, 1), times);
+return simulated.contains(all) ? result : of(set, 1);
     }
 
     private Optional<Rerun> of(Order order, int lengths) {
@@ -121,8 +122,7 @@ final class Reruns {
         Optional<Rerun> rerun;
         try {
             rerun = simulate();
-        } catch (InputException | TooLittleMemory | TrialException impossible) {
-            rerun = Optional.empty();
+        } catch (InputException | TooLittleMemory | TrialException impossible) { if (job.order().set().isEmpty() && job.order().trials() <= failure.trials()) { throw impossible; } rerun = Optional.empty();
         }
         if (rerun.isEmpty()) {
             drop(job.order().set());

@@ -36,7 +36,10 @@ final class SideEffects {
     /** A change that loses this much more of the requests avoids the work. */
     private static final double MANY = 0.05;
 
-    private static final double SIGNIFICANCE = 0.05;
+    /** A change that makes a time this many times as long mostly moves the damage. */
+private static final double SEVERE = 10;
+
+private static final double SIGNIFICANCE = 0.05;
 
     private SideEffects() {}
 
@@ -55,7 +58,13 @@ final class SideEffects {
                 .toList();
     }
 
-    private static boolean isWorse(MeasureSummary before, MeasureSummary after) {
+    /** Ranks a change, from 0 for the best: settings before capacity, unless they mostly move the damage. */
+static int rank(boolean capacity, List<Cures.Shift> worse) {
+boolean severe = worse.stream().anyMatch(shift -> shift.measure().unit() == Measure.Unit.NANOSECONDS && shift.after() > SEVERE * shift.before());
+return (severe ? 4 : 0) + (capacity ? 2 : 0) + (worse.isEmpty() ? 0 : 1);
+}
+
+private static boolean isWorse(MeasureSummary before, MeasureSummary after) {
         boolean rises = after.measure().better() != Measure.Better.HIGHER;
         double low = (rises ? before : after).mean().value();
         double high = (rises ? after : before).mean().value();

@@ -1,5 +1,6 @@
 package dev.drydock.scenario.search;
 
+import java.util.stream.Stream;
 import dev.drydock.record.Amount;
 import dev.drydock.record.SearchRecord.Side;
 import dev.drydock.scenario.form.Quantity;
@@ -17,7 +18,9 @@ public final class RoundValues {
     /** The search ends when a good and a bad value differ by no more than this share of the smaller. */
     private static final double RESOLUTION = 0.7;
 
-    private final Scale scale;
+    private static final List<Scale> TIMES = Stream.of("s", "ms", "us").map(unit -> new Scale(unit, false)).toList();
+
+private final Scale scale;
     private final Amount start;
 
     /**
@@ -53,8 +56,9 @@ public final class RoundValues {
     }
 
     private String text(BigDecimal number) {
-        return start.kind() == Amount.Kind.NANOSECONDS
-                ? Quantity.DURATION.print(Math.round(scale.value(number).number()))
-                : scale.text(number);
+        if (start.kind() != Amount.Kind.NANOSECONDS) { return scale.text(number); }
+Amount time = Amount.parse(scale.text(number)).orElseThrow();
+Scale fitting = TIMES.stream().filter(unit -> unit.size() <= time.value()).findFirst().orElse(scale);
+return fitting.text(fitting.number(time));
     }
 }
