@@ -15,6 +15,7 @@ import java.util.List;
  * @param direction the other one is useless or unsafe
  * @param whole true if the key takes only whole numbers
  * @param spread if the number is the lower end of a range of times, the ratio of its ends; otherwise 1
+ * @param isOff true if the key is off, so that the usual value is a change too
  */
 public record Candidate(
         String key,
@@ -23,7 +24,8 @@ public record Candidate(
         String from,
         Direction direction,
         boolean whole,
-        double spread) {
+        double spread,
+        boolean isOff) {
     /** Where a number may move. */
     public enum Direction {
         UP,
@@ -36,7 +38,7 @@ public record Candidate(
     }
 
     static Candidate fixed(String key, boolean isCapacity, List<String> set) {
-        return new Candidate(key, isCapacity, set, "", Direction.EITHER, false, 1);
+        return new Candidate(key, isCapacity, set, "", Direction.EITHER, false, 1, false);
     }
 
     public boolean isNumber() {
@@ -56,6 +58,6 @@ public record Candidate(
     }
 
     Candidate towards(Direction other) {
-        return new Candidate(key, isCapacity, set, from, other, whole, spread);
+        return new Candidate(key, isCapacity, set, from, other, whole, spread, isOff);
     }
 }

@@ -134,9 +134,11 @@ final class ChangeSearch {
         return loses ? Optional.empty() : Optional.of(new Lead(moves, rerun));
     }
 
-    private int rank(Lead lead) { return SideEffects.rank(lead.addsCapacity(), SideEffects.of(screen.failure(), lead.rerun())); }
+    private int rank(Lead lead) {
+        return SideEffects.rank(lead.addsCapacity(), SideEffects.of(screen.failure(), lead.rerun()));
+    }
 
-private void confirmWaiting() {
+    private void confirmWaiting() {
         waiting.sort(Comparator.comparingInt(this::rank));
         while (!waiting.isEmpty() && findings.cures.size() < wanted) {
             settle(waiting.removeFirst());

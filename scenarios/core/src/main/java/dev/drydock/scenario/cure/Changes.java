@@ -143,7 +143,7 @@ final class Changes {
         boolean whole = from.matches("\\d+") && !mayHaveFraction(schema(path).get("type"));
         double spread = off || ends.length == 1 ? 1 : amount(ends[1]) / now;
         return List.of(new Candidate(
-                path, keys.role(path) == KeyRole.CAPACITY, keys.keeping(path), from, direction, whole, spread));
+                path, keys.role(path) == KeyRole.CAPACITY, keys.keeping(path), from, direction, whole, spread, off));
     }
 
     private static boolean mayHaveFraction(Object type) {

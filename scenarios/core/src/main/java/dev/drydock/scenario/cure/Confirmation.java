@@ -60,14 +60,14 @@ record Confirmation(Rerun rerun, Optional<Cures.Flaw> flaw) {
     private static boolean postpones(Screen screen, List<String> set, Rerun usual) {
         return screen.reruns()
                 .longer(set, LONGER)
-                .map(longer ->
-                        Failure.failedChecks(longer.record()).findAny().isPresent()
-                                || screen.failure()
-                                        .goal()
-                                        .filter(goal -> !goal.isMetBy(longer.record()))
-                                        .isPresent()
-                                || longer.rulings().stream()
-                                        .anyMatch(ruling -> ruling.bound().isDemand() && returns(ruling, usual))).orElse(true);
+                .map(longer -> Failure.failedChecks(longer.record()).findAny().isPresent()
+                        || screen.failure()
+                                .goal()
+                                .filter(goal -> !goal.isMetBy(longer.record()))
+                                .isPresent()
+                        || longer.rulings().stream()
+                                .anyMatch(ruling -> ruling.bound().isDemand() && returns(ruling, usual)))
+                .orElse(true);
     }
 
     /**

@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class CureSearch {
     /** Events get this share of the budget first, and later what the cures have left. */
-private static final double FOR_BLAME = 0.15;
+    private static final double FOR_BLAME = 0.15;
 
     /** A search needs about this many trials before it has something to confirm. */
     private static final int LEAST_SCREENED = 4;
@@ -116,12 +116,16 @@ private static final double FOR_BLAME = 0.15;
             return true;
         }
         blame(screen.get(), FOR_BLAME);
-boolean done = new ChangeSearch(screen.get(), findings, budget.cures()).run(plan);
-blame(screen.get(), 1);
-return done; }
+        boolean done = new ChangeSearch(screen.get(), findings, budget.cures()).run(plan);
+        blame(screen.get(), 1);
+        return done;
+    }
 
-private void blame(Screen screen, double share) {
-if (failure.goal().isEmpty()) { new EventBlame(screen, candidates, findings, share).run(); } }
+    private void blame(Screen screen, double share) {
+        if (failure.goal().isEmpty()) {
+            new EventBlame(screen, candidates, findings, share).run();
+        }
+    }
 
     /** Ends the search within a millisecond or so; any thread may call it. */
     public void stop() {
@@ -144,7 +148,8 @@ if (failure.goal().isEmpty()) { new EventBlame(screen, candidates, findings, sha
                 failure.index(),
                 failure.expectation(),
                 reruns.selected(List.of()),
-                List.copyOf(findings.blamed.values()), List.copyOf(findings.harmless.values()),
+                List.copyOf(findings.blamed.values()),
+                List.copyOf(findings.harmless.values()),
                 findings.bestFirst(),
                 findings.closest(),
                 findings.tried.stream().distinct().toList(),

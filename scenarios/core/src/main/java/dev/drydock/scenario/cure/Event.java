@@ -4,9 +4,9 @@ package dev.drydock.scenario.cure;
  * Something that happens in a scenario, and that a rerun can leave out.
  *
  * @param key its whole path, such as {@code services.api.servers.faults[0]}
- * @param written its value on one line
+ * @param word what the file calls it, such as {@code crash}
  */
-public record Event(Kind kind, String key, String written) {
+public record Event(Kind kind, String key, String word) {
     /** What happens. */
     public enum Kind {
         FAULT,

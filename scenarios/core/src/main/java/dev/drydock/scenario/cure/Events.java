@@ -5,9 +5,14 @@ import dev.drydock.scenario.text.YamlPrinter;
 import dev.drydock.scenario.text.YamlValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Finds the events in a scenario file, and the settings that remove them. */
 final class Events {
+    private static final List<String> TIMES = List.of("at", "for", "from", "every", "until");
+
     /** An event, and the list or the arrivals that have it. */
     private record Found(Event event, YamlValue parent) {}
 
@@ -36,16 +41,25 @@ final class Events {
     private void listed(VariantKeys keys, String path, Kind kind) {
         keys.written(path)
                 .ifPresent(list ->
-                        (list.isList() ? list.elements() : List.of(list)).forEach(each -> add(kind, each, list)));
+                        (list.isList() ? list.elements() : List.of(list)).forEach(each -> add(keys, kind, each, list)));
     }
 
     private void spike(VariantKeys keys, String path) {
         keys.written(path)
-                .ifPresent(arrivals -> arrivals.under("spike").ifPresent(spike -> add(Kind.SPIKE, spike, arrivals)));
+                .ifPresent(
+                        arrivals -> arrivals.under("spike").ifPresent(spike -> add(keys, Kind.SPIKE, spike, arrivals)));
     }
 
-    private void add(Kind kind, YamlValue value, YamlValue parent) {
-        found.add(new Found(new Event(kind, value.path(), value.inline()), parent));
+    private void add(VariantKeys keys, Kind kind, YamlValue value, YamlValue parent) {
+        // As printed, an event has its times first, and then what happens.
+        Stream<?> names = kind != Kind.SPIKE && keys.value(value.path()).orElse("") instanceof Map<?, ?> printed
+                ? printed.keySet().stream()
+                : Stream.empty();
+        String word = names.map(String::valueOf)
+                .filter(name -> !TIMES.contains(name))
+                .findFirst()
+                .orElse(kind.name().toLowerCase(Locale.ROOT));
+        found.add(new Found(new Event(kind, value.path(), word), parent));
     }
 
     List<Event> all() {

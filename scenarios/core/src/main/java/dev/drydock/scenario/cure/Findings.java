@@ -1,19 +1,19 @@
 package dev.drydock.scenario.cure;
 
-import java.util.TreeMap;
 import dev.drydock.record.Cures;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** What a search has found so far. It can be halted at any rerun, so each step leaves its results here. */
 final class Findings {
     /** Both by the place of the event among all. */
-final Map<Integer, Cures.Event> blamed = new TreeMap<>();
+    final Map<Integer, Cures.Event> blamed = new TreeMap<>();
 
-final Map<Integer, Cures.Event> harmless = new TreeMap<>();
+    final Map<Integer, Cures.Event> harmless = new TreeMap<>();
     final List<Cures.Cure> cures = new ArrayList<>();
     final List<String> tried = new ArrayList<>();
 
@@ -35,7 +35,6 @@ final Map<Integer, Cures.Event> harmless = new TreeMap<>();
         }
     }
 
-    
     List<Cures.Cure> bestFirst() {
         return cures.stream()
                 .sorted(Comparator.comparingInt(cure -> SideEffects.rank(cure.capacity(), cure.worse())))

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 record Move(Candidate candidate, String value) {
     /** The factors by which a setting is moved, each with how many times later than the first it is tried. */
     private static final List<Step> OF_SETTINGS =
-            List.of(new Step(4, 1), new Step(20, 3), new Step(100, 9), new Step(1.7, 5));
+            List.of(new Step(4, 1), new Step(20, 3), new Step(100, 9), new Step(7, 6), new Step(1.7, 5));
 
     private static final List<Step> OF_CAPACITY = List.of(new Step(2, 1), new Step(4, 3), new Step(10, 9));
 
@@ -35,6 +35,9 @@ record Move(Candidate candidate, String value) {
             if (!candidate.isNumber()) {
                 plan.add(new Planned(rank, new Move(candidate, ""), List.of()));
                 continue;
+            }
+            if (candidate.isOff()) {
+                plan.add(new Planned(rank, new Move(candidate, candidate.from()), List.of()));
             }
             if (candidate.direction() != Candidate.Direction.UP) {
                 plan.addAll(plan(candidate, rank, false));
@@ -58,9 +61,9 @@ record Move(Candidate candidate, String value) {
                 .mapToObj(i -> new Planned(
                         rank * steps.get(i).delay(),
                         moves.get(i),
-                        IntStream.range(i, steps.size())
-                                .filter(j ->
-                                        steps.get(j).factor() > steps.get(i).factor())
+                        IntStream.range(i + 1, steps.size())
+                                .takeWhile(j ->
+                                        steps.get(j).factor() > steps.get(j - 1).factor())
                                 .mapToObj(moves::get)
                                 .toList()))
                 .toList();

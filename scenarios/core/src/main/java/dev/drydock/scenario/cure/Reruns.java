@@ -103,7 +103,7 @@ final class Reruns {
         all.add("duration="
                 + Quantity.DURATION.print(times * original.scenario().durationNanos()));
         Optional<Rerun> result = of(new Order(all, 1), times);
-return simulated.contains(all) ? result : of(set, 1);
+        return simulated.contains(all) ? result : of(set, 1);
     }
 
     private Optional<Rerun> of(Order order, int lengths) {
@@ -122,7 +122,11 @@ return simulated.contains(all) ? result : of(set, 1);
         Optional<Rerun> rerun;
         try {
             rerun = simulate();
-        } catch (InputException | TooLittleMemory | TrialException impossible) { if (job.order().set().isEmpty() && job.order().trials() <= failure.trials()) { throw impossible; } rerun = Optional.empty();
+        } catch (InputException | TooLittleMemory | TrialException impossible) {
+            if (job.order().set().isEmpty() && job.order().trials() <= failure.trials()) {
+                throw impossible;
+            }
+            rerun = Optional.empty();
         }
         if (rerun.isEmpty()) {
             drop(job.order().set());

@@ -4,6 +4,7 @@ import dev.drydock.record.Cures;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
+import dev.drydock.record.Traits;
 import dev.drydock.record.course.QueueMeasures;
 import dev.drydock.record.course.Staleness;
 import dev.drydock.stats.MeanDifference;
@@ -37,9 +38,9 @@ final class SideEffects {
     private static final double MANY = 0.05;
 
     /** A change that makes a time this many times as long mostly moves the damage. */
-private static final double SEVERE = 10;
+    private static final double SEVERE = 10;
 
-private static final double SIGNIFICANCE = 0.05;
+    private static final double SIGNIFICANCE = 0.05;
 
     private SideEffects() {}
 
@@ -59,12 +60,14 @@ private static final double SIGNIFICANCE = 0.05;
     }
 
     /** Ranks a change, from 0 for the best: settings before capacity, unless they mostly move the damage. */
-static int rank(boolean capacity, List<Cures.Shift> worse) {
-boolean severe = worse.stream().anyMatch(shift -> shift.measure().unit() == Measure.Unit.NANOSECONDS && shift.after() > SEVERE * shift.before());
-return (severe ? 4 : 0) + (capacity ? 2 : 0) + (worse.isEmpty() ? 0 : 1);
-}
+    static int rank(boolean capacity, List<Cures.Shift> worse) {
+        boolean severe = worse.stream()
+                .anyMatch(shift ->
+                        shift.measure().unit() == Measure.Unit.NANOSECONDS && shift.after() > SEVERE * shift.before());
+        return (severe ? 4 : 0) + (capacity ? 2 : 0) + (worse.isEmpty() ? 0 : 1);
+    }
 
-private static boolean isWorse(MeasureSummary before, MeasureSummary after) {
+    private static boolean isWorse(MeasureSummary before, MeasureSummary after) {
         boolean rises = after.measure().better() != Measure.Better.HIGHER;
         double low = (rises ? before : after).mean().value();
         double high = (rises ? after : before).mean().value();
@@ -84,14 +87,15 @@ private static boolean isWorse(MeasureSummary before, MeasureSummary after) {
         return Math.max(one.min() - other.max(), other.min() - one.max()) > range;
     }
 
-    /** Returns true if many more requests fail where the bound failed, and no bound says how many may. */
+    /** Returns true if many more requests are lost where the bound failed, and no bound says how many may. */
     static boolean losesMany(Failure failure, Rerun changed) {
         String owner = failure.measure().map(Measure::owner).orElse("");
         boolean bounded = changed.rulings().stream()
                 .anyMatch(each -> Losses.areCountedBy(each.bound().measure(), owner));
         return !bounded
                 && changed.record().summary().stream()
-                        .filter(after -> Losses.areCountedBy(after.measure(), owner))
+                        .filter(after ->
+                                after.measure().is(Traits.Kind.LOSS) && Losses.areCountedBy(after.measure(), owner))
                         .anyMatch(after -> after.mean().value()
                                 > MANY
                                         + Variants.summary(

@@ -1,14 +1,13 @@
 package dev.drydock.scenario.search;
 
-import java.util.stream.Stream;
 import dev.drydock.record.Amount;
 import dev.drydock.record.SearchRecord.Side;
-import dev.drydock.scenario.form.Quantity;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Round values of a key, for a search that wants one good value and not the exact boundary. */
 public final class RoundValues {
@@ -18,9 +17,10 @@ public final class RoundValues {
     /** The search ends when a good and a bad value differ by no more than this share of the smaller. */
     private static final double RESOLUTION = 0.7;
 
-    private static final List<Scale> TIMES = Stream.of("s", "ms", "us").map(unit -> new Scale(unit, false)).toList();
+    private static final List<Scale> TIMES =
+            Stream.of("s", "ms", "us").map(unit -> new Scale(unit, false)).toList();
 
-private final Scale scale;
+    private final Scale scale;
     private final Amount start;
 
     /**
@@ -56,9 +56,14 @@ private final Scale scale;
     }
 
     private String text(BigDecimal number) {
-        if (start.kind() != Amount.Kind.NANOSECONDS) { return scale.text(number); }
-Amount time = Amount.parse(scale.text(number)).orElseThrow();
-Scale fitting = TIMES.stream().filter(unit -> unit.size() <= time.value()).findFirst().orElse(scale);
-return fitting.text(fitting.number(time));
+        if (start.kind() != Amount.Kind.NANOSECONDS) {
+            return scale.text(number);
+        }
+        Amount time = Amount.parse(scale.text(number)).orElseThrow();
+        Scale fitting = TIMES.stream()
+                .filter(unit -> unit.size() <= time.value())
+                .findFirst()
+                .orElse(scale);
+        return fitting.text(fitting.number(time));
     }
 }

@@ -1,0 +1,322 @@
+package dev.drydock.scenario.cure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.drydock.record.Cures;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.Verdict.Status;
+import dev.drydock.scenario.run.ScenarioRun;
+import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.scenario.text.Setting;
+import dev.drydock.verdict.RunVerdict;
+import dev.drydock.verdict.Variants;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class CureSearchTest {
+    private static final String API = "services.api.";
+    private static final String FAULTS = API + "servers.faults";
+
+    /** A small service that passes. */
+    private static final ScenarioText SERVICE = new ScenarioText("api.yaml", """
+            scenario: A small service
+            duration: 20s
+            measure: { trials: 3 }
+            services:
+              api:
+                traffic: { arrivals: { poisson: 30/s } }
+                work: 20ms
+                servers: { count: 2, cores: 2 }
+                caller: { timeout: 1s }
+                balancer: { policy: round-robin }
+            expect: [ errors < 1% ]
+            """);
+
+    private static final String IMPATIENT = API + "caller.timeout=2ms";
+
+    private static ScenarioRun service(String... set) {
+        return ScenarioRun.of(SERVICE, set);
+    }
+
+    private static ScenarioRun question(String name, String... set) {
+        return ScenarioRun.of(ScenarioText.read(CuredQuestionsTest.FOLDER.resolve(name + ".yaml")), set)
+                .withTrials(List.of(3));
+    }
+
+    private static Cures search(ScenarioRun run) {
+        return new CureSearch(run, run.run(), CureBudget.SMALL).run();
+    }
+
+    private static Screen screen(ScenarioRun run) {
+        Failure failure = Failure.of(run.run()).orElseThrow();
+        return Screen.of(failure, new Reruns(run, failure, List.of(), CureBudget.LARGE))
+                .orElseThrow();
+    }
+
+    /** Searches among these changes alone; each is a fixed setting. */
+    private static Findings among(ScenarioRun run, String... changes) {
+        return among(
+                run,
+                Stream.of(changes)
+                        .map(each ->
+                                Candidate.fixed(Setting.parse(each).path(), each.contains("servers.co"), List.of(each)))
+                        .toList());
+    }
+
+    private static Findings among(ScenarioRun run, List<Candidate> candidates) {
+        Findings findings = new Findings();
+        new ChangeSearch(screen(run), findings, 3).run(Move.plan(candidates));
+        return findings;
+    }
+
+    private static Findings blame(ScenarioRun run) {
+        Findings findings = new Findings();
+        Screen screen = screen(run);
+        new EventBlame(screen, screen.reruns().candidates(), findings, 1).run();
+        return findings;
+    }
+
+    @Test
+    void findsARoundValueThatDoublingDoesNotReach() {
+        Cures.Cure cure = search(service(IMPATIENT)).cures().getFirst();
+
+        assertThat(cure.set()).singleElement().asString().matches(API + "caller.timeout=[34]0ms");
+        assertThat(cure.shift().before()).isEqualTo(1);
+        RunRecord printed = service(cure.set().getFirst()).run();
+        assertThat(RunVerdict.isAsExpected(printed)).isTrue();
+        assertThat(Variants.summary(printed.variants().getFirst(), "errors")
+                        .orElseThrow()
+                        .mean()
+                        .value())
+                .isEqualTo(cure.shift().after());
+    }
+
+    @Test
+    void movesADefaultThatIsNotWritten() {
+        assertThat(search(question("05", "duration=5s")).cures().getFirst().set())
+                .containsExactly(API + "balancer.policy.zone-aware.minimumServers=4");
+    }
+
+    @Test
+    void neverAdvisesLessWork() {
+        Cures found = search(service("expect=[sojourn.p50 < 15ms]", "duration=5s"));
+
+        assertThat(found.cures()).isEmpty();
+        assertThat(found.closest()).isNull();
+        assertThat(found.tried()).isNotEmpty().noneMatch(key -> key.contains("work") || key.contains("traffic"));
+    }
+
+    @Test
+    void pairsChangesThatOnlyHelpTogether() {
+        Findings found = among(
+                service(IMPATIENT, API + "caller.deadline=2ms"),
+                API + "caller.timeout=1s",
+                API + "balancer.policy=random",
+                API + "caller.deadline=1s");
+
+        assertThat(found.cures)
+                .map(Cures.Cure::set)
+                .containsExactly(List.of(API + "caller.deadline=1s", API + "caller.timeout=1s"));
+    }
+
+    @Test
+    void namesTheClosestMiss() {
+        Findings found = among(
+                service(API + "work=10ms..30ms", IMPATIENT), API + "caller.timeout=25ms", API + "caller.timeout=15ms");
+
+        assertThat(found.closest().set()).containsExactly(API + "caller.timeout=25ms");
+        assertThat(found.closest().flaw()).isEqualTo(Cures.Flaw.FAILS);
+    }
+
+    @Test
+    void aChangeThatOnlyPassesOnTheSeedOfTheRunIsNoCure() {
+        String change = API + "caller.timeout=29ms";
+        Screen lucky = IntStream.rangeClosed(1, 40)
+                .mapToObj(seed -> screen(
+                        service("seed=" + seed, "measure.trials=1", "duration=1s", API + "work=10ms..30ms", IMPATIENT)))
+                .filter(screen -> screen.with(List.of(change)).orElseThrow().passes())
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(Confirmation.of(lucky, List.of(change)).flaw()).contains(Cures.Flaw.UNCONFIRMED);
+    }
+
+    @Test
+    void moreMemoryOnlyPostponesALeak() {
+        Candidate limit = new Candidate(
+                "nodes.containers.web.memoryLimit", true, List.of(), "512MiB", Candidate.Direction.UP, false, 1, false);
+
+        Findings found = among(question("38", API + "traffic.arrivals.poisson=3/s"), List.of(limit));
+
+        assertThat(found.cures).isEmpty();
+        assertThat(found.closest().flaw()).isEqualTo(Cures.Flaw.POSTPONES);
+    }
+
+    @Test
+    void saysThatErrorsBecomeLatencyAndPrefersCapacityThen() {
+        ScenarioRun run = service(
+                API + "traffic.arrivals={spike: {rate: 20/s, peak: 400/s, at: 2s, for: 1s}}",
+                API + "servers.queue=1",
+                API + "caller.timeout=10s");
+
+        List<Cures.Cure> cures =
+                among(run, API + "servers.queue=500", API + "servers.cores=16").bestFirst();
+
+        assertThat(cures).map(Cures.Cure::capacity).containsExactly(true, false);
+        assertThat(cures.getFirst().worse()).isEmpty();
+        assertThat(cures.getLast().worse()).map(shift -> shift.measure().name()).containsExactly("sojourn.p99");
+    }
+
+    @Test
+    void settingsComeBeforeCapacity() {
+        ScenarioRun run = service(
+                API + "servers={count: 4, cores: 1}", API + "balancer.policy=random", "expect=[sojourn.p99 < 30ms]");
+
+        assertThat(among(run, API + "servers.cores=8", API + "balancer.policy=round-robin")
+                        .bestFirst())
+                .map(Cures.Cure::capacity)
+                .containsExactly(false, true);
+    }
+
+    @Test
+    void aLatencyThatIsBoughtWithLostRequestsIsNoCure() {
+        ScenarioRun run = service(API + "work=10ms..50ms", "expect=[sojourn.mean < 27ms]");
+
+        Findings found = among(run, API + "caller.timeout=38ms");
+
+        assertThat(found.cures).isEmpty();
+        assertThat(found.closest().flaw()).isEqualTo(Cures.Flaw.LOSES);
+    }
+
+    @Test
+    void skipsVariantsThatAreInvalidOrExplode() {
+        Screen screen = screen(service(IMPATIENT));
+
+        assertThat(screen.with(List.of(API + "servers.count=-1"))).isEmpty();
+        assertThat(screen.with(List.of(API + "traffic.arrivals.poisson=20000/s")))
+                .isEmpty();
+        assertThat(screen.reruns().spent()).isLessThan(100_000);
+        assertThat(screen.with(List.of(API + "caller.timeout=1s")).orElseThrow().passes())
+                .isTrue();
+    }
+
+    @Test
+    void blamesOnlyTheFaultThatMatters() {
+        Findings found = blame(service(
+                FAULTS + "=[{at: 2s, for: 9s, slow: all, factor: 2}, {silent: true, at: 5s, for: 5s, crash: all}]"));
+
+        assertThat(found.harmless).containsOnlyKeys(0);
+        assertThat(found.blamed.values()).singleElement().satisfies(event -> {
+            assertThat(event.key()).isEqualTo(FAULTS + "[1]");
+            assertThat(event.kind()).isEqualTo("crash");
+            assertThat(event.passes()).isTrue();
+        });
+    }
+
+    @Test
+    void blamesBothFaultsIfEachSuffices() {
+        Findings found = blame(service(FAULTS
+                + "=[{at: 5s, for: 5s, sinkhole: all}, {at: 1s, for: 1ms, pause: s1}, {at: 5s, for: 5s, crash: all}]"));
+
+        assertThat(found.blamed).containsOnlyKeys(0, 2);
+        assertThat(found.blamed.values()).noneMatch(Cures.Event::passes);
+        assertThat(found.harmless).containsOnlyKeys(1);
+    }
+
+    @Test
+    void callsNoCrashHarmlessIfAnyTwoOfThreeSuffice() {
+        Findings found = blame(ScenarioRun.of(new ScenarioText("group.yaml", """
+                scenario: Three crashes
+                duration: 15s
+                measure: { trials: 3 }
+                nodes: { group: { protocol: raft, count: 3 } }
+                faults: [ { at: 1s, for: 10s, crash: n1 }, { at: 1s, for: 10s, crash: n2 }, { at: 1s, for: 10s, crash: n3 } ]
+                expect: [ leaderless.total < 2s ]
+                """)));
+
+        assertThat(found.blamed).hasSize(2);
+        assertThat(found.harmless).isEmpty();
+    }
+
+    @Test
+    void noiseBlamesNothing() {
+        for (int seed = 1; seed <= 8; seed++) {
+            Findings found = blame(service(
+                    "seed=" + seed,
+                    "duration=5s",
+                    API + "work={exponential: 100ms}",
+                    API + "caller.timeout=20s",
+                    FAULTS + "=[{at: 100ms, for: 50ms, drain: s1}]",
+                    "expect=[sojourn.mean < 90ms]"));
+
+            assertThat(found.blamed).isEmpty();
+        }
+    }
+
+    @Test
+    void aCureInASweepSelectsItsVariantAndKeepsItsExpectations() {
+        List<String> swept =
+                List.of("sweep." + API + "caller.timeout={patient: 1s, hasty: 2ms}", "expect=[errors < 1% with hasty]");
+        ScenarioRun run = ScenarioRun.of(SERVICE, swept, List.<Path>of());
+
+        Cures found = search(run);
+
+        assertThat(found.variant()).isEqualTo(1);
+        RunRecord printed = service(Stream.concat(swept.stream(), found.cures().getFirst().set().stream())
+                        .toArray(String[]::new))
+                .run();
+        assertThat(RunVerdict.expectations(printed)).containsExactly(Status.HELD);
+    }
+
+    @Test
+    void curesARunThatChoosesItsWarmupAndTrials() {
+        assertThat(search(service(IMPATIENT, "measure.warmup=auto", "measure.precision={arrivals: 20%}"))
+                        .cures())
+                .hasSize(1);
+    }
+
+    @Test
+    void slicesChangeNothing() {
+        ScenarioRun run = service(FAULTS + "=[{at: 5s, for: 5s, sinkhole: s1}]");
+        CureSearch sliced = new CureSearch(run, run.run(), CureBudget.SMALL);
+        List<Double> shares = new ArrayList<>();
+        while (sliced.advance(() -> true)) {
+            shares.add(sliced.share());
+        }
+
+        assertThat(shares).hasSizeGreaterThan(10).isSorted();
+        assertThat(sliced.result()).isEqualTo(search(run));
+    }
+
+    @Test
+    void saysWhyItEnded() {
+        ScenarioRun run = service("expect=[sojourn.p50 < 15ms]");
+        RunRecord record = run.run();
+        CureSearch stopped = new CureSearch(run, record, CureBudget.SMALL);
+        stopped.advance(() -> true);
+        stopped.stop();
+        Cures tooLarge = new CureSearch(run, record, new CureBudget(9_000, 0, 9_000, 1, false)).run();
+        Cures usedUp = new CureSearch(run, record, new CureBudget(90_000, 0, 90_000, 1, false)).run();
+
+        assertThat(stopped.run().end()).isEqualTo(Cures.End.STOPPED);
+        assertThat(tooLarge.end()).isEqualTo(Cures.End.TOO_LARGE);
+        assertThat(tooLarge.events()).isZero();
+        assertThat(usedUp.end()).isEqualTo(Cures.End.BUDGET);
+        assertThat(usedUp.events()).isBetween(1L, 90_000L);
+    }
+
+    @Test
+    void doesNotApplyToARunThatPassesOrWasExpectedToDoWorse() {
+        for (ScenarioRun run : List.of(service(), service("expect=[errors > 30%]"))) {
+            RunRecord record = run.run();
+
+            assertThat(CureSearch.applies(run, record)).isFalse();
+            assertThatIllegalArgumentException().isThrownBy(() -> new CureSearch(run, record, CureBudget.SMALL));
+        }
+    }
+}
