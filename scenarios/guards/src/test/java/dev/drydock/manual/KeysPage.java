@@ -2,13 +2,18 @@ package dev.drydock.manual;
 
 import static dev.drydock.manual.Markdown.code;
 
+import dev.drydock.protocol.KeyRole;
 import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.keys.KeyRoles;
 import dev.drydock.scenario.keys.ScenarioKeys;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The reference of scenario files, from their JSON Schema. A map that is large or used twice has a section of its own. */
@@ -77,6 +82,7 @@ final class KeysPage {
                 page.table(KeyTable.COLUMNS, section.rows());
             });
         }
+        roles(page);
         editors(page);
         return page.page();
     }
@@ -113,6 +119,29 @@ final class KeysPage {
                 uniform range such as `30ms..40ms`, or a distribution such as `{ lognormal: { median: 1ms, p99: 8ms } }`:""");
         new KeyTable(types, (path, value) -> Optional.empty())
                 .write(page, root.named("definitions").get("time"));
+    }
+
+    private static void roles(Markdown page) {
+        page.heading(2, "Roles");
+        page.paragraph("""
+                The role of a key decides whether a cure may change it. A cure changes a *setting*, or else raises *capacity*. It
+                never changes the *world* or the *experiment*, and never weakens *safety*. A key that is not listed has the role of its
+                block. A plug-in's option can declare its role with `@OptionRole(KeyRole.SETTING)`; without that, only the options of
+                policies count as settings.""");
+        Map<String, Map<KeyRole, List<String>>> blocks = new TreeMap<>();
+        KeyRoles.listed()
+                .forEach((path, role) -> blocks.computeIfAbsent(
+                                path.substring(0, Math.max(0, path.lastIndexOf('.'))), any -> new TreeMap<>())
+                        .computeIfAbsent(role, any -> new ArrayList<>())
+                        .add(code(path.substring(path.lastIndexOf('.') + 1))));
+        List<List<String>> rows = new ArrayList<>();
+        blocks.forEach((block, roles) -> rows.add(List.of(
+                block.isEmpty() ? "top level" : code(block),
+                roles.entrySet().stream()
+                        .map(each -> "**" + each.getKey().name().toLowerCase(Locale.ROOT) + "**: "
+                                + String.join(", ", each.getValue()))
+                        .collect(Collectors.joining("; ")))));
+        page.table(List.of("block", "roles of its keys"), rows);
     }
 
     private static void editors(Markdown page) {

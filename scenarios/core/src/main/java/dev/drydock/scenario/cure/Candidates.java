@@ -95,6 +95,7 @@ public final class Candidates {
         List<Vote> general = new ArrayList<>();
         for (String owner : keys.owners()) {
             Remedies.inGeneral().forEach(remedy -> vote(changes.of(owner, remedy), IN_GENERAL, general));
+            Remedies.lastResorts().forEach(remedy -> vote(changes.of(owner, remedy), NEGLIGIBLE, general));
         }
         List<Vote> written = new ArrayList<>();
         keys.allWritten().forEach(path -> vote(changes.otherValues(path), WRITTEN, written));
@@ -116,7 +117,10 @@ public final class Candidates {
     }
 
     private void counted(List<Vote> votes) {
-        for (CauseSummary each : failed.causes()) {
+        // Of two causes that weigh the same, the later one may follow from the earlier.
+        for (CauseSummary each : failed.causes().stream()
+                .sorted(Comparator.comparingLong(CauseSummary::firstNanos))
+                .toList()) {
             double largest = failed.causes().stream()
                     .filter(other -> other.of().equals(each.of())
                             && (each.fate().isLoss()
@@ -162,11 +166,13 @@ public final class Candidates {
             return;
         }
         List<Remedy> remedies = new ArrayList<>();
-        if (cause.term() == null) {
-            remedies.add(new Remedy(cause.keyOwner().isEmpty() ? owner : cause.keyOwner(), cause.key()));
-        } else {
+        if (cause.term() != null) {
             collect(cause.term(), owner, remedies);
+        } else if (cause.key().matches("[\\w.-]+")) {
+            remedies.add(new Remedy(cause.keyOwner().isEmpty() ? owner : cause.keyOwner(), cause.key()));
         }
+        // First come those that say where the cause's own key should move.
+        remedies.sort(Comparator.comparing(remedy -> !remedy.text.startsWith(cause.key() + " ")));
         double next = weight;
         for (Remedy remedy : remedies.stream().distinct().toList()) {
             List<Candidate> found = resolved.computeIfAbsent(remedy, any -> changes.of(remedy.owner, remedy.text));

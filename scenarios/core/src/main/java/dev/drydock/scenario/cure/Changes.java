@@ -6,6 +6,7 @@ import dev.drydock.scenario.cure.Candidate.Direction;
 import dev.drydock.scenario.form.SchemaDefinitions;
 import dev.drydock.scenario.text.YamlPrinter;
 import dev.drydock.scenario.text.YamlValue;
+import dev.drydock.sim.service.Brokers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,7 +75,8 @@ final class Changes {
 
     private List<?> words(String path) {
         if (path.endsWith(".balancer.policy")) {
-            if (keys.word(path.replace(".balancer.policy", ".servers.count")).equals("1")) {
+            if (keys.word(path.replace(".balancer.policy", ".servers.count")).equals("1")
+                    || Brokers.ALL.stream().anyMatch(broker -> broker.name().equals(keys.word(path)))) {
                 return List.of();
             }
             // The model has no caches, so it cannot see what giving up affinity would cost.
@@ -92,6 +94,8 @@ final class Changes {
                     .toList();
         } else if (keys.value(path).orElse(null) instanceof Boolean on) {
             return List.of(String.valueOf(!on));
+        } else if (path.endsWith(".metric")) {
+            return List.of("outstanding", "peak-ewma"); // Any real balancer can know these.
         } else if (path.endsWith(".discipline")) {
             return List.of("fifo", "lifo"); // The others need to know the work, or to interrupt it.
         }

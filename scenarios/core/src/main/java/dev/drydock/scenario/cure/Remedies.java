@@ -37,28 +37,48 @@ final class Remedies {
             "connections? connections.keepalive={ time: 10s, timeout: 5s }; connections.keepalive.time down";
     private static final String READY =
             KUBERNETES + "probes.readiness={ period: 2s }; " + SWARM + "health={ interval: 2s }";
-    private static final String STARTUP = "probes.liveness? probes.startup.failureThreshold=30";
+    private static final String STARTUP =
+            "probes.liveness? probes.startup={ period: 2s, failureThreshold: 150 }; probes.startup.failureThreshold up";
     private static final String SURGE = all(
             UPDATED + KUBERNETES + "rollout.maxSurge=1 & rollout.maxUnavailable=0",
             UPDATED + SWARM + "update.order=start-first");
-    private static final String DRAIN = KUBERNETES + "preStop up 2s";
+    private static final String DRAIN = KUBERNETES + "preStop up 1s";
     private static final String ELECT = "electionTimeout down; leaderTimeout down; coordinatorTimeout down";
     private static final String ROOM = "machines.count; memory down; cpu down";
-    private static final String PARK = "maxAttempts=3 & deadLetterTopic=parked & queues.parked.kafka={}; "
-            + "type=quorum & delivery-limit=3 & dead-letter-exchange=parked & queues.parked.rabbitmq={}";
+    private static final String PARK =
+            "deadLetterTopic? maxAttempts=3; dead-letter-exchange? type=quorum & delivery-limit=3; "
+                    + "maxAttempts=3 & deadLetterTopic=parked & queues.parked.kafka={}; "
+                    + "type=quorum & delivery-limit=3 & dead-letter-exchange=parked & queues.parked.rabbitmq={}";
 
     /** For what the scenario contains, since not every failure has a recorded cause. */
     private static final String IN_GENERAL = all(
             UPDATED + STARTUP,
             SURGE,
             "machines.faults? tolerationSeconds down",
-            "connections.maxRequests up",
             "servers.admission.limit down",
             "shards? shards.leaders.policy",
             "traffic.arrivals.spike? calls? caller.limit.requests down 8",
             "calls[1]? callOrder=together");
 
+    /** Usual remedies that nothing points to. */
+    private static final String LAST_RESORTS = all(
+            "servers.count",
+            "consumers.count",
+            "partitions",
+            "servers.cores",
+            POLICY,
+            RETRY,
+            CHECK,
+            TIMEOUT,
+            "rabbitmq? prefetch down 20",
+            "workload? workload.timeout",
+            ELECT);
+
     private Remedies() {}
+
+    static List<String> lastResorts() {
+        return split(LAST_RESORTS);
+    }
 
     static List<String> inGeneral() {
         return split(IN_GENERAL);
@@ -104,6 +124,8 @@ final class Remedies {
             case BACKING_OFF -> "connections.maxBackoff down";
             case CLOSED_IDLE -> all("connections.idleTimeout down 16s", "servers.keepAliveTimeout up", RETRY);
             case CONNECTION -> "connections.size up; connections.streams up; connections.maxIdle up";
+            case HANDSHAKES ->
+                "connections.maxRequests up; connections.maxAge up; connections.maxIdle up 2; connections.idleTimeout up; servers.keepAliveTimeout up";
             case MAXCONN -> "balancer.maxconn up; traffic.keys? hashPreserveAffinity=maxconn";
             case QUEUE_TIMEOUT, NO_WAITING -> "queueTimeout up 100ms";
             case LIMIT, LIMIT_HELD, CALLER -> "caller.limit.requests up; caller.limit off";
@@ -123,7 +145,7 @@ final class Remedies {
             case FAILED_ATTEMPTS -> all(TIMEOUT, CHECK, EJECT);
             case ZONES -> "minimumServers down; balancer.policy={ zone-aware: { minimumServers: 1 } }";
             case SUBSETS -> "size up";
-            case HOLDING, HELD_BY, HELD_IN_GROUP -> "servers.cores";
+            case HOLDING, HOLDING_ANY, HELD_BY, HELD_IN_GROUP -> "servers.cores";
             case UNTIL_CHECKED -> "health.active.interval down; health.active.unhealthyThreshold down";
             case FEW_EJECTED -> "health.outliers.maxEjectionShare=50%";
             case NEVER_EJECTED -> "health.outliers.consecutiveErrors down";
@@ -163,8 +185,9 @@ final class Remedies {
     private static String ofMessages(MessageKind kind) {
         return switch (kind) {
             case LOAD, BACKLOG -> "consumers.count; partitions up";
-            case PREFETCH, PREFETCHED_TOO_LONG, PREFETCHED_TOO, SLOW, WHILE_UNACKNOWLEDGED -> "prefetch down 20";
-            case LATENCY -> "prefetch up; maxPollRecords up";
+            case PREFETCH, PREFETCHED_TOO_LONG, PREFETCHED_TOO, SLOW, WHILE_UNACKNOWLEDGED ->
+                "rabbitmq? prefetch down 20";
+            case LATENCY -> "rabbitmq? prefetch up; maxPollRecords up";
             case ASSIGNOR, UNEVEN -> "assignor=roundrobin; assignor=uniform";
             case PARTITIONS, HOT_PARTITION, ONE_EACH -> "partitions up";
             case BURSTS -> "batchSize down";
@@ -177,14 +200,15 @@ final class Remedies {
             case FETCH -> "fetchMaxWait down";
             case EXPIRED -> "message-ttl up; expiration up";
             case OVERFLOW -> "max-length up";
-            case EXHAUSTED -> "maxAttempts up; retry.maxAttempts up; backOff up 500ms";
+            case GIVEN_UP, EXHAUSTED -> "maxAttempts up; retry.maxAttempts up; backOff up 500ms";
             case TOO_OFTEN, DEFAULT_LIMIT -> "delivery-limit up 20";
             case REJECTED -> "requeue=true";
             case NO_COPY -> "autoAck=false";
             case NOT_DURABLE -> "durable=true";
             case NO_ACK_TIMEOUT -> "type=quorum";
             case PRODUCER_GAVE_UP -> "deliveryTimeout up";
-            case SESSION, STATIC_SESSION -> "sessionTimeout down";
+            // By default, a broker accepts no session below 6 s.
+            case SESSION, STATIC_SESSION -> "sessionTimeout down; sessionTimeout=6s";
             case HEARTBEATS -> "heartbeat down 60s";
             case WITH_HEARTBEATS -> "heartbeatInterval down 3s";
             case UNCOMMITTED -> "autoCommitInterval down; enableAutoCommit=false";
@@ -225,6 +249,7 @@ final class Remedies {
             case WARM_UP -> "autoscale.stabiliseUp up 30s";
             case STABILISE_UP -> "autoscale.stabiliseUp down";
             case NO_ROOM -> ROOM;
+            case STABILISE_DOWN -> "autoscale.stabiliseDown down";
             case UNREADY -> "probes.queued=false";
             case LOW_CPU -> "autoscale.cpu down; cpu down";
             case NO_REQUEST -> "cpu=0.5";

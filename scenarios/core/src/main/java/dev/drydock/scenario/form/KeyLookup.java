@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /** Follows a path through a form. */
 public final class KeyLookup {
-    /** A form that hands its maps to another one. */
+    /** A named form that hands its maps to another one. Short keys and labels do not look into it. */
     public interface Delegating {
         Form<?> ofMaps();
     }
@@ -14,9 +14,19 @@ public final class KeyLookup {
 
     /** Returns the key at a path without indices; of several alternatives, that of the first. */
     public static Optional<Key<?, ?>> key(Form<?> form, List<String> path) {
-        return all(form, path, Optional.empty()).stream()
+        Optional<Key<?, ?>> key = all(form, path, Optional.empty()).stream()
                 .flatMap(Optional::stream)
                 .findFirst();
+        if (key.isPresent() || path.size() < 2) {
+            return key;
+        }
+        return key(form, path.subList(0, path.size() - 1))
+                                        .<Form<?>>map(Key::form)
+                                        .orElse(null)
+                                instanceof NamedForm<?> named
+                        && named.form() instanceof Delegating outer
+                ? key(outer.ofMaps(), List.of(path.getLast()))
+                : Optional.empty();
     }
 
     /** Returns the key at a path in each alternative that has it; a name that the user chooses has no key. */
@@ -37,7 +47,7 @@ public final class KeyLookup {
             case OneOrMoreForm<?> list -> all(list.element(), path, found);
             case NamedForm<?> named -> all(named.form(), path, found);
             case Form.Mapped<?, ?> mapped -> all(mapped.form(), path, found);
-            case Delegating outer -> all(outer.ofMaps(), path, found);
+
             case ChoiceForm<?> choice -> {
                 // Looking into an alternative builds it, and there are dozens of policies.
                 boolean identified = choice.alternatives().stream()

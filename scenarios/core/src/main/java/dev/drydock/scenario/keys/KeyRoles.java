@@ -62,13 +62,13 @@ public final class KeyRoles {
                 .are(SETTING, "prefetch callOrder calls.caller")
                 .are(WORLD, "work containers faults calls groups.zone")
                 .are(SAFETY, "calls.need");
-        in("queues.NAME.rabbitmq.")
+        in("queues.NAME.rabbitmq.", "services.NAME.balancer.policy.rabbitmq.")
                 .are(SETTING, "prefetch nack heartbeat consumer_timeout networkRecoveryInterval")
                 .are(SETTING, "delayed-retry-type delayed-retry-min delayed-retry-max")
                 .are(WORLD, "version")
                 .are(SAFETY, "type durable autoAck requeue single-active-consumer dead-letter-exchange")
                 .are(SAFETY, "message-ttl expiration max-length overflow delivery-limit");
-        in("queues.NAME.kafka.")
+        in("queues.NAME.kafka.", "services.NAME.balancer.policy.kafka.")
                 .are(SETTING, "batchSize groupProtocol assignor sessionTimeout heartbeatInterval groupInstanceId")
                 .are(SETTING, "minSessionTimeout maxSessionTimeout minHeartbeatInterval maxHeartbeatInterval backOff")
                 .are(SETTING, "maxPollInterval maxPollRecords fetchMaxWait autoCommitInterval")
