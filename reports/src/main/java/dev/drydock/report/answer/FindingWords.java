@@ -18,6 +18,7 @@ import dev.drydock.report.comparison.RankingAnswer;
 import dev.drydock.report.live.LiveAnswer;
 import dev.drydock.report.matrix.LivenessAnswer;
 import dev.drydock.report.sweep.LoadCurves;
+import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.HotMachineWords;
 import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.LimitNotes;
@@ -214,9 +215,9 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
                 namesKeys());
     }
 
-    /** Returns false after a failure, where a key would read as advice that has not been tried. */
+    /** Returns false after a failed bound, where a key would read as advice that has not been tried. */
     private boolean namesKeys() {
-        return !question.asks(Finding.Kind.FAILURE);
+        return Failure.of(question.run()).stream().allMatch(Failure::isOfCheck);
     }
 
     /** Returns true if the words of a finding take the place of the full stop before them. */

@@ -123,7 +123,7 @@ class ChosenCausesTest {
     }
 
     @Test
-    void onlyAnAnswerWithoutAFailureNamesTheKeyOfItsCause() {
+    void onlyAnAnswerWithoutAFailedBoundNamesTheKeyOfItsCause() {
         String scenario =
                 "services: { api: { traffic: { arrivals: { poisson: 10/s } }, work: 5ms, balancer: { policy: random },"
                         + " servers: { count: 2, faults: [ { at: 3s, crash: s1 } ] } } }\n";

@@ -28,8 +28,7 @@ class OverloadWarningTest {
     @CsvSource({"'', ''", "'caller: { timeout: 1s }', ''", "'', 'caller: { timeout: 1s }'"})
     void namesTheTierWithItsLoadAndItsCapacity(String web, String store) {
         assertThat(warnings(web, store, ""))
-                .containsExactly("services.store is overloaded: store gets 140/s from web and can serve 125/s; lower"
-                        + " the load or add capacity.");
+                .containsExactly("services.store is overloaded: store gets 140/s from web and can serve 125/s.");
     }
 
     @ParameterizedTest

@@ -49,7 +49,7 @@ final class CertainOverloads {
                                 excess.tier().key(),
                                 (differs ? "is overloaded in every variant: at best, " : "is overloaded: ")
                                         + excess.arithmetic(),
-                                "lower the load or add capacity",
+                                "",
                                 Remark.Kind.FORECAST))
                         .toList();
     }

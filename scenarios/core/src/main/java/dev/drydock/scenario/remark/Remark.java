@@ -6,7 +6,7 @@ package dev.drydock.scenario.remark;
  *
  * @param key its path
  * @param what continues the key to a sentence, without a full stop
- * @param change advice, without a capital and a full stop
+ * @param change advice, without a capital and a full stop; empty if only a run can tell what helps
  */
 public record Remark(String key, String what, String change, Kind kind) {
     /** What follows from a remark. */
@@ -51,6 +51,6 @@ public record Remark(String key, String what, String change, Kind kind) {
 
     @Override
     public String toString() {
-        return key + " " + what + "; " + change + ".";
+        return key + " " + what + (change.isEmpty() ? "" : "; " + change) + ".";
     }
 }

@@ -243,7 +243,7 @@ public enum RequestKind implements CauseKind {
 
     // Why requests wait.
     BUSY(", which was {share} busy", "{count key}"),
-    HANDSHAKES(", which spent most of its work on opening connections", "connections.connectCost"),
+    HANDSHAKES(", where handshakes were more work than the requests", "connections.connectCost"),
     TOO_SMALL(", which cannot serve all the traffic", "{count key}"),
     UNEXPLAINED(", which was {share} busy on average", ""),
     MOSTLY_IDLE(", although that was only {share} busy", "{limit}"),

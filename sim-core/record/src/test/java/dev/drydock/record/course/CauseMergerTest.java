@@ -70,6 +70,14 @@ class CauseMergerTest {
     }
 
     @Test
+    void aStoredCauseOfAnUnknownKindKeepsItsWords() {
+        Term unknown = new Term("common.UNKNOWN", List.of(), "", 0, 0);
+
+        assertThat(new Cause("n", "t", "it broke (key)", "key", false, "", List.of(), unknown).clause())
+                .isEqualTo("it broke (key)");
+    }
+
+    @Test
     void aCauseHasTheKeyAndTheTraitsOfItsDetails() {
         Cause cause = merged(
                 queue(RequestKind.BEHIND.of(CommonKind.AUTOSCALED.of(CommonKind.OVERLOADED.of("pay", "autoscale")))));
