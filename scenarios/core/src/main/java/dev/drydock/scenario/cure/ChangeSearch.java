@@ -76,7 +76,7 @@ final class ChangeSearch {
                 return !findings.cures.isEmpty();
             }
             String key = planned.move().candidate().key();
-            if (!settled.contains(key)
+            if (settled.stream().noneMatch(each -> (each + ".").startsWith(key + "."))
                     && waiting.stream().noneMatch(lead -> lead.key().equals(key))) {
                 follow(planned);
             }
@@ -99,7 +99,7 @@ final class ChangeSearch {
             if (found.isEmpty()) {
                 return;
             }
-            Lead lead = found.get();
+            Lead lead = widened(found.get(), planned.further());
             partial.merge(
                     lead.key(),
                     lead,
@@ -116,6 +116,18 @@ final class ChangeSearch {
                 return;
             }
         }
+    }
+
+    /** Takes the next step too if a move only just passes, and that leaves clearly more margin. */
+    private Lead widened(Lead lead, List<Move> further) {
+        int next = further.indexOf(lead.moves().getFirst()) + 1;
+        double margin = lead.rerun().margin();
+        if (!lead.rerun().passes() || margin >= MARGIN || next == further.size()) {
+            return lead;
+        }
+        return look(List.of(further.get(next)))
+                .filter(wider -> wider.rerun().passes() && wider.rerun().margin() > margin + MARGIN / 2)
+                .orElse(lead);
     }
 
     /** Screens moves; empty if they cannot be run, or lose many requests. */

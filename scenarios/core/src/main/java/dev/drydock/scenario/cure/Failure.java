@@ -75,8 +75,18 @@ record Failure(
                 goal.variant(), run.variants().get(goal.variant()), goal.name(), goal.measure(), Optional.of(goal));
     }
 
+    /** A change must not leave a further check undecided, as one does that delays an update beyond the end of the trial. */
     boolean isCuredIn(VariantRecord rerun) {
-        return RunVerdict.isFine(rerun) && goal.map(own -> own.isMetBy(rerun)).orElse(true);
+        return RunVerdict.isFine(rerun)
+                && undecidedChecks(record).containsAll(undecidedChecks(rerun))
+                && goal.map(own -> own.isMetBy(rerun)).orElse(true);
+    }
+
+    private static List<String> undecidedChecks(VariantRecord variant) {
+        return variant.verdicts().stream()
+                .filter(each -> each.status() == Status.UNDECIDED && RunVerdict.applies(each))
+                .map(Verdict::name)
+                .toList();
     }
 
     static Stream<String> failedChecks(VariantRecord variant) {

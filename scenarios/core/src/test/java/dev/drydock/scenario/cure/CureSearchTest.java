@@ -158,6 +158,20 @@ class CureSearchTest {
     }
 
     @Test
+    void anUpdateThatIsStillUnderWayAtTheEndIsNotCured() {
+        Screen screen = screen(question("41", API + "traffic.arrivals.poisson=2/s", "expect=[web.serving.min > 90%]"));
+        String web = "nodes.containers.web.";
+        String surge = web + "rollout={maxSurge: 1, maxUnavailable: 0}";
+
+        Rerun slow = screen.with(List.of(surge, web + "ready=100s")).orElseThrow();
+
+        assertThat(RunVerdict.isFine(slow.record())).isTrue();
+        assertThat(slow.passes()).isFalse();
+        assertThat(screen.with(List.of(surge, web + "ready=5s")).orElseThrow().passes())
+                .isTrue();
+    }
+
+    @Test
     void saysThatErrorsBecomeLatencyAndPrefersCapacityThen() {
         ScenarioRun run = service(
                 API + "traffic.arrivals={spike: {rate: 20/s, peak: 400/s, at: 2s, for: 1s}}",
