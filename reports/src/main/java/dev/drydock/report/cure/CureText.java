@@ -14,7 +14,7 @@ public final class CureText {
 
     /** Returns the rows to keep free below an answer that is printed before the search. */
     public static int room(RunRecord run, TextStyle style) {
-        return ROWS + style.rows(style.command(run.command())) + (run.variants().size() > 1 ? 2 : 0);
+        return ROWS + style.rows(style.command(run.command()));
     }
 
     /** Returns the lines that follow such an answer; nothing if there was no search. */

@@ -126,7 +126,7 @@ public final class RunTests {
                 .orElse("");
         String command =
                 failure.map(Failure::command).filter(each -> !each.isEmpty()).orElse(run.command());
-        return TestCase.failed(name, sentence, sentence + cause + again(command) + cures(variant));
+        return TestCase.failed(name, sentence, sentence + cause + cures(variant) + again(command));
     }
 
     private String cures(int variant) {
