@@ -204,7 +204,7 @@ public record RolloutText(RunRecord record, List<String> workloads, List<String>
         return more > 0 ? List.of(table, new Block.Note("and " + more + " more turning points")) : List.of(table);
     }
 
-    /** Says what was not finished at the end of the first trial, without what the answer says about it. */
+    /** Says what was not finished at the end of the first trial, without what the answer says about it, or its untried advice. */
     private String unfinished(VariantRecord variant) {
         String detail = variant.trials().getFirst().verdicts().stream()
                 .filter(verdict -> verdict.name().equals(Completeness.NAME) && verdict.status() != Status.HELD)
@@ -212,7 +212,7 @@ public record RolloutText(RunRecord record, List<String> workloads, List<String>
                 .collect(Collectors.joining());
         return new UpdateVerdict(variant, workloads)
                 .failure()
-                .map(said -> detail.replace("; " + said.explained(), "").replace("(" + said.cause() + "; ", "("))
+                .map(said -> detail.replace("; " + said.explained(), "").replace(" (" + said.reason() + ")", ""))
                 .orElse(detail);
     }
 }

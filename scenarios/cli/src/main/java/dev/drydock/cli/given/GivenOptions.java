@@ -2,12 +2,14 @@ package dev.drydock.cli.given;
 
 import dev.drydock.record.CommandLineText;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -103,6 +105,17 @@ public final class GivenOptions {
                 .sorted(Comparator.comparingInt(Given::place))
                 .flatMap(option -> option.words().stream())
                 .toList();
+    }
+
+    /** Like {@link #repeatingCommand(GivenScenario)} for a command that reads these files, and without one option. */
+    public String repeatingCommand(List<Path> files, String without) {
+        Stream<String> words = options.stream()
+                .filter(option ->
+                        !NOT_REPEATED.contains(option.name()) && !option.name().equals(without))
+                .flatMap(option -> option.words().stream());
+        return Stream.concat(files.stream().map(Path::toString), words)
+                .map(CommandLineText::quoted)
+                .collect(Collectors.joining(" ", "drydock " + command.name() + " ", ""));
     }
 
     /** Returns the command line that produces the same results, without options for printing and writing them. */

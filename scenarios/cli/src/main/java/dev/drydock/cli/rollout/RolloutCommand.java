@@ -1,9 +1,12 @@
 package dev.drydock.cli.rollout;
 
+import dev.drydock.cli.given.GivenOptions;
 import dev.drydock.cli.given.Names;
 import dev.drydock.cli.manifest.ManifestOptions;
 import dev.drydock.cli.output.OutputFile;
 import dev.drydock.cli.output.OutputKind;
+import dev.drydock.cli.run.CureOptions;
+import dev.drydock.cli.run.RunResults;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.cli.terminal.Interruption;
@@ -14,20 +17,23 @@ import dev.drydock.manifest.rollout.ChangeJson;
 import dev.drydock.manifest.rollout.ChangedFiles;
 import dev.drydock.manifest.rollout.RolloutScenario;
 import dev.drydock.manifest.rollout.UpdateForecast;
+import dev.drydock.manifest.rollout.UpdateWatch;
 import dev.drydock.manifest.rollout.UpdatedFiles;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.Verdict;
 import dev.drydock.report.block.Screen;
 import dev.drydock.report.block.Screen.Need;
+import dev.drydock.report.cure.CureText;
 import dev.drydock.report.json.JsonTree;
+import dev.drydock.report.text.TextStyle;
+import dev.drydock.scenario.cure.CureBudget;
+import dev.drydock.scenario.cure.CureSearch;
+import dev.drydock.scenario.run.EditedScenario;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.Mistake;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
-import dev.drydock.verdict.UpdateVerdict;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -35,6 +41,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -141,11 +149,20 @@ public final class RolloutCommand implements Callable<Integer> {
                     "Simulated time; the update starts after 2 minutes. Default: 30m, or longer if the update is still under way then, or the new version has yet to fail.")
     private String duration;
 
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description = "Override a key of the scenario, as cures do; may be repeated.")
+    private List<String> settings = new ArrayList<>();
+
     @Option(names = "--scenario", paramLabel = "OUT", description = "Write the scenario to OUT instead of running it.")
     private Path scenario;
 
     @Option(names = "--json", description = "Print the result as JSON.")
     private boolean json;
+
+    @Mixin
+    private CureOptions cure;
 
     @Mixin
     private ManifestOptions compose;
@@ -159,6 +176,7 @@ public final class RolloutCommand implements Callable<Integer> {
     }
 
     private int call(Interruption interruption) {
+        cure.check(spec);
         if (workload == null) {
             return compare(interruption);
         }
@@ -184,8 +202,9 @@ public final class RolloutCommand implements Callable<Integer> {
         } catch (Mistakes e) {
             throw scenario == null ? ofOptions(e) : e;
         }
+        run = settings.isEmpty() ? run : ScenarioRun.of(text, settings.toArray(String[]::new));
         if (scenario != null) {
-            OutputFile.of(OutputKind.ROLLOUT, scenario, spec.commandLine()).write(text.text());
+            OutputFile.of(OutputKind.ROLLOUT, scenario, spec.commandLine()).write(EditedScenario.of(run));
             spec.commandLine().getOut().println("Scenario: " + scenario);
             return Exit.OK;
         }
@@ -194,44 +213,74 @@ public final class RolloutCommand implements Callable<Integer> {
             return new PlacedLive(seed, trials, json, spec.commandLine())
                     .update(run.loaded(), workload, run.protocols());
         }
-        Optional<RunRecord> finished = watch(interruption).of(text, List.of(workload));
+        Optional<UpdateForecast> finished = watch(interruption, new GivenOptions(spec).repeatingCommand(files, ""))
+                .of(text, List.of(workload));
         if (finished.isEmpty()) {
             Console.note(spec.commandLine(), "No trial finished; shorten them with --for.");
             return Exit.FAILED;
         }
-        RunRecord record = finished.get();
-        PrintWriter out = spec.commandLine().getOut();
-        UpdateForecast forecast = new UpdateForecast(run, record, workload);
-        out.print(json ? JsonTree.text(forecast.json()) + "\n" : forecast.text(Console.style(spec.commandLine())));
-        out.flush();
-        return UpdateVerdict.status(record, List.of(workload)) == Verdict.Status.HELD ? Exit.OK : Exit.FAILED;
+        UpdateForecast forecast = finished.get();
+        print(json ? "" : forecast.text(aboveCures(finished.stream()), cure.isDefault()));
+        UpdateForecast searched = searched(forecast, interruption);
+        print(json ? JsonTree.text(searched.json()) + "\n" : "");
+        return forecast.succeeds() ? Exit.OK : Exit.FAILED;
     }
 
-    private UpdateWatch watch(Interruption interruption) {
-        return new UpdateWatch(interruption, duration == null);
+    private UpdateWatch watch(Interruption interruption, String command) {
+        boolean mayLengthen = duration == null && settings.stream().noneMatch(each -> each.startsWith("duration="));
+        return new UpdateWatch(
+                command,
+                settings,
+                mayLengthen,
+                stop -> interruption.stopping("Stopping: these are the results of the finished trials.", stop));
+    }
+
+    /** Searches for a cure if there is something to cure, and prints it. */
+    private UpdateForecast searched(UpdateForecast forecast, Interruption interruption) {
+        RunRecord record = search(forecast)
+                .map(search -> cure.search(forecast.record(), search, new RunResults(spec, json, false), interruption))
+                .orElse(forecast.record());
+        print(json ? "" : CureText.of(record, Console.style(spec.commandLine())));
+        return forecast.with(record);
+    }
+
+    private Optional<Function<CureBudget, CureSearch>> search(UpdateForecast forecast) {
+        return cure.allows(forecast.record()) ? forecast.search(!cure.isDefault()) : Optional.empty();
+    }
+
+    /** Returns the style of an answer that leaves room for the cures that follow it. */
+    private TextStyle aboveCures(Stream<UpdateForecast> forecasts) {
+        TextStyle style = Console.style(spec.commandLine());
+        return style.less(forecasts
+                .filter(each -> search(each).isPresent())
+                .mapToInt(each -> CureText.room(each.record(), style))
+                .sum());
+    }
+
+    private void print(String text) {
+        spec.commandLine().getOut().append(text).flush();
     }
 
     /** Predicts the effect of a change of files. */
     private int compare(Interruption interruption) {
         List<Path> before = deployedNow();
         List<Path> after = newFiles();
+        String command = new GivenOptions(spec).repeatingCommand(files, "--orchestrator") + " --orchestrator ";
         List<ChangeForecast> all = new ChangedFiles(
-                        compose.chosen(),
-                        this::scenario,
-                        (text, updated) -> watch(interruption)
-                                .of(text, updated)
-                                .orElseThrow(() -> new InputException("no trial finished; shorten them with --for")))
+                        compose.chosen(), this::scenario, under -> watch(interruption, command + under))
                 .between(before, after, Optional.ofNullable(orchestrators));
-        PrintWriter out = spec.commandLine().getOut();
-        Screen screen = new Screen(Console.style(spec.commandLine()));
-        all.forEach(each -> each.describe(screen, all.size() > 1));
+        Screen screen = new Screen(aboveCures(all.stream().flatMap(each -> each.run().stream())));
+        all.forEach(each -> each.describe(screen, all.size() > 1, cure.isDefault()));
         if (orchestrators == null && all.size() == 1 && all.getFirst().target() == Target.COMPOSE) {
             String lint = "docker stack deploy does not accept these files: drydock lint "
                     + CommandLineText.quoted(after.getFirst().toString()) + " --target swarm explains why.";
             screen.add(Need.MAIN, Console.wrapped(lint, "")).joined();
         }
-        out.print(json ? JsonTree.text(ChangeJson.of(all)) + "\n" : screen.render());
-        out.flush();
+        print(json ? "" : screen.render());
+        List<ChangeForecast> searched = all.stream()
+                .map(each -> each.searched(run -> searched(run, interruption)))
+                .toList();
+        print(json ? JsonTree.text(ChangeJson.of(searched)) + "\n" : "");
         return all.stream().allMatch(ChangeForecast::succeeds) ? Exit.OK : Exit.FAILED;
     }
 

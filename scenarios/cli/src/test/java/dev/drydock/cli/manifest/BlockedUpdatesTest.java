@@ -53,10 +53,7 @@ class BlockedUpdatesTest {
                 .contains("volume-shared", "all of its pods use the ReadWriteOnce volume 'team'");
         assertThat(said(1, "place", file, "--policy", "kubernetes"))
                 .contains("kubernetes 1 2 ", "Only pods on one machine can use");
-        assertThat(update(1, file))
-                .contains("never all", "at most 2 of 3")
-                .containsOnlyOnce("try: kubectl")
-                .doesNotContain(" 0 %");
+        assertThat(update(1, file)).contains("never all", "at most 2 of 3").doesNotContain(" 0 %", "try: ");
     }
 
     @Test

@@ -64,7 +64,8 @@ record ManifestFiles(Path folder) {
                 "--trials",
                 "1",
                 "--for",
-                "4m");
+                "4m",
+                "--no-cure");
     }
 
     /** Returns what {@code rollout} says about a change of a file. */
@@ -75,6 +76,14 @@ record ManifestFiles(Path folder) {
     /** Like the other method, for a change that must end with this status. */
     String change(int status, String before, String after) throws IOException {
         return said(
-                status, "rollout", write("old.yaml", before), write("new.yaml", after), "--trials", "1", "--for", "4m");
+                status,
+                "rollout",
+                write("old.yaml", before),
+                write("new.yaml", after),
+                "--trials",
+                "1",
+                "--for",
+                "4m",
+                "--no-cure");
     }
 }

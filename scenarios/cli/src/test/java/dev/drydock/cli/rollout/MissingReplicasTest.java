@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code drydock rollout} says why replicas are missing, and the cure that it names works. */
+/** {@code drydock rollout} says why replicas are missing, and only while they are. */
 class MissingReplicasTest {
     private static final String PROBE = ", readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 1 }";
     private static final String SURGE = "{ rollingUpdate: { maxUnavailable: 0 } }";
@@ -45,11 +45,10 @@ class MissingReplicasTest {
     void eachCauseInAManifestIsNamedOnlyWhileItIsThere() throws IOException {
         assertThat(rollout(manifest("{}", PROBE)))
                 .startsWith("Update of api Under kubernetes, ")
-                .containsOnlyOnce(
-                        "maxUnavailable (25%) lets 2 of 8 stop before a new one is ready. To keep more serving, set maxUnavailable: 0 (which needs room for more).")
+                .containsOnlyOnce("maxUnavailable (25%) lets 2 of 8 stop before a new one is ready. Add --cure")
                 .doesNotContain("readinessProbe");
         assertThat(rollout(manifest(SURGE, ""), "--orchestrator", "kubernetes"))
-                .contains("missing because without a readinessProbe", "To keep more serving, add a readinessProbe.")
+                .contains("missing because without a readinessProbe")
                 .doesNotContain("maxUnavailable");
         assertThat(rollout(manifest("{ type: Recreate }", PROBE))).contains("missing because the strategy Recreate");
         assertThat(rollout(manifest(SURGE, PROBE))).contains(WHOLE).doesNotContain("because");
@@ -62,7 +61,6 @@ class MissingReplicasTest {
         assertThat(rollout(stack.formatted("stop-first")))
                 .contains(
                         "Under swarm and kubernetes, replicas are missing because update_config.order is stop-first, which stops 3 at a time",
-                        "set order: start-first (which needs room for more).",
                         "docker compose has no rolling update")
                 .doesNotContain("healthcheck", "maxUnavailable");
         assertThat(rollout(stack.formatted("start-first"), "--orchestrator", "swarm,kubernetes"))
@@ -72,7 +70,13 @@ class MissingReplicasTest {
 
     @Test
     void aFailedUpdateHasOneClockAndOneReason() throws IOException {
-        assertThat(rollout(manifest("{}", ""), "--orchestrator", "kubernetes", "--with", "exits: { after: 1s }"))
+        assertThat(rollout(
+                        manifest("{}", ""),
+                        "--orchestrator",
+                        "kubernetes",
+                        "--with",
+                        "exits: { after: 1s }",
+                        "--no-cure"))
                 .contains(" kubernetes unfinished ", "120.000 s update api", "update api at 120 s")
                 .containsOnlyOnce("keeps crashing")
                 .doesNotContain("missing because");

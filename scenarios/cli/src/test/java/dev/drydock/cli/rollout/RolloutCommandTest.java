@@ -85,7 +85,18 @@ class RolloutCommandTest {
     @Test
     void limitsAreRequestsUnderKubernetes() throws IOException {
         Files.writeString(shop, "services: { web: { image: a, scale: 4, mem_limit: 8g } }");
-        assertThat(drydock("rollout", shop, "--update", "web", "--trials", "1", "--machines", "1", "--for", "15m"))
+        assertThat(drydock(
+                        "rollout",
+                        shop,
+                        "--update",
+                        "web",
+                        "--trials",
+                        "1",
+                        "--machines",
+                        "1",
+                        "--for",
+                        "15m",
+                        "--no-cure"))
                 .isOne();
         assertThat(done.out())
                 .containsPattern("swarm +[0-9.]+ s .*0 of 1")
@@ -105,7 +116,8 @@ class RolloutCommandTest {
                 "--trials",
                 "2",
                 "--with",
-                "exits: { after: 1s, code: 1 }");
+                "exits: { after: 1s, code: 1 }",
+                "--no-cure");
         assertThat(done.out()).contains("2 of 2").contains("update paused");
     }
 

@@ -3,48 +3,40 @@ package dev.drydock.manifest.rollout;
 import dev.drydock.manifest.Target;
 import dev.drydock.manifest.change.Consequence;
 import dev.drydock.manifest.change.DeployEffect;
-import dev.drydock.record.RunRecord;
-import dev.drydock.record.Verdict;
 import dev.drydock.report.RolloutText;
 import dev.drydock.report.block.Listing;
 import dev.drydock.report.block.Screen;
 import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.WorkloadNames;
-import dev.drydock.verdict.UpdateVerdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Predicted effects of one command that deploys changed files.
  *
- * @param updated workloads whose replicas are replaced
- * @param run simulated run of their updates; empty if there are none
- * @param causes why replicas are missing during the updates; whole sentences
+ * @param run the updates of the workloads whose replicas are replaced; empty if there are none
  * @param warnings what the prediction ignores although it can change it; whole sentences
  */
 public record ChangeForecast(
-        Target target,
-        List<Consequence> consequences,
-        List<String> updated,
-        Optional<RunRecord> run,
-        List<String> causes,
-        List<String> warnings) {
+        Target target, List<Consequence> consequences, Optional<UpdateForecast> run, List<String> warnings) {
     private static final String INDENT = "  ";
 
     public ChangeForecast {
         consequences = List.copyOf(consequences);
-        updated = List.copyOf(updated);
-        causes = List.copyOf(causes);
         warnings = List.copyOf(warnings);
     }
 
     /** Returns true unless a change is refused, or an update fails or is undecided. */
     public boolean succeeds() {
-        return refused().isEmpty()
-                && run.map(record -> UpdateVerdict.status(record, updated) == Verdict.Status.HELD)
-                        .orElse(true);
+        return refused().isEmpty() && run.map(UpdateForecast::succeeds).orElse(true);
+    }
+
+    /** Returns the same after a search for cures. */
+    public ChangeForecast searched(UnaryOperator<UpdateForecast> search) {
+        return new ChangeForecast(target, consequences, run.map(search), warnings);
     }
 
     private List<String> refused() {
@@ -55,7 +47,7 @@ public record ChangeForecast(
     }
 
     /** Adds the changes, their updates and the answer; on a short screen, that names the command if asked to. */
-    public void describe(Screen screen, boolean named) {
+    public void describe(Screen screen, boolean named, boolean offersCure) {
         TextStyle style = screen.style();
         List<Consequence> changed = consequences.stream()
                 .filter(each -> each.effect() != DeployEffect.UNCHANGED)
@@ -70,7 +62,7 @@ public record ChangeForecast(
                 heading,
                 rows(consequences, style),
                 rows(changed.isEmpty() ? consequences : changed, style));
-        Optional<RolloutText> updates = run.map(record -> new RolloutText(record, updated, causes));
+        Optional<RolloutText> updates = run.map(each -> each.words(offersCure));
         updates.ifPresent(text -> text.describe(screen, warnings));
         String command = named ? target.command() + ": " : "";
         String answer = updates.map(RolloutText::answer).orElseGet(this::summary);

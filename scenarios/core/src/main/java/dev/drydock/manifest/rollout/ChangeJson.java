@@ -31,7 +31,7 @@ public record ChangeJson(
                     forecast.target().command(),
                     forecast.consequences().stream().map(Workload::of).toList(),
                     forecast.warnings(),
-                    forecast.run().map(run -> JsonReport.ofUpdates(run.noting(forecast.causes()), forecast.updated())));
+                    forecast.run().map(UpdateForecast::json));
         }
     }
 

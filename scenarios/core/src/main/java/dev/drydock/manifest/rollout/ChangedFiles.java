@@ -15,8 +15,6 @@ import dev.drydock.manifest.change.DeployEffect;
 import dev.drydock.manifest.change.ReplicaChanges;
 import dev.drydock.manifest.files.Manifests;
 import dev.drydock.protocol.InputException;
-import dev.drydock.record.RunRecord;
-import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.Mistake;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
@@ -33,7 +31,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * Predicts what deploying changed files does, for each command that accepts them: which workloads change, why, and how
@@ -41,10 +39,9 @@ import java.util.function.BiFunction;
  *
  * @param reading applies to the old and the new files
  * @param scenarios create the scenario in which the files are deployed
- * @param simulation runs a scenario, given the workloads that it updates
+ * @param watches simulate the updates under the orchestrator with that name
  */
-public record ChangedFiles(
-        ImportOptions reading, Scenarios scenarios, BiFunction<ScenarioText, List<String>, RunRecord> simulation) {
+public record ChangedFiles(ImportOptions reading, Scenarios scenarios, Function<String, UpdateWatch> watches) {
     private static final int MAX_WORKLOADS = 100;
 
     /** Creates the scenario in which files are deployed. */
@@ -147,7 +144,7 @@ public record ChangedFiles(
                 .toList();
         if (updated.isEmpty()) {
             warnings.addAll(Omissions.about().in(now.omissions()));
-            return new ChangeForecast(target, consequences, updated, Optional.empty(), List.of(), warnings);
+            return new ChangeForecast(target, consequences, Optional.empty(), warnings);
         }
         RolloutScenario scenario = scenarios.of(old.origin(), before, orchestrator(target));
         List<String> changes = new ArrayList<>();
@@ -163,15 +160,11 @@ public record ChangedFiles(
             }
         }
         ScenarioText text = scenario.text("A change of files", updated, changes);
-        RunRecord run = simulation.apply(text, updated);
-        warnings.addAll(run.warnings());
-        return new ChangeForecast(
-                target,
-                consequences,
-                updated,
-                Optional.of(run),
-                MissingReplicas.of(ScenarioRun.of(text), run, updated),
-                warnings);
+        UpdateForecast updates = watches.apply(orchestrator(target))
+                .of(text, updated)
+                .orElseThrow(() -> new InputException("no trial finished; shorten them with --for"));
+        warnings.addAll(updates.record().warnings());
+        return new ChangeForecast(target, consequences, Optional.of(updates), warnings);
     }
 
     /** A service without a running container is replaced at once, so it must already see the updates that it waits for. */

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Says why fewer replicas serve during an update, with the keys to change as the files spell them.
+ * Says why fewer replicas serve during an update, with the keys as the files spell them.
  *
  * <p>The update's strategy explains as many missing replicas as it may stop at once. A missing probe is blamed only if
  * more than those were missing in a trial.
@@ -35,13 +35,9 @@ import java.util.stream.Stream;
  * @param missing the largest share of the replicas that did not serve
  */
 record MissingReplicas(String orchestrator, WorkloadSpec workload, double missing) {
-    /**
-     * The number of replicas that a strategy stops before their replacements are ready.
-     *
-     * @param cure empty if no key changes that
-     */
-    private record Stopped(int count, String reason, String cure) {
-        static final Stopped NONE = new Stopped(0, "", "");
+    /** The number of replicas that a strategy stops before their replacements are ready. */
+    private record Stopped(int count, String reason) {
+        static final Stopped NONE = new Stopped(0, "");
     }
 
     /**
@@ -115,7 +111,7 @@ record MissingReplicas(String orchestrator, WorkloadSpec workload, double missin
                                 .orElse(1.0);
     }
 
-    /** Returns the rest of a sentence, and the cure, if applying the files ends replicas that their autoscaler needs. */
+    /** Returns the rest of a sentence if applying the files ends replicas that their autoscaler needs. */
     private static Optional<String> reset(DeploymentSpec deployment, String name, boolean named) {
         Optional<KubeTerms> terms = updated(deployment, name).flatMap(WorkloadSpec::kube);
         int stated = terms.flatMap(KubeTerms::statedReplicas).orElse(0);
@@ -129,8 +125,7 @@ record MissingReplicas(String orchestrator, WorkloadSpec workload, double missin
         return Optional.of(
                 (named ? " of " + name : "") + " are missing because kubectl apply resets them from " + running
                         + " to " + stated + ", below minReplicas (" + min
-                        + "). To keep them, leave spec.replicas out, and first"
-                        + " remove it with kubectl apply edit-last-applied.");
+                        + "), as spec.replicas says.");
     }
 
     private static WorkloadSpec first(DeploymentSpec deployment, String name) {
@@ -161,7 +156,7 @@ record MissingReplicas(String orchestrator, WorkloadSpec workload, double missin
                 .findFirst();
     }
 
-    /** Returns the rest of a sentence about replicas, and one with the cure; empty if the cause is not known. */
+    /** Returns the rest of a sentence about replicas; empty if the cause is not known. */
     private Optional<String> text(boolean named) {
         String start = (named ? " of " + workload.name() : "") + " are missing because ";
         if (orchestrator.equals("compose")) {
@@ -173,10 +168,8 @@ record MissingReplicas(String orchestrator, WorkloadSpec workload, double missin
         String probe = workload.kube().isPresent() ? "readinessProbe" : "healthcheck";
         boolean unprobed = isReadyTooEarly();
         List<String> reasons = new ArrayList<>();
-        List<String> cures = new ArrayList<>();
         if (stopped.count() > 0) {
             reasons.add(stopped.reason());
-            cures.add(stopped.cure().isEmpty() ? "" : stopped.cure() + " (which needs room for more)");
         }
         // The number of a global workload's replicas is not in its specification.
         boolean beyond = stopped.count() == 0
@@ -184,14 +177,7 @@ record MissingReplicas(String orchestrator, WorkloadSpec workload, double missin
         if (unprobed && beyond) {
             reasons.add("without a " + probe + " a new one counts as ready as soon as it runs");
         }
-        if (unprobed && (reasons.size() > 1 || !cures.contains(""))) {
-            cures.add("add a " + probe);
-        }
-        cures.remove("");
-        return reasons.isEmpty()
-                ? Optional.empty()
-                : Optional.of(start + String.join(", and ", reasons) + "."
-                        + (cures.isEmpty() ? "" : " To keep more serving, " + Words.listed(cures, "and") + "."));
+        return reasons.isEmpty() ? Optional.empty() : Optional.of(start + String.join(", and ", reasons) + ".");
     }
 
     private boolean isReadyTooEarly() {
@@ -221,24 +207,19 @@ record MissingReplicas(String orchestrator, WorkloadSpec workload, double missin
     private Stopped ofManifest(KubeTerms terms) {
         Rollout rollout = terms.rollout();
         if (rollout.strategy() == KubeTerms.Strategy.RECREATE) {
-            return new Stopped(
-                    replicas(),
-                    "the strategy Recreate stops all old ones first",
-                    "use RollingUpdate with maxUnavailable: 0");
+            return new Stopped(replicas(), "the strategy Recreate stops all old ones first");
         }
-        String surge = "set maxUnavailable: 0" + (rollout.maxSurge().value() == 0 ? " with maxSurge: 1" : "");
         return switch (workload.kind()) {
-            case STATEFUL -> new Stopped(1, "a StatefulSet stops each pod before it starts its replacement", "");
+            case STATEFUL -> new Stopped(1, "a StatefulSet stops each pod before it starts its replacement");
             case SINGLE -> Stopped.NONE;
             case GLOBAL ->
                 orchestrator.equals("swarm")
-                        ? new Stopped(1, "Swarm stops each task of a DaemonSet before it starts its replacement", "")
+                        ? new Stopped(1, "Swarm stops each task of a DaemonSet before it starts its replacement")
                         : rollout.equals(Rollout.DEFAULT)
                                         || rollout.maxUnavailable().value() > 0
                                 ? new Stopped(
                                         1,
-                                        "a DaemonSet without maxSurge stops each pod before it starts its replacement",
-                                        "set maxSurge: 1 with maxUnavailable: 0")
+                                        "a DaemonSet without maxSurge stops each pod before it starts its replacement")
                                 : Stopped.NONE;
             case REPLICATED -> {
                 IntOrPercent most = rollout.maxUnavailable();
@@ -250,8 +231,7 @@ record MissingReplicas(String orchestrator, WorkloadSpec workload, double missin
                 yield new Stopped(
                         count,
                         "maxUnavailable (" + most.value() + (most.percent() ? "%" : "") + ") lets " + count + " of "
-                                + replicas() + " stop before a new one is ready",
-                        surge);
+                                + replicas() + " stop before a new one is ready");
             }
         };
     }
@@ -265,7 +245,6 @@ record MissingReplicas(String orchestrator, WorkloadSpec workload, double missin
                 update.parallelism() == 0 ? Math.max(1, replicas()) : update.parallelism(),
                 "update_config.order is stop-first, which stops "
                         + (update.parallelism() == 0 ? "all" : update.parallelism() + " at a time")
-                        + " before a new one starts",
-                "set order: start-first");
+                        + " before a new one starts");
     }
 }

@@ -45,8 +45,8 @@ final class Skew {
             if (skew > spread.maxSkew()) {
                 return Optional.of("Under Kubernetes, " + name + " can end with a skew of " + skew + " over "
                         + spread.topologyKey() + " although maxSkew is " + spread.maxSkew()
-                        + ", because old pods count while new ones are placed. Add matchLabelKeys: [pod-template-hash]"
-                        + " to the constraint.");
+                        + ", because old pods count while new ones are placed: the constraint has no"
+                        + " matchLabelKeys: [pod-template-hash].");
             }
         }
         return Optional.empty();

@@ -169,7 +169,7 @@ public final class Containers {
 
     /** Returns what the command prints about the finished run of an update. */
     public static String course(ScenarioRun run, RunRecord record, String workload) {
-        return new UpdateForecast(run, record, workload).text(TextStyle.PLAIN);
+        return new UpdateForecast(run, record, List.of(workload)).text(TextStyle.PLAIN, false);
     }
 
     /** Reads the files and the choices, and turns all errors into an answer. */
