@@ -115,4 +115,10 @@ class Engine {
     await this.ready();
     return this.#ask('start', [yaml, choices, early, this.#workers], onProgress);
   }
+
+  /** Searches for a cure for the latest run; update is the workload whose update it simulates, or empty. */
+  async cure(thorough, update, onProgress) {
+    await this.ready();
+    return this.#ask('cure', [thorough, update], onProgress);
+  }
 }

@@ -56,7 +56,8 @@ async function startPage() {
     text: scenario.text, opened: scenario.opened, name: scenario.name, choices: scenario.choices,
     files: Object.fromEntries([...engine.files].filter(([file]) => !(file in (list.find(scenario.name)?.files ?? {})))),
   });
-  const scenario = new Scenario(engine, { onRun: () => run.start(), onChange: () => { save(); list.mark(scenario.name); } });
+  const cures = new CureBar(engine, (searched, files) => results.revise(searched, files));
+  const scenario = new Scenario(engine, { onRun: () => run.start(), onChange: () => { cures.stop(); save(); list.mark(scenario.name); } });
 
   /** Opens a text in the editor; typed text that it replaces can be brought back. To uncover is to leave any view that hides the editor. */
   function open(next, { uncover = false } = {}) {
@@ -73,6 +74,16 @@ async function startPage() {
     show(narrow.matches ? 'edit' : document.body.dataset.side, { focus: narrow.matches });
     if (before) {
       say(`Opened ${next.title ?? next.name}.`, () => open(before), 'Bring back my text');
+    }
+  }
+
+  /** Writes a cure into the text with which it was tried, and runs that. */
+  async function applyCure(failed, set) {
+    try {
+      open({ ...failed, title: `run ${failed.number} with its cure`, text: await engine.call('edited', failed.text, set.join('\0')) });
+      await run.start();
+    } catch (error) {
+      say(adviceFor(error, 'cure'));
     }
   }
 
@@ -122,8 +133,8 @@ async function startPage() {
 
   const list = new ScenarioList(JSON.parse(scenarios), JSON.parse(symptoms), JSON.parse(stories), open, openLink);
   const sources = new ScenarioSources(engine, list, scenario);
-  const results = new Results(run => open(run));
-  const run = new Run(engine, scenario, results);
+  const results = new Results(run => open(run), applyCure);
+  const run = new Run(engine, scenario, results, cures);
   const containers = new Containers(engine, next => {
     open(next);
     run.start();

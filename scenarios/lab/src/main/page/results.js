@@ -1,9 +1,10 @@
 /* The runs of this visit, with their key figures side by side, and the report of one of them. */
 
 /** The report with frame.js in front. */
-async function framed(html) {
+async function framed(html, served = false) {
   const start = (await html.slice(0, 500).text()).indexOf('<head>') + 6;
   const script = make('script', frameScript.src ? { src: frameScript.src } : { textContent: frameScript.textContent });
+  script.toggleAttribute('data-served', served);
   return new Blob([html.slice(0, start), script.outerHTML, html.slice(start)], { type: 'text/html' });
 }
 
@@ -13,8 +14,13 @@ class Results {
   /** Whether the run in progress has shown its first trial. The frame has that trial while no other run is shown. */
   #interim = false;
 
-  /** Calls restore(run) to edit the scenario of a run again. */
-  constructor(restore) {
+  /** Calls restore(run) to edit the scenario of a run again, and apply(run, set) with the settings of a cure in its report. */
+  constructor(restore, apply) {
+    addEventListener('message', ({ source, data }) => {
+      if (source === element('report').contentWindow && data?.applyCure && this.#shown) {
+        apply(this.#shown, data.applyCure);
+      }
+    });
     element('report-alone').addEventListener('click', () => open(URL.createObjectURL(this.#shown.page)));
     element('report-print').addEventListener('click', () => this.print());
     element('restore').addEventListener('click', () => restore(this.#shown));
@@ -49,7 +55,7 @@ class Results {
         ...choiceChanges(before?.choices ?? {}, run.choices),
         ...run.stopped ? [`stopped after ${run.done} of ${run.all} trials`] : [],
       ],
-      page: await framed(run.html),
+      page: await framed(run.html, run.served),
     });
     delete run.head;
     this.#runs.unshift(run);
@@ -60,6 +66,14 @@ class Results {
       this.showRun(run);
     }
     return run;
+  }
+
+  /** Gives a run the files that have its cures. */
+  async revise(run, { html, record }) {
+    Object.assign(run, { html, record, page: await framed(html) });
+    if (run === this.#shown) {
+      this.showRun(run);
+    }
   }
 
   showRun(run) {

@@ -29,14 +29,16 @@ class Run {
   #engine;
   #scenario;
   #results;
+  #cures;
   #running = false;
   /** Resolves once the first trial of the current run is shown; null before it has finished. */
   #interim = null;
 
-  constructor(engine, scenario, results) {
+  constructor(engine, scenario, results, cures) {
     this.#engine = engine;
     this.#scenario = scenario;
     this.#results = results;
+    this.#cures = cures;
     element('start').addEventListener('submit', event => {
       event.preventDefault();
       this.start();
@@ -57,7 +59,8 @@ class Run {
       return;
     }
     this.#setRunning(true);
-    const { text, name, update } = this.#scenario;
+    const { text, name } = this.#scenario;
+    const update = this.#scenario.replaced ? '' : this.#scenario.update;
     const opened = this.#scenario.replaced ? text : this.#scenario.opened;
     try {
       const checked = await this.#scenario.check();
@@ -66,6 +69,7 @@ class Run {
         element('mistakes').querySelector('button')?.focus();
         return;
       }
+      await this.#cures.close();
       const again = await this.#run({ text, name, opened, update, choices }, asked);
       if (again) {
         await this.#end();
@@ -124,6 +128,9 @@ class Run {
       show('results', { focus: narrow.matches });
     }
     say(make('span', {}, `Run ${added.number}: ${added.figures.verdict} `, make('span', { className: 'unseen' }, added.figures.answer)));
+    if (!result.stopped && await this.#engine.call('isCurable', run.update)) {
+      this.#cures.follow(added);
+    }
     return 0;
   }
 

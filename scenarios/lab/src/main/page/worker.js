@@ -1,5 +1,6 @@
 /* The worker: holds the compiled lab and answers requests. {id, call, args} is answered by {id, result} or {id, error}.
-   A run goes on in slices, so that checks, completion and "stop" are answered while it runs. It lends trials to further workers. */
+   A run and a search for a cure go on in slices, so that checks, completion and "stop" are answered meanwhile. A run lends
+   trials to further workers. */
 import { loadLab } from './worker/compiled.js';
 import { Helpers } from './worker/helpers.js';
 
@@ -127,6 +128,27 @@ function results({ base64, hash }) {
   };
 }
 
+/** Searches for a cure for the latest run, until the search ends or stopCure is called. */
+async function cure(id, thorough, update) {
+  const { port1, port2 } = new MessageChannel();
+  let state;
+  let reported = 0;
+  lab.startCure(thorough, update);
+  while (!(state = JSON.parse(lab.advanceCure(SLICE_MILLIS))).finished) {
+    if (performance.now() - reported >= PROGRESS_MILLIS) {
+      reported = performance.now();
+      postMessage({ id, progress: state });
+    }
+    await new Promise(resolve => {
+      port1.onmessage = resolve;
+      port2.postMessage(null);
+    });
+  }
+  port1.close();
+  const { html, record } = results(await charts);
+  return { ...state, files: { html, record } };
+}
+
 const CALLS = {
   load,
   pause() {
@@ -169,6 +191,8 @@ onmessage = async ({ data: { id, call, args } }) => {
   try {
     if (call === 'start') {
       start(id, ...args);
+    } else if (call === 'cure') {
+      postMessage({ id, result: await cure(id, ...args) });
     } else if (!CALLS[call] && !lab[call]) {
       throw new Error('This page cannot do that.');
     } else {

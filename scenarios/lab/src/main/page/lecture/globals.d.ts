@@ -2,11 +2,9 @@
 declare function make<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag, properties?: object, ...children: (Node | string | null)[]): HTMLElementTagNameMap[Tag];
 declare function button(text: string, onclick: () => unknown, properties?: object): HTMLButtonElement;
-declare function element(id: string): HTMLElement;
 declare function say(text: string, action?: () => unknown, label?: string): void;
 declare function show(view: string, options?: { focus?: boolean }): void;
 declare function followView(fragment: string | (() => Promise<string>)): void;
-declare function adviceFor(error: unknown, doing: string): string;
 declare function saveFile(name: string, blob: Blob): void;
 declare function fileName(title: string): string;
 declare function packed(letter: string, content: object): Promise<string>;

@@ -3,7 +3,6 @@ declare function make<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag, properties?: object, ...children: (Node | string | null)[]): HTMLElementTagNameMap[Tag];
 declare function button(text: string, onclick: () => unknown, properties?: object): HTMLButtonElement;
 declare function say(text: string, action?: () => unknown, label?: string): void;
-declare function adviceFor(error: unknown, doing: string): string;
 
 // Defined by the scripts in player/.
 declare const LANE_AXIS: number;

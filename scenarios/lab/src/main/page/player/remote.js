@@ -72,7 +72,7 @@ async function showServedReport(results) {
   if (served) {
     const { html, record, ...run } = JSON.parse(served.textContent);
     await results.add({
-      ...run, opened: run.text, choices: {}, all: run.done,
+      ...run, opened: run.text, choices: {}, all: run.done, served: true,
       html: new Blob([html], { type: 'text/html' }),
       head: html.slice(html.indexOf('<body'), html.indexOf('<script', html.indexOf('<body'))),
       record: new Blob([record], { type: 'application/json' }),

@@ -13,6 +13,7 @@ import dev.drydock.scenario.completion.ScenarioCompletion;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.remark.Remark;
 import dev.drydock.scenario.run.ComparisonChoices;
+import dev.drydock.scenario.run.EditedScenario;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.Mistake;
 import dev.drydock.scenario.text.Mistakes;
@@ -166,6 +167,11 @@ final class Bench {
                                         "detail", each.detail(),
                                         "info", each.info()))
                                 .toList()));
+    }
+
+    /** Returns the scenario with these arguments of {@code --set} written into it. */
+    String edited(String yaml, List<String> settings) {
+        return EditedScenario.of(read(yaml, settings));
     }
 
     LabRun start(String yaml, Choices choices) {

@@ -8,6 +8,7 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.report.page.ChartLibrary;
 import dev.drydock.scenario.run.SlicedRunner;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Supplier;
 import org.teavm.jso.JSExport;
 import org.teavm.jso.typedarrays.Int8Array;
@@ -176,6 +177,45 @@ public final class Lab {
     @JSExport
     public static String record() {
         return answer(run::record);
+    }
+
+    /**
+     * Returns true if the run, whose report has been made, has failed in a way that may have a cure.
+     *
+     * @param update the workload whose update it simulates; empty for any other scenario
+     */
+    @JSExport
+    public static boolean isCurable(String update) {
+        return answer(() -> run.isCurable(update));
+    }
+
+    /** Begins to search for a cure; a thorough search is that of --cure. */
+    @JSExport
+    public static void startCure(boolean thorough, String update) {
+        answer(() -> {
+            if (run == null) {
+                throw new InputException("The simulator was started again: run the scenario once more.");
+            }
+            run.startCure(thorough, update);
+            return null;
+        });
+    }
+
+    /** Searches for about this long and returns the progress. Once it has finished, the run's report and record have the cures. */
+    @JSExport
+    public static String advanceCure(double millis) {
+        return answer(() -> run.advanceCure(millis));
+    }
+
+    @JSExport
+    public static void stopCure() {
+        run.stopCure();
+    }
+
+    /** Returns a scenario with arguments of --set written into it; NUL characters separate them. */
+    @JSExport
+    public static String edited(String yaml, String settings) {
+        return answer(() -> bench().edited(yaml, List.of(settings.split("\0"))));
     }
 
     /** Finds problems in Compose files and manifests; formats are those of {@link Containers}. */

@@ -3,6 +3,8 @@ package dev.drydock.lab;
 import dev.drydock.lab.containers.Containers;
 import dev.drydock.lab.json.JsonObject;
 import dev.drydock.lab.wire.TrialWire;
+import dev.drydock.manifest.rollout.UpdateForecast;
+import dev.drydock.record.Cures;
 import dev.drydock.record.Machine;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.CsvReport;
@@ -12,12 +14,16 @@ import dev.drydock.report.JsonReport;
 import dev.drydock.report.page.ChartLibrary;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.report.text.JsonText;
+import dev.drydock.scenario.cure.CureBudget;
+import dev.drydock.scenario.cure.CureSearch;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.run.SlicedRunner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** One run of a scenario and its results. */
 final class LabRun {
@@ -26,6 +32,9 @@ final class LabRun {
     private final long startedAt = System.currentTimeMillis();
     private RunRecord record;
     private boolean over;
+
+    /** Null until a cure is searched for. */
+    private CureSearch search;
 
     LabRun(ScenarioRun run) {
         this.run = run;
@@ -81,7 +90,14 @@ final class LabRun {
 
     /** Returns the report; while the run goes on, the timeline of its first trial, which must have finished. */
     String report(ChartLibrary charts, JsonObject machine) {
-        record = run.record(
+        if (search == null) {
+            record = recorded(machine);
+        }
+        return over ? HtmlReport.render(record, Optional.empty(), charts) : InterimReport.render(record, charts);
+    }
+
+    private RunRecord recorded(JsonObject machine) {
+        return run.record(
                 runner,
                 new Machine(
                         machine.text("system").orElse("an unknown system"),
@@ -90,7 +106,53 @@ final class LabRun {
                         machine.text("browser").orElse("a browser"),
                         Instant.ofEpochSecond(startedAt / 1000).toString(),
                         System.currentTimeMillis() - startedAt));
-        return over ? HtmlReport.render(record, Optional.empty(), charts) : InterimReport.render(record, charts);
+    }
+
+    /** @param update the workload whose update the scenario simulates; empty for any other scenario */
+    boolean isCurable(String update) {
+        return searches(update).isPresent();
+    }
+
+    private Optional<Function<CureBudget, CureSearch>> searches(String update) {
+        Optional<Function<CureBudget, CureSearch>> ofUpdate =
+                update.isEmpty() ? Optional.empty() : new UpdateForecast(run, record, List.of(update)).search(false);
+        return ofUpdate.isEmpty() && CureSearch.applies(run, record)
+                ? Optional.of(budget -> new CureSearch(run, record, budget))
+                : ofUpdate;
+    }
+
+    void startCure(boolean thorough, String update) {
+        search = searches(update).orElseThrow().apply(thorough ? CureBudget.LARGE : CureBudget.SMALL);
+    }
+
+    String advanceCure(double millis) {
+        double end = System.currentTimeMillis() + millis;
+        if (search.advance(() -> System.currentTimeMillis() >= end)) {
+            return JsonText.inScript(JsonMap.of("finished", false, "share", search.share()));
+        }
+        Cures found = search.result();
+        boolean stopped = found.end() == Cures.End.STOPPED;
+        // A further search starts from the beginning, so it may be stopped with less than the one before.
+        if (!stopped
+                || record.cures() == null
+                || found.cures().size() > record.cures().cures().size()) {
+            record = record.withCures(found);
+        }
+        boolean exhausted = found.thorough()
+                || (found.end() == Cures.End.DONE && found.cures().isEmpty());
+        return JsonText.inScript(JsonMap.of(
+                "finished",
+                true,
+                "stopped",
+                stopped,
+                "cures",
+                record.cures().cures().size(),
+                "further",
+                stopped || !exhausted));
+    }
+
+    void stopCure() {
+        search.stop();
     }
 
     String measures() {
