@@ -79,7 +79,7 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
             case LEADERLESS_KEYS ->
                 said(
                         finding,
-                        leaderless(LeaderlessKeys.of(run, finding.variant()).orElseThrow()));
+                        leaderless(LeaderlessKeys.of(run, finding.variant()).orElseThrow(), subject));
             case DISK_LOSS ->
                 said(
                         finding,
@@ -366,10 +366,12 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
                 + (disturbed ? "" : ": run longer trials, not more");
     }
 
-    private static String leaderless(LeaderlessKeys keys) {
-        return (keys.noMajority()
-                        ? "shards had no majority to elect a leader"
-                        : "shards kept their majority and waited for an election")
+    private static String leaderless(LeaderlessKeys keys, String measure) {
+        return (LeaderlessKeys.isOfMajority(measure)
+                        ? "too many of their replicas were down or cut off at once"
+                        : keys.noMajority()
+                                ? "shards had no majority to elect a leader"
+                                : "shards kept their majority but lost their leader")
                 + ", mostly during "
                 + (keys.faults().size() == 1 ? "the fault " + keys.faults().getFirst() : "the faults");
     }

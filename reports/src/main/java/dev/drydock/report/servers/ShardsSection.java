@@ -119,6 +119,7 @@ public final class ShardsSection implements PageSection {
         List<Field> fields = Stream.of(
                         new Field(Column.number("busy"), Quantity.BUSY, whole),
                         new Field(Column.number("operations/s"), Quantity.LOAD, whole),
+                        new Field(Column.number("replicas"), Quantity.REPLICAS, whole),
                         new Field(Column.number("leaders"), Quantity.LEADERS, whole),
                         new Field(Column.number("leaders at end"), Quantity.LEADERS, loads.last()),
                         new Field(Column.number("down").ifItFits(), Quantity.DOWN, whole))

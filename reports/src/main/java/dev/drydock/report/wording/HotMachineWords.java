@@ -4,6 +4,7 @@ import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Measures;
 import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.ShardMeasures.Quantity;
+import dev.drydock.record.course.OperationCause;
 import dev.drydock.verdict.HotMachine;
 
 /**
@@ -24,14 +25,20 @@ public record HotMachineWords(HotMachine found, boolean stated) {
                         "the machines were about even: the busiest " + did(found.heat()) + average(found.heat());
                     case ALL_FULL ->
                         "all machines were about full" + when() + ", " + percent(found.usual(Quantity.BUSY))
-                                + " busy on average";
+                                + " busy on average" + resource();
+                    case FULL_REPLICA ->
+                        "a replica filled the one core that it can use, although the busiest machine was only "
+                                + percent(found.hot(Quantity.BUSY)) + " busy";
+                    case MANY_REPLICAS -> because(Quantity.REPLICAS);
                     case HEARTBEATS ->
                         "heartbeats were most of the work: the shards sent "
                                 + CountText.grouped(Math.round(found.mean(Measures.MESSAGES_PER_OPERATION)))
                                 + " messages for each operation";
                     case SMALLER ->
-                        subject() + " has " + percent(found.hot(Quantity.SIZE) / found.usual(Quantity.SIZE))
-                                + " of the average processing power";
+                        subject() + " has "
+                                + found.relativeSize()
+                                        .map(share -> percent(share) + " of")
+                                        .orElse("less than") + " the average processing power";
                     case OTHER_WORK ->
                         hot() + average(found.heat()) + ", which neither its leaders nor its size explain";
                     case HOT_SHARD ->
@@ -76,6 +83,13 @@ public record HotMachineWords(HotMachine found, boolean stated) {
         return found.shareOfTime() < 0.9 ? " for " + percent(found.shareOfTime()) + " of the time" : "";
     }
 
+    /** Readers take a busy machine for busy cores, unless they are told otherwise. */
+    private String resource() {
+        return found.waitedFor(OperationCause.DISK)
+                ? ", and operations waited for disks"
+                : found.waitedFor(OperationCause.BANDWIDTH) ? ", and operations waited for bandwidth" : "";
+    }
+
     private String oneCore() {
         return found.isOneCoreFull() ? ", and a replica filled the one core that it can use" : "";
     }
@@ -85,6 +99,7 @@ public record HotMachineWords(HotMachine found, boolean stated) {
         return switch (quantity) {
             case BUSY -> "was " + value + " busy";
             case LOAD -> "answered " + value + " operations a second";
+            case REPLICAS -> "held " + value + " replicas";
             default -> "led " + value + (value.equals("1") ? " shard" : " shards");
         };
     }

@@ -60,6 +60,9 @@ class HotMachinesTest {
                         + "machines={groups: [{count: 2, cpu: 4}, {count: 1, cpu: 1}]}; answer=shards.busy.max | 33 % of the average processing power",
                 SPREAD + COSTLY
                         + "faults=[{at: 1s, slow: m2, factor: 3}]; answer=shards.busy.max | neither its leaders nor its size explain",
+                SPREAD
+                        + "machines={groups: [{count: 1, cpu: 1, zone: a}, {count: 3, cpu: 1, zone: b}, {count: 3, cpu: 1, zone: c}]}; nodes.cpu.perMessage=500us; answer=shards.busy.max | m1 held 12 replicas, against 5.1",
+                "workload.arrivals={closed: {clients: 30}}; nodes.disk={sync: 5ms, groupCommit: false}; answer=throughput | waited for disks",
                 "nodes.group.shards.count=1; measure.trials=4; answer=shards.load.max | (which varies)",
                 PILED
                         + "machines.count=12; workload.keys={zipf: {count: 1200, exponent: 1}}; faults=[{at: 500ms, for: 2s, crash: all}]; answer=shards.load.max | led shard 1,",
@@ -102,6 +105,39 @@ class HotMachinesTest {
         assertThat(run.variants().getFirst().trials().getFirst().verdicts())
                 .anyMatch(each -> each.detail().contains("because it was overloaded"));
         assertThat(Answer.of(run).orElseThrow()).contains("slow", "m2").doesNotContain("no progress");
+    }
+
+    @Test
+    void anOverloadedShardIsNeitherAStandstillNorAnEvenLoad() {
+        RunRecord run = run(
+                "machines.cpu=8; nodes.cpu.perRequest=10ms; workload.keys={zipf: {count: 1200, exponent: 1.6}};"
+                        + " workload.timeout=200ms; workload.giveUp=1s; nodes.raft.electionTimeout=5s..6s; measure.trials=2; answer=shards.busy.max");
+
+        assertThat(Answer.of(run).orElseThrow()).contains("the one core").doesNotContain("no progress");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{at: 1s, for: 300ms, pause: leader} | came back without an election (faults)",
+                "{at: 1s, for: 2s, pause: leader} | an election after the leader was frozen",
+                "{at: 1s, for: 300ms, pause: leader}, {at: 2s, pause: leader} | an election or the leader",
+            })
+    void anElectionIsBlamedOnlyIfThereWasOne(String faults, String words) {
+        RunRecord run =
+                run("nodes.group={protocol: raft}; workload.timeout=100ms; answer=write.p99; faults=[" + faults + "]");
+
+        assertThat(Answer.of(run).orElseThrow()).contains(words);
+    }
+
+    @Test
+    void aWeakMachineIsNamedAlthoughItsResendsFillTheOthers() {
+        RunRecord run = run(
+                SPREAD + "machines={groups: [{count: 2, cpu: 1}, {count: 1, cpu: 1, speed: 0.25}]}; duration=6s;"
+                        + " nodes.cpu.perRequest=3ms; workload.timeout=500ms; nodes.raft.electionTimeout=5s..6s; answer=shards.busy.max");
+
+        assertThat(Answer.of(run).orElseThrow()).contains("m3 has 33 % of the average");
     }
 
     @Test
@@ -184,12 +220,17 @@ class HotMachinesTest {
 
         assertThat(Answer.of(run(asked + "; faults=[{at: 2s, for: 1s, crash: m1}]"))
                         .orElseThrow())
-                .contains("waited for an election, mostly during the fault crash m1");
+                .contains("lost their leader, mostly during the fault crash m1");
         assertThat(Answer.of(run(asked + "; faults=[{at: 2s, crash: 2 of all}]"))
                         .orElseThrow())
                 .contains("no majority to elect");
         assertThat(Answer.of(run(asked + "; faults=[{at: 2s, for: 1s, crash: m2}]"))
                         .orElseThrow())
-                .doesNotContain("elect");
+                .doesNotContain("majority");
+        assertThat(Answer.of(
+                                run(
+                                        "machines={count: 6, zones: [a, b]}; faults=[{at: 2s, crash: zone/a}]; answer=shards.noMajority.max"))
+                        .orElseThrow())
+                .contains("replicas were down or cut off at once, mostly during the fault crash");
     }
 }

@@ -38,6 +38,8 @@ public final class ShardMeasures {
         DOWN("down", "Down", Measure.Unit.SHARE),
         /** The part of its load that came from the trial's hottest shard. */
         TOP_SHARD("topShard", "Load from the hottest shard", Measure.Unit.PER_SECOND),
+        /** Absent if the replicas are spread evenly. */
+        REPLICAS("replicas", "Replicas", Measure.Unit.COUNT),
         /** Its cores times their speed. */
         SIZE("size", "Processing power", Measure.Unit.COUNT);
 

@@ -80,11 +80,11 @@ record CauseRules(Question question) {
     }
 
     private Stream<Finding> leaderlessKeys(Measure measure) {
-        return Optional.of(measure.name())
-                .filter(LeaderlessKeys::explains)
-                .flatMap(name -> HotMachine.hottest(question.explained(), name))
-                .filter(worst -> LeaderlessKeys.of(question.run(), worst).isPresent())
-                .map(worst -> Finding.of(Kind.LEADERLESS_KEYS, "", List.of(worst)))
+        return HotMachine.hottest(question.explained(), measure.name())
+                .filter(worst -> LeaderlessKeys.of(question.run(), worst)
+                        .filter(keys -> keys.explains(measure.name()))
+                        .isPresent())
+                .map(worst -> Finding.of(Kind.LEADERLESS_KEYS, measure.name(), List.of(worst)))
                 .stream();
     }
 
@@ -111,7 +111,7 @@ record CauseRules(Question question) {
         }
         return variant
                 .filter(some -> HotMachine.of(question.run(), some, subject)
-                        .filter(hot -> asked || hot.isSaturated())
+                        .filter(hot -> asked || (hot.isSaturated() && hot.reason() != HotMachine.Reason.OTHER_WORK))
                         .isPresent())
                 .map(some -> Finding.of(Kind.HOT_MACHINE, subject, List.of(some)))
                 .stream();

@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -54,11 +55,14 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
         /** It is not, by much. */
         EVEN,
         ALL_FULL,
+        /** The machines have room, but a replica cannot use more than one core. */
+        FULL_REPLICA,
         /** All are about equally busy, mostly with messages that no operation needs. */
         HEARTBEATS,
         /** It has fewer or slower cores. */
         SMALLER,
-        /** Neither its size nor its load explains its utilisation. */
+        MANY_REPLICAS,
+        /** Neither its size, its replicas nor its load explains its utilisation. */
         OTHER_WORK,
         HOT_SHARD,
         /** Some machines cannot lead, for lack of shards. */
@@ -113,6 +117,19 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
     /** Returns a mean of all running machines at the same times. */
     public double usual(Quantity quantity) {
         return average(trials, each -> each.usual(quantity));
+    }
+
+    /** Returns its processing power as a share of the average; empty if machines of several sizes were the busiest. */
+    public Optional<Double> relativeSize() {
+        return common(InTrial::sizes)
+                .filter(sizes -> sizes.size() == 1)
+                .map(sizes -> sizes.getFirst() / usual(Quantity.SIZE));
+    }
+
+    /** Returns true if operations spent most of their time on this, in all its trials. */
+    public boolean waitedFor(OperationCause cause) {
+        return trials.stream()
+                .allMatch(each -> 2 * each.secondsEach(cause.id()::equals) > each.secondsEach(any -> true));
     }
 
     /** Returns the share of the measured time that those means cover. */
@@ -176,6 +193,9 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
         /** The periods that are explained. */
         private final List<Period> periods;
 
+        /** The busiest machine over the whole measured time. */
+        private final int overall;
+
         private final Reason reason;
 
         private InTrial(TrialRecord trial, MachineLoads loads, Quantity heat, List<Period> all, List<Period> periods) {
@@ -184,6 +204,7 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
             this.heat = heat;
             this.all = all;
             this.periods = periods;
+            this.overall = loads.measured().highest(heat);
             this.reason = judge();
         }
 
@@ -200,8 +221,23 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
                     : Optional.empty();
         }
 
+        /** Utilisation cannot rank machines that are full at once, so the rest of the trial does. */
+        private int busiest(Period period) {
+            return heat == Quantity.BUSY && period.of(heat, overall) >= FULL ? overall : period.highest(heat);
+        }
+
+        /** Returns the size of the machine that is named, or else of all that were the busiest. */
+        private List<Double> sizes() {
+            return machine()
+                    .map(name -> Stream.of(loads.names().indexOf(name)))
+                    .orElseGet(() -> periods.stream().map(this::busiest))
+                    .map(machine -> loads.at(Quantity.SIZE, machine, 0))
+                    .distinct()
+                    .toList();
+        }
+
         private double hot(Quantity quantity) {
-            return average(periods, period -> period.of(quantity, period.highest(heat)));
+            return average(periods, period -> period.of(quantity, busiest(period)));
         }
 
         private double usual(Quantity quantity) {
@@ -219,17 +255,24 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
         /** A factor explains another if it is at least its square root, and so larger than all the rest together. */
         private Reason judge() {
             boolean full = heat == Quantity.BUSY && hot(heat) >= FULL;
+            boolean fullReplica = heat == Quantity.BUSY
+                    && hot(heat) < NEARLY_FULL
+                    && trial.measures().getOrDefault(NodeResource.CPU.measure(NodeResource.MAX), 0.0) >= FULL;
             if (full && usual(heat) >= NEARLY_FULL) {
                 return isMostlyHeartbeats() ? Reason.HEARTBEATS : Reason.ALL_FULL;
             } else if (!full && factor(heat) < UNEVEN) {
-                return isMostlyHeartbeats() ? Reason.HEARTBEATS : Reason.EVEN;
+                return isMostlyHeartbeats() ? Reason.HEARTBEATS : fullReplica ? Reason.FULL_REPLICA : Reason.EVEN;
             }
             Quantity work = heat != Quantity.LEADERS && loads.has(Quantity.LOAD) ? Quantity.LOAD : Quantity.LEADERS;
             boolean byLeaders = loads.has(Quantity.LEADERS) && factor(Quantity.LEADERS) >= Math.sqrt(factor(work));
             if (heat == Quantity.BUSY && 1 / factor(Quantity.SIZE) >= Math.sqrt(factor(heat))) {
                 return Reason.SMALLER;
             } else if (factor(work) < Math.sqrt(factor(heat))) {
-                return Reason.OTHER_WORK;
+                return fullReplica
+                        ? Reason.FULL_REPLICA
+                        : factor(Quantity.REPLICAS) >= Math.sqrt(factor(heat))
+                                ? Reason.MANY_REPLICAS
+                                : Reason.OTHER_WORK;
             } else if (work == Quantity.LOAD && hasHotShard()) {
                 return Reason.HOT_SHARD;
             } else if (byLeaders && hot(Quantity.LEADERS) <= 1) {
@@ -240,14 +283,19 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
             return byLeaders ? Reason.MANY_LEADERS : Reason.MORE_OPERATIONS;
         }
 
-        /** Services, lost operations and elections are other work, which cannot be told apart here. */
-        private boolean isMostlyHeartbeats() {
-            double secondsEach = trial.times().stream()
+        /** Returns the mean time that an operation spent on the causes with some names. */
+        private double secondsEach(Predicate<String> cause) {
+            return trial.times().stream()
                     .filter(time -> time.measure().equals("all"))
                     .flatMap(time -> time.parts().stream())
-                    .filter(part -> part.cause().name().equals(OperationCause.PROCESSOR.id()))
+                    .filter(part -> cause.test(part.cause().name()))
                     .mapToDouble(part -> part.nanos(TimeSpent.Band.ALL) / 1e9)
                     .sum();
+        }
+
+        /** Services, lost operations and elections are other work, which cannot be told apart here. */
+        private boolean isMostlyHeartbeats() {
+            double secondsEach = secondsEach(OperationCause.PROCESSOR.id()::equals);
             return heat == Quantity.BUSY
                     && loads.has(Quantity.LEADERS)
                     && Stream.of(Measures.ARRIVALS, Measures.LOST_OPERATIONS, ShardMeasures.LEADER_CHANGES)
@@ -290,7 +338,7 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
 
         private Optional<String> machine() {
             int[] times = new int[loads.names().size()];
-            periods.forEach(period -> times[period.highest(heat)]++);
+            periods.forEach(period -> times[busiest(period)]++);
             return IntStream.range(0, times.length)
                     .filter(machine -> times[machine] >= MOSTLY * periods.size())
                     .mapToObj(loads.names()::get)

@@ -22,8 +22,15 @@ public record LeaderlessKeys(List<String> faults, boolean noMajority) {
     private static final double MOSTLY = 2.0 / 3;
 
     /** Returns true for the measures that this explains. */
-    static boolean explains(String measure) {
+    boolean explains(String measure) {
         return List.of(ShardMeasures.LEADERLESS_MEAN, ShardMeasures.LEADERLESS_MAX)
+                        .contains(measure)
+                || (noMajority && isOfMajority(measure));
+    }
+
+    /** Returns true for the measures of shards without a majority. */
+    public static boolean isOfMajority(String measure) {
+        return List.of(ShardMeasures.NO_MAJORITY_MEAN, ShardMeasures.NO_MAJORITY_MAX)
                 .contains(measure);
     }
 

@@ -221,7 +221,7 @@ final class Remedies {
         return switch (kind) {
             case NO_MAJORITY, NO_CONNECTED_MAJORITY, NO_QUORUM -> "nodes.group.count";
             case CONTAINERS_DOWN -> "minReady up 5s; budget={ maxUnavailable: 1 }";
-            case ELECTION, FIRST_ELECTION -> ELECT;
+            case ELECTION, ELECTION_OR_RETURN, LEADER_AWAY, FIRST_ELECTION -> ELECT;
             case FAILING_ELECTIONS, DEPOSED -> ELECT.replace("down", "up");
             case STUCK_LEADER -> all("checkQuorum=true", ELECT);
             case DISRUPTED -> "preVote=true";

@@ -7,6 +7,7 @@ import dev.drydock.sim.shard.ShardVerdicts;
 import dev.drydock.sim.workload.WorkloadSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -23,16 +24,33 @@ record ClusterProgress(ClusterSpec spec, Store<?, ?> store, long end) {
         boolean hindered = store.groups.stream().anyMatch(ClusterProgress::isHindered);
         Verdict ofAll = withPatience(new ClientProgress(store.lastDisturbance(), hindered, disturbance())
                 .verdict(store.recorder.operations, end));
-        return ofAll.status() == Verdict.Status.HELD && store.recorder.answers != null ? doubt().orElse(ofAll) : ofAll;
+        if (store.recorder.answers == null) {
+            return ofAll;
+        } else if (ofAll.status() == Verdict.Status.BROKEN && shards().anyMatch(this::keepsUp)) {
+            // The backlog of an overloaded shard is given up after the others have answered all they were asked.
+            return doubt(store.causes::endsOverloaded).orElse(ofAll);
+        }
+        return ofAll.status() == Verdict.Status.HELD ? doubt(this::isSilent).orElse(ofAll) : ofAll;
+    }
+
+    private IntStream shards() {
+        return IntStream.range(0, store.groups.size());
+    }
+
+    private boolean keepsUp(int shard) {
+        return store.recorder.answers.lastAnswer(shard) > store.lastDisturbance()
+                && !isSilent(shard)
+                && !store.causes.endsOverloaded(shard);
+    }
+
+    private boolean isSilent(int shard) {
+        return store.recorder.answers.isInDoubtAfter(shard, store.lastDisturbance())
+                || stall(shard).isPresent();
     }
 
     /** The answers of other shards are no evidence for one whose last operations were lost. */
-    private Optional<Verdict> doubt() {
-        List<Integer> silent = IntStream.range(0, store.groups.size())
-                .filter(shard -> store.recorder.answers.isInDoubtAfter(shard, store.lastDisturbance())
-                        || stall(shard).isPresent())
-                .boxed()
-                .toList();
+    private Optional<Verdict> doubt(IntPredicate lostItsLast) {
+        List<Integer> silent = shards().filter(lostItsLast).boxed().toList();
         return silent.stream()
                 .findFirst()
                 .map(first -> Verdict.notChecked(

@@ -196,6 +196,7 @@ public final class ShardMeter implements Part, Sampled {
                             .map(machine -> new double[] {machine.cores() * machine.speed()})
                             .toArray(double[][]::new));
         }
+        countReplicas();
         // The machines of a zone are listed together, so that its failure shows as one block.
         List<Integer> order = IntStream.range(0, view.machines())
                 .boxed()
@@ -207,6 +208,19 @@ public final class ShardMeter implements Part, Sampled {
         loads = new MachineLoads(order.stream().map(view::name).toList(), window, hottest, ordered);
         loads.measure(measured);
         states.measure(hasLeaders, measured);
+    }
+
+    private void countReplicas() {
+        double[][] counts = new double[view.machines()][1];
+        for (int shard = 0; shard < view.shards(); shard++) {
+            for (int replica = 0; replica < view.replicas(); replica++) {
+                counts[view.machineOf(shard, replica)][0]++;
+            }
+        }
+        int even = Math.ceilDiv(view.shards() * view.replicas(), view.machines());
+        if (Arrays.stream(counts).anyMatch(count -> count[0] > even + 1)) {
+            values.put(Quantity.REPLICAS, counts);
+        }
     }
 
     private static double[][] means(Gauge[] gauges) {

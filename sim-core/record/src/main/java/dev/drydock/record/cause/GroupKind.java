@@ -30,6 +30,16 @@ public enum GroupKind implements CauseKind {
             "operations during elections|election",
             "the leader {was lost}|waiting for an election after the leader {was lost}",
             ""),
+    LEADER_AWAY(
+            "leader-away",
+            "operations while the leader was away|leader away",
+            "the leader {was lost}|waiting for the leader, which {was lost} and came back without an election",
+            "faults"),
+    ELECTION_OR_RETURN(
+            "election",
+            "operations without a leader|no leader",
+            "the leader {was lost}|waiting for an election or the leader's return after it {was lost}",
+            ""),
     FAILING_ELECTIONS(
             "failing-elections",
             "operations during failing elections|failing elections",

@@ -112,6 +112,9 @@ public final class GroupCondition implements Connectivity {
     /** The leader that reaches a majority; -1 if there is none. */
     private int leader = -1;
 
+    /** The leader that was lost last, as long as it keeps its role and nobody stands; otherwise -1. */
+    private int away = -1;
+
     private OperationCause lostBy = OperationCause.FIRST_ELECTION;
 
     /** How the last leader was deposed. */
@@ -188,6 +191,7 @@ public final class GroupCondition implements Connectivity {
      */
     public void changesRole(long now, int node, Role role, boolean invited) {
         changes(now);
+        away = node == away || role == Role.CANDIDATE ? -1 : away;
         if (role != Role.CANDIDATE && role != Role.PRE_CANDIDATE) {
             return;
         }
@@ -427,7 +431,10 @@ public final class GroupCondition implements Connectivity {
         if (present != leader) {
             if (leader >= 0) {
                 loseLeader(now);
+            } else if (present == away && assessed == OperationCause.ELECTION) {
+                rules.leaderCameBack();
             }
+            away = present < 0 ? away : -1;
             leader = present;
             challenge = null;
             for (Node node : nodes) {
@@ -452,6 +459,7 @@ public final class GroupCondition implements Connectivity {
         }
         boolean alone = isRunning(leader) && !layout.majority(this::isRunning);
         lostBy = OperationCause.ELECTION;
+        away = leader;
         lost.lostOfficeBy = alone ? OperationCause.NO_MAJORITY : lost.absence.cause;
         rules.leaderLost(
                 switch (lost.process) {

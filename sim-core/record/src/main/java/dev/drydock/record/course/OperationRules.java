@@ -21,6 +21,9 @@ public final class OperationRules {
     /** Null until a leader is lost. */
     private GroupKind leaderLoss;
 
+    private int leadersLost;
+    private int leadersBack;
+
     private Supplier<GroupKind> bandwidth = () -> GroupKind.BANDWIDTH;
     private boolean sharesKeys = true;
     private boolean lostSilently;
@@ -92,7 +95,20 @@ public final class OperationRules {
      */
     void leaderLost(GroupKind how, boolean silently) {
         lostSilently |= silently;
+        leadersLost++;
         leaderLoss = leaderLoss == null || leaderLoss == how ? how : GroupKind.FAILED;
+    }
+
+    /** Notes that a lost leader leads again, without an election. */
+    void leaderCameBack() {
+        leadersBack++;
+    }
+
+    /** Only its end shows what a time without a leader was a wait for. */
+    private GroupKind leaderless() {
+        return leadersBack == 0
+                ? GroupKind.ELECTION
+                : leadersBack == leadersLost ? GroupKind.LEADER_AWAY : GroupKind.ELECTION_OR_RETURN;
     }
 
     /** Returns a cause with the protocol's timeout as its key. */
@@ -107,7 +123,7 @@ public final class OperationRules {
     /** Returns what happened, without details, to clients that wait this long for an attempt. */
     Term plain(OperationCause cause, long timeoutNanos) {
         return switch (cause) {
-            case ELECTION -> GroupKind.ELECTION.of(leaderLoss == null ? GroupKind.FAILED : leaderLoss);
+            case ELECTION -> leaderless().of(leaderLoss == null ? GroupKind.FAILED : leaderLoss);
             case REPLICATION -> (needsMajority ? cause.kind : GroupKind.IN_NODE).of();
             case STALLED -> (needsMajority ? cause.kind : GroupKind.SILENT_NODE).of();
             case BANDWIDTH -> bandwidth.get().of();
@@ -128,10 +144,12 @@ public final class OperationRules {
         return switch (cause) {
             case FIRST_ELECTION, RECOVERY -> byTimeout(plain, tuning);
             case ELECTION ->
-                tuning.afterCrash()
-                        .filter(any -> !lostSilently)
-                        .map(delay -> plain.keyed(delay.key(), Term.time(delay.nanos())))
-                        .orElse(byTimeout(plain, tuning));
+                leaderless() == GroupKind.LEADER_AWAY
+                        ? plain
+                        : tuning.afterCrash()
+                                .filter(any -> !lostSilently)
+                                .map(delay -> plain.keyed(delay.key(), Term.time(delay.nanos())))
+                                .orElse(byTimeout(plain, tuning));
             case HANDOVER -> timesOut[cause.number()] ? plain.with(detail) : plain.keyed("");
             case STUCK_LEADER -> plain.keyed(tuning.stepDown(), false);
             case DISRUPTED -> plain.keyed(tuning.preVote(), false);
