@@ -70,7 +70,7 @@ class JunitOptionTest {
         assertThat(read.texts("failure"))
                 .singleElement()
                 .satisfies(text -> assertThat(text)
-                        .contains(" instead of more than 1,000/s.\n\nTo repeat it:")
+                        .contains(" instead of more than 1,000/s.\n\nNo cure was found")
                         .endsWith("To repeat it:\n  drydock run " + folder.resolve("small.yaml")));
     }
 

@@ -160,7 +160,7 @@ class OneScreenTest {
 
     @Test
     void aLargeSweepKeepsItsBestAndItsFailingVariant() throws IOException {
-        assertThat(screen("run", API + "expect: [p99(sojourn) < 1s]\nsweep: { " + MANY_LOADS + " }\n"))
+        assertThat(screen("run", API + "expect: [p99(sojourn) < 1s]\nsweep: { " + MANY_LOADS + " }\n", "--no-cure"))
                 .containsPattern("(?m)^✗ poisson = 900/s ")
                 .containsPattern("(?m)^poisson = 10/s ")
                 .containsPattern("… and \\d+ more");
