@@ -310,7 +310,7 @@ public final class SampleRuns {
         return Measures.all().stream()
                 .filter(measure -> !measure.traits().ownable() && !measure.is(Traits.Kind.LOSS))
                 .filter(measure -> !measure.traits().group().matches("Replication|Utilisation"))
-                .filter(measure -> !measure.name().startsWith("staleness."))
+                .filter(measure -> !measure.name().matches("(staleness|shards|machine)\\..*"))
                 .filter(measure -> WorkloadMeasures.all().stream()
                         .noneMatch(own -> own.name().equals(measure.name())))
                 .filter(measure -> !List.of(
