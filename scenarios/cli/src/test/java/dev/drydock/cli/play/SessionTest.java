@@ -87,7 +87,7 @@ class SessionTest {
             return session;
         }
         Player player = new Player(protocols, name -> name);
-        player.open(opening.trial(words[0], List.of(), 1, Integer.parseInt(words[1]), null));
+        player.open(opening.trial(words[0], List.of(), 1, Integer.parseInt(words[1]), null, null));
         player.advance(() -> false);
         Session session = new Session(player, screen);
         session.begin("", -1);
