@@ -130,14 +130,15 @@ class CuresBrowserTest {
                 .asString());
     }
 
-    private static void applyAndPass() throws Exception {
+    /** Applies the best cure, and expects a run in this state that starts no search. */
+    private static void apply(String state) throws Exception {
         browser.evaluate("window.runs = document.querySelectorAll('#runs .sign').length");
         browser.evaluateInFrame("document.querySelector('.apply-cure:not([hidden])').click()");
         browser.await("document.querySelectorAll('#runs .sign').length > window.runs && element('progress').hidden");
         assertThat(browser.evaluate(
                                 "document.querySelector('#runs .shown .sign').className + ' ' + element('cure').hidden")
                         .asString())
-                .isEqualTo("sign held true");
+                .isEqualTo("sign " + state + " true");
     }
 
     @ParameterizedTest
@@ -154,7 +155,7 @@ class CuresBrowserTest {
         for (String key : new String[] {"set", "effect", "tried", "reruns"}) {
             assertThat(page.findValues(key)).isNotEmpty().isEqualTo(jvm.findValues(key));
         }
-        applyAndPass();
+        apply("held");
     }
 
     @Test
@@ -162,14 +163,14 @@ class CuresBrowserTest {
         browser.evaluate("startedEngine.call('hold')");
         run(SERVICE);
         assertThat(text("cure-state")).startsWith("Searching");
-        assertThat(text("notice")).contains("Failed");
+        assertThat(saved().get("answer").asString()).contains("requests failed");
         click("cure-stop");
         assertThat(endOfSearch()).startsWith("Stopped. No cure");
 
         click("cure-further");
         assertThat(endOfSearch()).startsWith("The report");
         String before = text("editor");
-        applyAndPass();
+        apply("held");
         assertThat(text("editor")).contains("ms }  # a guess").doesNotContain("15ms");
         browser.evaluate(
                 "document.querySelector('.cm-content').dispatchEvent(new KeyboardEvent('keydown', { key: 'z', ctrlKey: true }))");
@@ -195,6 +196,8 @@ class CuresBrowserTest {
         browser.await("element('cure-state').textContent");
         assertThat(endOfSearch()).endsWith("has a cure.");
         assertThat(saved().at("/cures/0/text").asString()).startsWith("With 2 machines");
-        applyAndPass();
+        // The scenario of an update has no expectations.
+        apply("open");
+        assertThat(text("course")).contains("update of web takes").doesNotContain("Failed");
     }
 }
