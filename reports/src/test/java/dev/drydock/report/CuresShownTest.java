@@ -27,8 +27,8 @@ class CuresShownTest {
                         0,
                         "wait < 1s",
                         List.of(),
-                        List.of(new Cures.Event("faults[0]", "crash", List.of(), true, WAIT)),
-                        List.of(new Cures.Event("faults[1]", "pause", List.of(), false, null)),
+                        List.of(new Cures.Event("faults[0]", "crash", "n1", "10s", List.of(), true, WAIT)),
+                        List.of(new Cures.Event("faults[1]", "pause", "", "", List.of(), false, null)),
                         cures,
                         closest,
                         List.of("a", "b"),
@@ -36,7 +36,11 @@ class CuresShownTest {
                         1000,
                         end,
                         thorough,
-                        List.of()));
+                        List.of(),
+                        List.of(
+                                new Cures.Edit("caller={}", Cures.Action.REMOVES, "caller.retries"),
+                                new Cures.Edit("queues.parked.kafka={}", Cures.Action.ADDS_QUEUE, "queues.parked"),
+                                new Cures.Edit("a.min=2", Cures.Action.KEEPS, "a.min"))));
     }
 
     static RunRecord cured(String setting, int cures) {
@@ -47,7 +51,7 @@ class CuresShownTest {
     @Test
     void aCureHasItsNumberItsPriceAndItsCommand() {
         assertThat(TextReport.render(cured("a=[1, 2]", 1), NARROW)).endsWith("""
-                To blame: faults[0] (crash). A rerun without it passed.
+                To blame: crash n1 at 10s (faults[0]). A rerun without it passed.
                 With a: [1, 2], the wait fell to 27.0 ms, and the run passed. But the loss rose
                 from 0 % to 2 %.
                   drydock run my.yaml --set 'a=[1, 2]'
@@ -61,6 +65,21 @@ class CuresShownTest {
 
         assertThat(CureText.of(run(List.of(cure), null, Cures.End.DONE, false), NARROW))
                 .contains("With db.a.b: 1, c: 2 and web.a.c: 3, the run passed.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "caller={}, Without caller.retries",
+        "caller={} a=1, Without caller.retries and with a: 1",
+        "a=1 queues.parked.kafka={}, With a: 1 and a new queue named parked",
+        "a.min=2 a.max=8, With a.max: 8"
+    })
+    void saysWhatTheSettingsDo(String set, String words) {
+        Cures.Cure cure = new Cures.Cure(List.of(set.split(" ", -1)), false, null, List.of());
+
+        assertThat(CureText.of(run(List.of(cure), null, Cures.End.DONE, false), NARROW))
+                .contains(words + ", the run passed.")
+                .contains(cure.set());
     }
 
     @Test

@@ -53,7 +53,11 @@ public final class CureWords {
             return "";
         }
         String names = Words.few(events.stream()
-                .map(event -> key(event.key()) + " (" + event.kind() + ")")
+                .map(event -> joined(
+                        event.kind(),
+                        event.target(),
+                        event.at().isEmpty() ? "" : "at " + event.at(),
+                        "(" + key(event.key()) + ")"))
                 .toList());
         String without = "";
         if (events.stream().allMatch(Cures.Event::passes)) {
@@ -78,7 +82,7 @@ public final class CureWords {
                         moved(shift) + " from " + value(shift, shift.before()) + " to " + value(shift, shift.after()))
                 .toList();
         return new Advice(
-                "With " + change(cure.set()) + ", " + effect(cure.shift(), "and") + "the run passed."
+                Words.sentence(change(cure.set()) + ", " + effect(cure.shift(), "and") + "the run passed")
                         + (worse.isEmpty() ? "" : " But " + String.join(", and ", worse) + "."),
                 run.command()
                         + cure.set().stream()
@@ -117,7 +121,7 @@ public final class CureWords {
         if (miss == null) {
             return "";
         }
-        return "Closest: with " + change(miss.set()) + ", " + effect(miss.shift(), "but")
+        return "Closest: " + change(miss.set()) + ", " + effect(miss.shift(), "but")
                 + switch (miss.flaw()) {
                     case FAILS -> "the run still failed.";
                     case UNCONFIRMED -> "further trials did not confirm a pass.";
@@ -126,16 +130,30 @@ public final class CureWords {
                 };
     }
 
-    /** Joins the sentences that are not empty. */
-    static String joined(String... sentences) {
-        return Stream.of(sentences).filter(each -> !each.isEmpty()).collect(Collectors.joining(" "));
+    /** Joins the parts that are not empty. */
+    static String joined(String... parts) {
+        return Stream.of(parts).filter(each -> !each.isEmpty()).collect(Collectors.joining(" "));
     }
 
     /** Writes settings as in a file, without those that select the variant. Neighbours share the path before their keys. */
     private String change(List<String> set) {
         List<String> words = new ArrayList<>();
+        List<String> removed = new ArrayList<>();
         String lastPath = "";
         for (String setting : set.subList(found.selection().size(), set.size())) {
+            Cures.Edit edit = found.edits().stream()
+                    .filter(each -> each.setting().equals(setting))
+                    .findFirst()
+                    .orElse(null);
+            if (edit != null) {
+                switch (edit.action()) {
+                    case REMOVES -> removed.add(key(edit.key()));
+                    case ADDS_QUEUE ->
+                        words.add("a new queue named " + edit.key().substring("queues.".length()));
+                    case KEEPS -> {}
+                }
+                continue;
+            }
             String[] parts = setting.split("=", 2);
             String path = parts[0].substring(0, parts[0].lastIndexOf('.') + 1);
             String key = path.equals(lastPath) ? parts[0].substring(path.length()) : key(parts[0]);
@@ -143,7 +161,10 @@ public final class CureWords {
             lastPath = path;
         }
         words.removeIf(String::isEmpty);
-        return Words.listed(words, "and");
+        String with = words.isEmpty() ? "" : "with " + Words.listed(words, "and");
+        return removed.isEmpty()
+                ? with
+                : "without " + Words.listed(removed, "and") + (with.isEmpty() ? "" : " and " + with);
     }
 
     private Optional<String> spelled(String keyOrSetting) {

@@ -17,6 +17,7 @@ import java.util.List;
  * @param events what they took of the budget
  * @param thorough true if it had the large budget, so that asking for more would not help
  * @param spellings of the keys and settings, if the user wrote other files than a scenario
+ * @param edits of the settings in the cures and the closest miss that do not simply change a value
  */
 public record Cures(
         int variant,
@@ -31,7 +32,8 @@ public record Cures(
         long events,
         End end,
         boolean thorough,
-        List<Spelling> spellings) {
+        List<Spelling> spellings,
+        List<Edit> edits) {
     public Cures {
         selection = List.copyOf(selection);
         blamed = List.copyOf(blamed);
@@ -39,6 +41,20 @@ public record Cures(
         cures = List.copyOf(cures);
         tried = List.copyOf(tried);
         spellings = List.copyOf(spellings);
+        edits = List.copyOf(edits);
+    }
+
+    /** What an argument for {@code --set} does to a key, which is given by its whole path. */
+    public record Edit(String setting, Action action, String key) {}
+
+    /** What a setting does. */
+    public enum Action {
+        /** It repeats a block without the key. */
+        REMOVES,
+        /** It adds the queue. */
+        ADDS_QUEUE,
+        /** It repeats a manifest's value, which a change in the same block would reset. */
+        KEEPS
     }
 
     /**
@@ -68,11 +84,14 @@ public record Cures(
      *
      * @param key where it is written, such as {@code services.pay.servers.faults[0]}
      * @param kind the word for it in the file, such as {@code pause}
+     * @param target what follows that word, such as {@code s1}; empty if that is a block
+     * @param at its time as written; empty if it has none
      * @param set arguments for {@code --set} that remove it
      * @param passes true if the variant passes when this event alone is removed
      * @param shift of the failed measure when this event alone is removed; null if there is no such value
      */
-    public record Event(String key, String kind, List<String> set, boolean passes, Shift shift) {
+    public record Event(
+            String key, String kind, String target, String at, List<String> set, boolean passes, Shift shift) {
         public Event {
             set = List.copyOf(set);
         }

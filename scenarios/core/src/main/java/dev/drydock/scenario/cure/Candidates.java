@@ -2,6 +2,7 @@ package dev.drydock.scenario.cure;
 
 import dev.drydock.record.Cause;
 import dev.drydock.record.CauseSummary;
+import dev.drydock.record.Cures;
 import dev.drydock.record.Measure;
 import dev.drydock.record.TimeSpent;
 import dev.drydock.record.Traits;
@@ -21,6 +22,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What to try for a variant that failed. Three sources vote for changes: the recorded causes, each by its size; the remedies for what
@@ -114,6 +116,11 @@ public final class Candidates {
                 .sorted(Comparator.comparingDouble(vote -> -vote.weight * (vote.candidate.isCapacity() ? CAPACITY : 1)))
                 .map(Vote::candidate)
                 .toList();
+    }
+
+    /** Returns what a setting of the {@link #changes} does, unless it simply changes a value. */
+    Optional<Cures.Edit> edit(String setting) {
+        return changes.edit(setting);
     }
 
     private void counted(List<Vote> votes) {

@@ -2,6 +2,7 @@ package dev.drydock.scenario.cure;
 
 import dev.drydock.protocol.KeyRole;
 import dev.drydock.record.Amount;
+import dev.drydock.record.Cures;
 import dev.drydock.scenario.cure.Candidate.Direction;
 import dev.drydock.scenario.form.SchemaDefinitions;
 import dev.drydock.scenario.text.YamlPrinter;
@@ -20,6 +21,7 @@ final class Changes {
     private static final List<String> HASHING = List.of("ring-hash", "maglev", "rendezvous", "bounded-ring-hash");
 
     private final VariantKeys keys;
+    private final Map<String, Cures.Edit> edits = new LinkedHashMap<>();
 
     Changes(VariantKeys keys) {
         this.keys = keys;
@@ -49,6 +51,20 @@ final class Changes {
                 .orElse(List.of());
     }
 
+    Optional<Cures.Edit> edit(String setting) {
+        return Optional.ofNullable(edits.get(setting));
+    }
+
+    private void note(String setting, Cures.Action action, String key) {
+        edits.put(setting, new Cures.Edit(setting, action, key));
+    }
+
+    private List<String> keeping(String path) {
+        List<String> kept = keys.keeping(path);
+        kept.forEach(setting -> note(setting, Cures.Action.KEEPS, setting.substring(0, setting.indexOf('='))));
+        return kept;
+    }
+
     /** A block stands for the keys that are written in it. */
     private List<Candidate> named(String path) {
         return Stream.concat(Stream.of(path), keys.allWritten().stream().filter(each -> each.startsWith(path + ".")))
@@ -66,11 +82,19 @@ final class Changes {
         }
         List<?> words = words(path);
         return words.isEmpty()
-                ? number(path, Direction.EITHER, "")
+                ? number(path, evadesLimits(path) ? Direction.DOWN : Direction.EITHER, "")
                 : words.stream()
                         .filter(word -> !word.equals(keys.word(path)))
                         .flatMap(word -> fixed(Map.of(path, word.toString())).stream())
                         .toList();
+    }
+
+    /** A queue's limits spare prefetched messages, and the model has no cost for a backlog in the consumers' memory. */
+    private boolean evadesLimits(String path) {
+        String broker = VariantKeys.parent(VariantKeys.parent(path)) + ".rabbitmq.";
+        return path.endsWith(".prefetch")
+                && Stream.of("max-length", "message-ttl", "expiration")
+                        .anyMatch(limit -> keys.written(broker + limit).isPresent());
     }
 
     private List<?> words(String path) {
@@ -86,7 +110,11 @@ final class Changes {
         } else if (path.equals(GROUP + "shards.leaders.policy")) {
             return List.of("by-load", "near-clients", "equal-counts");
         } else if (path.equals(GROUP + "leader")) {
-            // One node at each place. Elsewhere, another leader would only dodge a fault.
+            if (!keys.below("faults").isEmpty()
+                    || !keys.below("machines.faults").isEmpty()) {
+                return List.of(); // Another leader might only dodge them.
+            }
+            // One node at each place.
             List<?> places = keys.value(GROUP + "place").orElse(null) instanceof List<?> list ? list : List.of();
             return places.stream()
                     .distinct()
@@ -147,7 +175,7 @@ final class Changes {
         boolean whole = from.matches("\\d+") && !mayHaveFraction(schema(path).get("type"));
         double spread = off || ends.length == 1 ? 1 : amount(ends[1]) / now;
         return List.of(new Candidate(
-                path, keys.role(path) == KeyRole.CAPACITY, keys.keeping(path), from, direction, whole, spread, off));
+                path, keys.role(path) == KeyRole.CAPACITY, keeping(path), from, direction, whole, spread, off));
     }
 
     private static boolean mayHaveFraction(Object type) {
@@ -177,8 +205,15 @@ final class Changes {
 
     private List<Candidate> fixed(Map<String, String> values) {
         String first = values.keySet().iterator().next();
-        List<String> set = new ArrayList<>(keys.keeping(first));
-        values.forEach((path, value) -> set.add(path + "=" + value));
+        List<String> set = new ArrayList<>(keeping(first));
+        values.forEach((path, value) -> {
+            set.add(path + "=" + value);
+            String block = VariantKeys.parent(path);
+            if (VariantKeys.parent(block).equals("queues")
+                    && keys.written(block).isEmpty()) {
+                note(set.getLast(), Cures.Action.ADDS_QUEUE, block);
+            }
+        });
         return List.of(Candidate.fixed(first, keys.role(first) == KeyRole.CAPACITY, set));
     }
 
@@ -194,6 +229,8 @@ final class Changes {
                 rest.put(name, value.isNothing() ? Map.of() : value.plain());
             }
         });
-        return fixed(Map.of(block.path(), YamlPrinter.flow(rest)));
+        List<Candidate> removal = fixed(Map.of(block.path(), YamlPrinter.flow(rest)));
+        note(removal.getFirst().set().getLast(), Cures.Action.REMOVES, path);
+        return removal;
     }
 }

@@ -157,6 +157,9 @@ public final class CureSearch {
                 reruns.spent(),
                 end == null ? Cures.End.STOPPED : end,
                 budget.thorough(),
-                failure.goal().map(findings::spelledBy).orElse(List.of()));
+                failure.goal().map(findings::spelledBy).orElse(List.of()),
+                findings.shownSettings()
+                        .flatMap(setting -> candidates.edit(setting).stream())
+                        .toList());
     }
 }

@@ -102,6 +102,8 @@ final class EventBlame {
                     new Cures.Event(
                             event.key(),
                             event.word(),
+                            event.target(),
+                            event.at(),
                             screen.reruns().selected(set),
                             rerun.passes(),
                             screen.failure().shiftTo(rerun)));

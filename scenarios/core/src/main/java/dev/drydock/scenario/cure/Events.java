@@ -59,7 +59,14 @@ final class Events {
                 .filter(name -> !TIMES.contains(name))
                 .findFirst()
                 .orElse(kind.name().toLowerCase(Locale.ROOT));
-        found.add(new Found(new Event(kind, value.path(), word), parent));
+        found.add(new Found(new Event(kind, value.path(), word, text(value, word), text(value, "at")), parent));
+    }
+
+    private static String text(YamlValue event, String key) {
+        return event.under(key)
+                .filter(value -> value.isScalar() || value.isList())
+                .map(YamlValue::inline)
+                .orElse("");
     }
 
     List<Event> all() {

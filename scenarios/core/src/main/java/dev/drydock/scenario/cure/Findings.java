@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What a search has found so far. It can be halted at any rerun, so each step leaves its results here. */
 final class Findings {
@@ -50,6 +51,14 @@ final class Findings {
                 .distinct()
                 .map(each -> new Cures.Spelling(each, goal.spelled(each)))
                 .toList();
+    }
+
+    /** Returns the settings of the cures and of the closest miss. */
+    Stream<String> shownSettings() {
+        Cures.Miss miss = closest();
+        return miss == null
+                ? cures.stream().flatMap(cure -> cure.set().stream()).distinct()
+                : miss.set().stream();
     }
 
     /** Returns null if there is a cure, or nothing helped. */

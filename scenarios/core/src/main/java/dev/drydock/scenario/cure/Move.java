@@ -73,11 +73,16 @@ record Move(Candidate candidate, String value) {
         return new RoundValues(candidate.from(), candidate.whole());
     }
 
-    /** Returns the arguments for {@code --set} that make these moves. */
+    /** Returns the arguments for {@code --set} that make these moves. What goes with a number must not undo another move. */
     static List<String> set(List<Move> moves) {
         return moves.stream()
-                .flatMap(move ->
-                        (move.candidate.isNumber() ? move.candidate.at(move.value) : move.candidate.set()).stream())
+                .flatMap(move -> move.candidate.isNumber()
+                        ? move.candidate.at(move.value).stream()
+                                .filter(setting -> moves.stream()
+                                        .noneMatch(other ->
+                                                !other.equals(move) && setting.startsWith(other.candidate.key() + "=")))
+                        : move.candidate.set().stream())
+                .distinct()
                 .toList();
     }
 }

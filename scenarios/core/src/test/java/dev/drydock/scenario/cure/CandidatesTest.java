@@ -3,6 +3,7 @@ package dev.drydock.scenario.cure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.protocol.KeyRole;
+import dev.drydock.record.Cures;
 import dev.drydock.record.cause.CauseKind;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
@@ -138,6 +139,41 @@ class CandidatesTest {
     }
 
     @Test
+    void notesRemovalsAndNewQueues() {
+        Changes changes = new Changes(keys(text(EVERYTHING)));
+
+        assertThat(Stream.of(
+                                changes.of("db", "discovery off"),
+                                changes.of("log", "maxAttempts=3 & queues.parked.kafka={}"))
+                        .flatMap(found -> found.getFirst().set().stream())
+                        .flatMap(setting -> changes.edit(setting).stream())
+                        .map(edit -> edit.action() + " " + edit.key()))
+                .containsExactly("REMOVES services.db.balancer.discovery", "ADDS_QUEUE queues.parked");
+    }
+
+    @Test
+    void aLeaderDoesNotMoveAwayFromAFault() {
+        String group = """
+                network: { regions: { roundTrip: { a b: 4ms } } }
+                nodes: { group: { protocol: raft, count: 3, place: [a, b, b], leader: n1 } }
+                """;
+
+        assertThat(new Changes(keys(text(group))).of("", "leader")).hasSize(1);
+        assertThat(new Changes(keys(text(group + "faults: [ { at: 1s, crash: n1 } ]"))).of("", "leader"))
+                .isEmpty();
+    }
+
+    @Test
+    void aLimitedQueueDoesNotHideItsBacklogInTheConsumers() {
+        String limited = EVERYTHING.replace("autoAck: false", "prefetch: 10");
+
+        assertThat(Stream.of(limited, limited.replace(", max-length: 9", ""))
+                        .flatMap(body -> new Changes(keys(text(body))).of("mail.v1", "prefetch").stream())
+                        .map(Candidate::direction))
+                .containsExactly(Candidate.Direction.DOWN, Candidate.Direction.EITHER);
+    }
+
+    @Test
     void aRangeMovesAsAWhole() {
         assertThat(new Changes(keys(text(EVERYTHING)))
                         .of("", "electionTimeout down")
@@ -225,5 +261,12 @@ class CandidatesTest {
         assertThat(changes.of("web", "autoscale.max").getFirst().at("8"))
                 .map(setting -> setting.replace("nodes.containers.web.autoscale.", ""))
                 .containsExactly("min=2", "cpu=60%", "max=8");
+        List<String> pair = Move.set(List.of(
+                new Move(changes.of("web", "autoscale.max").getFirst(), "8"),
+                new Move(changes.of("web", "autoscale.min").getFirst(), "6")));
+        assertThat(pair)
+                .map(setting -> setting.replace("nodes.containers.web.autoscale.", ""))
+                .containsExactly("cpu=60%", "max=8", "min=6");
+        assertThat(changes.edit(pair.getFirst()).map(Cures.Edit::action)).contains(Cures.Action.KEEPS);
     }
 }

@@ -103,6 +103,26 @@ class CureSearchTest {
     }
 
     @Test
+    void aBrokenLawGetsNoCureEvenIfABoundFailsToo() {
+        ScenarioText text = new ScenarioText("group.yaml", """
+                scenario: A group
+                duration: 3s
+                measure: { trials: 1 }
+                nodes: { group: { protocol: raft, count: 3 } }
+                workload: {}
+                expect: [ write.p50 < 1us ]
+                """);
+        ScenarioRun slow = ScenarioRun.of(text);
+        ScenarioRun wrong = ScenarioRun.of(text, "faults=[{at: 1500ms, crash: all, wipe: true, for: 100ms}]");
+        RunRecord record = wrong.run();
+
+        assertThat(CureSearch.applies(slow, slow.run())).isTrue();
+        assertThat(RunVerdict.expectations(record)).containsExactly(Status.BROKEN);
+        assertThat(Failure.failedChecks(record.variants().getFirst())).isNotEmpty();
+        assertThat(CureSearch.applies(wrong, record)).isFalse();
+    }
+
+    @Test
     void neverAdvisesLessWork() {
         Cures found = search(service("expect=[sojourn.p50 < 15ms]", "duration=5s"));
 
@@ -227,7 +247,7 @@ class CureSearchTest {
         assertThat(found.harmless).containsOnlyKeys(0);
         assertThat(found.blamed.values()).singleElement().satisfies(event -> {
             assertThat(event.key()).isEqualTo(FAULTS + "[1]");
-            assertThat(event.kind()).isEqualTo("crash");
+            assertThat(List.of(event.kind(), event.target(), event.at())).containsExactly("crash", "all", "5s");
             assertThat(event.passes()).isTrue();
         });
     }

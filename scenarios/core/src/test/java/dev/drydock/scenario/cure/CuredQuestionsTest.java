@@ -25,12 +25,12 @@ class CuredQuestionsTest {
 
     @Test
     void theSmallBudgetCuresMost() throws IOException {
-        assertThat(uncured(CureBudget.SMALL)).hasSizeLessThanOrEqualTo(10);
+        assertThat(uncured(CureBudget.SMALL)).hasSizeLessThanOrEqualTo(scaled(10));
     }
 
     @Test
     void theLargeBudgetCuresNearlyAll() throws IOException {
-        assertThat(uncured(CureBudget.LARGE)).hasSizeLessThanOrEqualTo(5);
+        assertThat(uncured(CureBudget.LARGE)).hasSizeLessThanOrEqualTo(scaled(5));
     }
 
     private static List<Path> uncured(CureBudget budget) throws IOException {
@@ -64,8 +64,12 @@ class CuredQuestionsTest {
             List<Path> all = files.filter(file -> file.getFileName().toString().matches(pattern))
                     .sorted()
                     .toList();
-            return all.subList(0, Math.ceilDiv(all.size() * Integer.getInteger("drydock.long.percent", 100), 100));
+            return all.subList(0, scaled(all.size()));
         }
+    }
+
+    private static int scaled(int count) {
+        return Math.ceilDiv(count * Integer.getInteger("drydock.long.percent", 100), 100);
     }
 
     private static void print(Path file, Cures found) {
