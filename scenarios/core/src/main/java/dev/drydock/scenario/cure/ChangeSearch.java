@@ -40,6 +40,9 @@ final class ChangeSearch {
 
     private final List<Lead> waiting = new ArrayList<>();
 
+    /** The larger steps of each key that waits, in case its step passed the screen by luck. */
+    private final Map<String, List<Move>> larger = new LinkedHashMap<>();
+
     /** The keys that have given a cure, or can only postpone. */
     private final Set<String> settled = new HashSet<>();
 
@@ -111,6 +114,9 @@ final class ChangeSearch {
                 before = lead.rerun();
             } else if (rank(lead) > 0) {
                 waiting.add(lead);
+                List<Move> further = planned.further();
+                larger.put(
+                        lead.key(), further.subList(further.indexOf(lead.moves().getFirst()) + 1, further.size()));
                 return;
             } else if (settle(lead)) {
                 return;
@@ -153,7 +159,17 @@ final class ChangeSearch {
     private void confirmWaiting() {
         waiting.sort(Comparator.comparingInt(this::rank));
         while (!waiting.isEmpty() && findings.cures.size() < wanted) {
-            settle(waiting.removeFirst());
+            Lead lead = waiting.removeFirst();
+            boolean done = settle(lead);
+            for (Move move : larger.get(lead.key())) {
+                // Leave enough to confirm the next one that waits.
+                if (!done && affords(1 + ROUNDING + (waiting.isEmpty() ? 0 : toConfirm))) {
+                    done = look(List.of(move))
+                            .filter(next -> next.rerun().passes())
+                            .map(this::settle)
+                            .orElse(true);
+                }
+            }
         }
     }
 

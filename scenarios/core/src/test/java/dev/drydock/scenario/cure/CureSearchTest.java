@@ -123,6 +123,16 @@ class CureSearchTest {
     }
 
     @Test
+    void takesALargerStepIfOneWithSideEffectsPassedByLuck() {
+        Candidate limit = new Candidate(
+                "queues.jobs.rabbitmq.max-length", false, List.of(), "500", Candidate.Direction.UP, true, 1, false);
+
+        assertThat(among(question("30"), List.of(limit)).cures)
+                .singleElement()
+                .satisfies(cure -> assertThat(cure.worse()).isNotEmpty());
+    }
+
+    @Test
     void neverAdvisesLessWork() {
         Cures found = search(service("expect=[sojourn.p50 < 15ms]", "duration=5s"));
 
