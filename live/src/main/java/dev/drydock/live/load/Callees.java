@@ -56,7 +56,7 @@ public final class Callees {
      * What each life of a server must know before it calls.
      *
      * @param at the start of the run, by {@link System#nanoTime}
-     * @param block of numbers for its clients, from 1; nobody else has got it
+     * @param block the range of client numbers reserved for it, from 1
      */
     public record Start(long at, int block) {}
 

@@ -61,7 +61,7 @@ public final class CureWords {
                 .toList());
         String without = "";
         if (events.stream().allMatch(Cures.Event::passes)) {
-            without = events.size() == 1 ? " A rerun without it passed." : " Reruns without any one of them passed.";
+            without = events.size() == 1 ? " A rerun without it passed." : " Removing just one was enough to pass.";
         } else if (events.size() == 1) {
             without = " Without it, " + effect(events.getFirst().shift(), "but") + "the run still failed.";
         }

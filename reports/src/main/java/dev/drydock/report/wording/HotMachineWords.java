@@ -83,7 +83,7 @@ public record HotMachineWords(HotMachine found, boolean stated) {
         return found.shareOfTime() < 0.9 ? " for " + percent(found.shareOfTime()) + " of the time" : "";
     }
 
-    /** Readers take a busy machine for busy cores, unless they are told otherwise. */
+    /** Names the resource, because readers would otherwise assume the cores. */
     private String resource() {
         return found.waitedFor(OperationCause.DISK)
                 ? ", and operations waited for disks"
