@@ -3,7 +3,7 @@ about: >
   What do users see when the store behind a service loses its leader, and does the simulator predict it? `drydock live`
   starts a load generator, a balancer, two servers and three Raft nodes; with `--system etcd` the nodes are real etcd.
   Each request works for 10 ms, and then holds its thread while it reads or writes a key. The leader is killed at 8 s.
-  Compare the longest outage for users with the time without a leader: the servers' calls must also find the new leader.
+  Look at the longest outage for users and the time without a leader: the servers' calls must also find the new leader.
 seed: 7
 duration: 13s
 network: { latency: 1ms }
