@@ -92,9 +92,9 @@ class MistakesTest {
 
     @Test
     void aSettingCannotGoThroughAValue() throws Mistakes {
-        Mistakes mistakes = wrong(new ScenarioText("x.yaml", CORRECT), List.of(Setting.parse("scenario.x=3")));
+        Mistakes mistakes = wrong(new ScenarioText("x.yaml", CORRECT), List.of(Setting.parse("scenario.y=3")));
 
-        assertThat(mistakes.text()).contains("--set scenario.x=3: scenario.x: there is no 'x' to set");
+        assertThat(mistakes.text()).contains("--set scenario.y=3: scenario.y: there is no 'y' to set");
     }
 
     private static String reading(Path folder, byte[] bytes) throws IOException {
