@@ -18,6 +18,10 @@
       <groupId>dev.drydock</groupId>
       <artifactId>drydock-player</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

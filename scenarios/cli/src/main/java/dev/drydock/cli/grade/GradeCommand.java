@@ -13,7 +13,15 @@ import dev.drydock.course.grade.Check;
 import dev.drydock.course.grade.Grade;
 import dev.drydock.course.grade.Points;
 import dev.drydock.course.grade.examine.Review;
+import dev.drydock.course.grade.results.Autograder;
+import dev.drydock.course.grade.results.Feedback;
+import dev.drydock.course.grade.results.GradeChange;
+import dev.drydock.course.grade.results.GradeJson;
+import dev.drydock.course.grade.results.GradeTable;
+import dev.drydock.course.grade.results.GradeText;
+import dev.drydock.course.grade.results.GradescopeResults;
 import dev.drydock.course.grade.session.GradeFolder;
+import dev.drydock.course.grade.submission.Roster;
 import dev.drydock.course.grade.submission.Submission;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.text.CountText;
@@ -178,11 +186,8 @@ public final class GradeCommand implements Callable<Integer> {
             throw new InputException(points.file() + " builds and starts the programs that students hand in, with"
                     + " your rights; to allow that, add " + ProgramProvider.CONSENT);
         } else if (autograder != null) {
-            Autograder.write(
-                    OutputFile.of(OutputKind.AUTOGRADER, autograder, spec.commandLine()),
-                    points,
-                    Optional.ofNullable(seed),
-                    allowsPrograms);
+            OutputFile.of(OutputKind.AUTOGRADER, autograder, spec.commandLine())
+                    .write(Autograder.of(points, Optional.ofNullable(seed), allowsPrograms));
             print(Console.wrapped(
                     "Wrote " + autograder + ". Upload it to Gradescope as the autograder of a programming assignment.",
                     ""));
@@ -238,6 +243,8 @@ public final class GradeCommand implements Callable<Integer> {
             throw new InputException("--gradescope writes the points of one student; with --each, use --csv");
         } else if (gradescope != null && !gradescope.toString().endsWith(".json")) {
             throw new InputException("--gradescope must name a file that ends in .json, not " + gradescope);
+        } else if (autograder != null && !autograder.toString().endsWith(".zip")) {
+            throw new InputException("--autograder must name a file that ends in .zip, not " + autograder);
         }
         for (String other : List.of("--each", "--only", "--out", "--json", "--csv", "--junit", "--gradescope")) {
             if (autograder != null && spec.commandLine().getParseResult().hasMatchedOption(other)) {

@@ -4,6 +4,7 @@ import dev.drydock.cli.junit.TestCase;
 import dev.drydock.cli.junit.TestSuite;
 import dev.drydock.course.grade.Grade;
 import dev.drydock.course.grade.Grade.Mark;
+import dev.drydock.course.grade.results.Feedback;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,6 +6,8 @@ import dev.drydock.course.grade.Grade;
 import dev.drydock.course.grade.Outcome;
 import dev.drydock.course.grade.Points;
 import dev.drydock.course.grade.examine.Examination;
+import dev.drydock.course.grade.results.Feedback;
+import dev.drydock.course.grade.results.GradeText;
 import dev.drydock.course.grade.session.ChildExaminer;
 import dev.drydock.course.grade.session.GradeFolder;
 import dev.drydock.course.grade.session.Grader;

@@ -8,6 +8,7 @@ import dev.drydock.course.grade.Outcome;
 import dev.drydock.course.grade.Outcome.Status;
 import dev.drydock.course.grade.Points;
 import dev.drydock.course.grade.examine.Examiner;
+import dev.drydock.course.grade.results.GradeTable;
 import dev.drydock.course.grade.session.GradeFolder;
 import dev.drydock.course.grade.session.Grader;
 import java.io.IOException;

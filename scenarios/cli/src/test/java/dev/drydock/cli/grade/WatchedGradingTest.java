@@ -6,6 +6,7 @@ import dev.drydock.cli.watch.Saves;
 import dev.drydock.course.grade.Grade;
 import dev.drydock.course.grade.Outcome;
 import dev.drydock.course.grade.Points;
+import dev.drydock.course.grade.results.GradeChange;
 import dev.drydock.live.service.HangGuard;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,6 @@
-package dev.drydock.cli.grade;
+package dev.drydock.course.grade.submission;
 
 import dev.drydock.course.grade.Points;
-import dev.drydock.course.grade.submission.Submission;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import java.io.IOException;
@@ -16,14 +15,14 @@ import java.util.stream.Stream;
  *
  * @param leftOut names of its other entries, each with the reason
  */
-record Roster(List<Path> submissions, List<String> leftOut) {
+public record Roster(List<Path> submissions, List<String> leftOut) {
     /**
      * Lists a folder.
      *
      * @param out the folder of the results, which may be in it
      * @throws InputException if it has no submission, or the file of points is in one
      */
-    static Roster of(Path folder, Points points, Path out) {
+    public static Roster of(Path folder, Points points, Path out) {
         List<Path> submissions = new ArrayList<>();
         List<String> leftOut = new ArrayList<>();
         try (Stream<Path> all = Files.list(folder)) {

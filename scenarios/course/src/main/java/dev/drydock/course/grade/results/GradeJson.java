@@ -1,4 +1,4 @@
-package dev.drydock.cli.grade;
+package dev.drydock.course.grade.results;
 
 import dev.drydock.course.grade.Grade;
 import dev.drydock.course.grade.Grade.Score;
@@ -54,7 +54,7 @@ public record GradeJson(
             @Json(value = "The last lines that the submission printed.", omitEmpty = true)
             String printed) {}
 
-    static GradeJson of(String title, boolean passed, List<Grade> grades) {
+    public static GradeJson of(String title, boolean passed, List<Grade> grades) {
         return new GradeJson(title, passed, grades.stream().map(GradeJson::of).toList());
     }
 

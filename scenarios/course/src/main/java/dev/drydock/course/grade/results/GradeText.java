@@ -1,4 +1,4 @@
-package dev.drydock.cli.grade;
+package dev.drydock.course.grade.results;
 
 import dev.drydock.course.grade.Check;
 import dev.drydock.course.grade.Grade;
@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** The points of one submission as a table, and its failures. */
-record GradeText(Feedback feedback) {
+public record GradeText(Feedback feedback) {
     /** How many failures are shown in full when the output goes to a file or a pipe. */
     private static final int TOLD = 3;
 
@@ -35,12 +35,12 @@ record GradeText(Feedback feedback) {
     }
 
     /** Returns the table and every failure. */
-    String full() {
+    public String full() {
         return screen(GradeText::isLost).render();
     }
 
     /** Returns the same, with the evidence and the prints of one check even if it has passed. */
-    String withDetails(Check check) {
+    public String withDetails(Check check) {
         return screen(mark -> isLost(mark) || mark.check().equals(check)).render();
     }
 
@@ -49,7 +49,7 @@ record GradeText(Feedback feedback) {
      *
      * @param command grades the same submission again
      */
-    String brief(String command) {
+    public String brief(String command) {
         List<Mark> distinct = new ArrayList<>();
         for (Mark mark : lost()) {
             if (mark.check().optional() == grade().isFull()

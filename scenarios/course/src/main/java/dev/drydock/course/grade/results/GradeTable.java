@@ -1,4 +1,4 @@
-package dev.drydock.cli.grade;
+package dev.drydock.course.grade.results;
 
 import dev.drydock.course.grade.Check;
 import dev.drydock.course.grade.Grade;
@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  *
  * @param checks those that were chosen
  */
-record GradeTable(Points points, List<Check> checks, List<Grade> grades) {
+public record GradeTable(Points points, List<Check> checks, List<Grade> grades) {
     private static final int LONGEST_NAME = 36;
 
     /** Returns "graded", "not built", or "unfinished" if its grading was stopped or the teacher must look at it. */
@@ -41,7 +41,7 @@ record GradeTable(Points points, List<Check> checks, List<Grade> grades) {
     }
 
     /** Returns the rows of the CSV file, with a column for each part and each check. */
-    List<List<String>> rows() {
+    public List<List<String>> rows() {
         List<String> header = new ArrayList<>(List.of("submission", "status", "points", "possible", "optional"));
         parts().forEach(part -> header.add(part.number() + " " + part.title()));
         checks.forEach(check -> header.add(check.label()));
@@ -93,7 +93,7 @@ record GradeTable(Points points, List<Check> checks, List<Grade> grades) {
      * @param notes sentences about what was not graded
      * @param reports says where the details are
      */
-    String text(TextStyle style, List<String> notes, String reports) {
+    public String text(TextStyle style, List<String> notes, String reports) {
         int longest =
                 grades.stream().mapToInt(grade -> grade.name().length()).max().orElse(0);
         String name = "%-" + Math.clamp(longest, "submission".length(), LONGEST_NAME) + "s %7s";

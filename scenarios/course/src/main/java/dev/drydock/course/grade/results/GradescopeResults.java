@@ -1,4 +1,4 @@
-package dev.drydock.cli.grade;
+package dev.drydock.course.grade.results;
 
 import dev.drydock.course.grade.Grade;
 import dev.drydock.course.grade.Grade.Mark;
@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Gradescope's {@code results.json}. Students see nothing else of the run, so each script is in its test's output. */
-record GradescopeResults(
+public record GradescopeResults(
         double score,
         String output,
         @Json(name = "output_format") String outputFormat,
@@ -28,7 +28,7 @@ record GradescopeResults(
             @Json(name = "output_format") String outputFormat,
             String visibility) {}
 
-    static GradescopeResults of(Grade grade) {
+    public static GradescopeResults of(Grade grade) {
         Feedback feedback = new Feedback(grade, Feedback.PLAIN, true);
         return new GradescopeResults(
                 grade.total().earned().doubleValue(),

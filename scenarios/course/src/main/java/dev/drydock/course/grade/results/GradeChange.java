@@ -1,4 +1,4 @@
-package dev.drydock.cli.grade;
+package dev.drydock.course.grade.results;
 
 import dev.drydock.course.grade.Grade;
 import dev.drydock.protocol.text.CountText;
@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /** Says under {@code --watch} which points and checks were gained or lost since the last grading. */
-final class GradeChange {
+public final class GradeChange {
     private static final int MOST_NAMED = 3;
 
     /** The last grade of each submission that was built, so that a typing error in between does not hide a gain. */
@@ -20,7 +20,7 @@ final class GradeChange {
      *
      * @param isClass whether to name the submissions, and to leave out those without a change
      */
-    List<String> next(List<Grade> grades, boolean isClass) {
+    public List<String> next(List<Grade> grades, boolean isClass) {
         List<String> lines = new ArrayList<>();
         boolean hasCompared = false;
         last.keySet().retainAll(grades.stream().map(Grade::name).toList());

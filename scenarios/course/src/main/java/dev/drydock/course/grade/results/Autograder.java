@@ -1,9 +1,9 @@
-package dev.drydock.cli.grade;
+package dev.drydock.course.grade.results;
 
-import dev.drydock.cli.output.OutputFile;
 import dev.drydock.course.grade.Points;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
+import dev.drydock.record.files.PendingFile;
 import dev.drydock.scenario.library.JarFiles;
 import dev.drydock.scenario.program.ProgramProvider;
 import java.io.File;
@@ -21,7 +21,7 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 
 /** Writes the zip that Gradescope takes: its two scripts, this Drydock's jars, and the file of points with what it names. */
-final class Autograder {
+public final class Autograder {
     private static final int EXECUTABLE = 0b1000_000_111_101_101;
     private static final int READABLE = 0b1000_000_110_100_100;
 
@@ -32,11 +32,12 @@ final class Autograder {
         this.zip = zip;
     }
 
-    /** @throws InputException if the file's name does not end in .zip, or a check's file is outside the lab's folder */
-    static void write(OutputFile file, Points points, Optional<Long> seed, boolean startsPrograms) {
-        if (!file.path().toString().endsWith(".zip")) {
-            throw new InputException("--autograder must name a file that ends in .zip, not " + file.path());
-        }
+    /**
+     * Returns the content of the zip.
+     *
+     * @throws InputException if a check's file is outside the lab's folder
+     */
+    public static PendingFile.Content of(Points points, Optional<Long> seed, boolean startsPrograms) {
         List<String> named =
                 points.checks().stream().flatMap(check -> check.file().stream()).toList();
         for (String name : named) {
@@ -47,7 +48,7 @@ final class Autograder {
         }
         String options = seed.map(number -> " --seed " + number).orElse("")
                 + (startsPrograms ? " " + ProgramProvider.CONSENT : "");
-        file.write(out -> {
+        return out -> {
             ZipArchiveOutputStream zip = new ZipArchiveOutputStream(out);
             Autograder all = new Autograder(zip);
             all.add("setup.sh", EXECUTABLE, script("setup.sh", ""));
@@ -58,7 +59,7 @@ final class Autograder {
             }
             all.addDrydock();
             zip.finish();
-        });
+        };
     }
 
     private static byte[] script(String name, String options) throws IOException {

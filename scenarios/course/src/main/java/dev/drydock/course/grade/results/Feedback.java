@@ -1,4 +1,4 @@
-package dev.drydock.cli.grade;
+package dev.drydock.course.grade.results;
 
 import dev.drydock.course.grade.Grade;
 import dev.drydock.course.grade.Grade.Mark;
@@ -22,14 +22,14 @@ import java.util.stream.Collectors;
  *
  * @param isSent whether it is read on another machine, which has the student's folder but not the saved scripts
  */
-record Feedback(Grade grade, TextStyle style, boolean isSent) {
+public record Feedback(Grade grade, TextStyle style, boolean isSent) {
     /** The style of files and of other programs' pages. */
-    static final TextStyle PLAIN = new TextStyle(false, true, 80);
+    public static final TextStyle PLAIN = new TextStyle(false, true, 80);
 
     private static final int FEWEST_LINES = 4;
 
     /** Returns the rule, what happened, and how to see it. */
-    String of(Mark mark) {
+    public String of(Mark mark) {
         Screen screen = new Screen(new TextStyle(style.colour(), style.unicode(), style.width()));
         add(screen, "", mark);
         return screen.render();
@@ -46,7 +46,7 @@ record Feedback(Grade grade, TextStyle style, boolean isSent) {
     }
 
     /** Returns why the submission was not built. */
-    String ofBuild() {
+    public String ofBuild() {
         Screen screen = new Screen(new TextStyle(style.colour(), style.unicode(), style.width()));
         addBuild(screen);
         return screen.render();
