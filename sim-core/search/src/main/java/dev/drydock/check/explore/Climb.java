@@ -1,5 +1,6 @@
 package dev.drydock.check.explore;
 
+import dev.drydock.check.schedule.guided.Strategy;
 import dev.drydock.protocol.SearchBounds;
 import dev.drydock.protocol.SearchBounds.Bound;
 import dev.drydock.record.Verdict;
@@ -36,6 +37,9 @@ final class Climb {
     /** The random schedules that run whatever the time. */
     private static final int FIRST_SCHEDULES = 512;
 
+    /** The stress schedules that the given group gets whatever the time. */
+    private static final int FIRST_STRESSES = 64;
+
     /** The random schedules that run before the other worlds have their turn. */
     private static final int LEAST_SCHEDULES = 4_096;
 
@@ -53,7 +57,7 @@ final class Climb {
     private final Predicate<Widening.Extent> caller;
     private final Ladder ladder;
     private final Sampling sampling;
-    private final Stressing stressing;
+    private final List<Sampling> stresses = new ArrayList<>();
     private final Duration stressTime;
     /** The last search of each world. */
     private final Map<SearchBounds, Exploration> searched = new LinkedHashMap<>();
@@ -72,17 +76,14 @@ final class Climb {
     /** @param stressTime the processor time of stress schedules, which is not part of the budget */
     Climb(Widening<?, ?, ?> plan, Budget budget, Duration stressTime, Predicate<Widening.Extent> caller) {
         this.stressTime = stressTime;
-        stressing = new Stressing(plan);
         this.plan = plan;
         this.budget = budget;
         this.caller = caller;
-        sampling = sampling(plan);
+        sampling = plan.sampling(Strategy.guided(), plan.limits());
+        for (int members : plan.stressedSizes()) {
+            stresses.add(plan.sampling(Strategy.stress(), plan.limits().withMembers(members)));
+        }
         ladder = new Ladder(plan, sampling.result().limits());
-    }
-
-    private static <O extends Record> Sampling sampling(Widening<?, ?, O> plan) {
-        return new Sampling(plan.provider, plan.options, plan.bounds, plan.limits(), plan.seed, plan.explorer.threads)
-                .reducingUntil(plan.endsReduction);
     }
 
     Widened run() {
@@ -95,7 +96,7 @@ final class Climb {
         } else {
             search(base, Long.MAX_VALUE, true);
         }
-        Stream.concat(Stream.of(sampling.result()), stressing.results().stream())
+        Stream.concat(Stream.of(sampling.result()), stresses.stream().map(Sampling::result))
                 .flatMap(result -> result.found().stream())
                 .findFirst()
                 .flatMap(found -> ShorterStory.of(
@@ -108,7 +109,10 @@ final class Climb {
                 searched.get(base),
                 Optional.ofNullable(searched.get(plan.bounds)),
                 Optional.of(sampling.result()).filter(result -> result.tried().schedules() > 0),
-                stressing.results());
+                stresses.stream()
+                        .map(Sampling::result)
+                        .filter(result -> result.tried().schedules() > 0)
+                        .toList());
     }
 
     /** Searches one write and one read with more and more timeouts, until both are served. */
@@ -328,13 +332,28 @@ final class Climb {
         return result;
     }
 
+    /** @param time processor time of this thread, for all sizes together */
     private void stress(Duration time) {
-        if (!isOver) {
-            budget.apart(() -> isOver |= stressing.run(time, tried -> {
-                stressed = tried;
-                return goesOn(0);
+        int shares = stresses.stream().mapToInt(Climb::share).sum();
+        for (Sampling each : stresses) {
+            Budget own = Budget.of(time.dividedBy(shares).multipliedBy(share(each)));
+            long least = each.equals(stresses.getFirst()) ? FIRST_STRESSES : 0;
+            long others = stressed - each.result().tried().schedules();
+            budget.apart(() -> each.run(Long.MAX_VALUE, tried -> {
+                stressed = others + tried.schedules();
+                return (tried.schedules() < least || own.hasWorkedLessThan(1)) && goesOn(0);
             }));
+            isOver |= each.result().found().isPresent();
         }
+    }
+
+    /** Returns the share of the time for stress schedules that a size gets. */
+    private static int share(Sampling stress) {
+        return switch (stress.result().limits().members()) {
+            case 4 -> 1;
+            case 5 -> 6;
+            default -> 5;
+        };
     }
 
     private void beginSchedules() {

@@ -7,11 +7,13 @@ import dev.drydock.check.schedule.Reduction;
 import dev.drydock.check.schedule.guided.Coverage;
 import dev.drydock.check.schedule.guided.GuidedSearch;
 import dev.drydock.check.schedule.guided.Limits;
+import dev.drydock.check.schedule.guided.Strategy;
 import dev.drydock.protocol.ForwardingProvider;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.SearchBounds;
 import dev.drydock.protocol.SearchBounds.Switch;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -24,7 +26,7 @@ public final class Sampling {
      *
      * @param limits those that had an effect
      * @param found the first failure, reduced
-     * @param isStress whether they were {@linkplain GuidedSearch#stressing stress schedules}
+     * @param isStress whether they were {@linkplain Strategy#stress stress schedules}
      */
     public record Result(long seed, Limits limits, Coverage tried, Optional<Reduction> found, boolean isStress) {
         /** Creates the result of guided schedules. */
@@ -44,24 +46,24 @@ public final class Sampling {
     /** @param world says whether channels keep order and lose nothing, in the place of the provider's bounds */
     public <S, M extends Message, O extends Record> Sampling(
             ProtocolProvider<S, M, O> provider, O options, SearchBounds world, Limits limits, long seed, int threads) {
-        this(provider, options, world, limits, seed, threads, false);
+        this(provider, options, world, limits, seed, threads, Strategy.guided());
     }
 
-    /** Prepares {@linkplain GuidedSearch#stressing stress schedules} in the same way. */
+    /** Prepares {@linkplain Strategy#stress stress schedules} in the same way. */
     public static <S, M extends Message, O extends Record> Sampling stressing(
             ProtocolProvider<S, M, O> provider, O options, SearchBounds world, Limits limits, long seed, int threads) {
-        return new Sampling(provider, options, world, limits, seed, threads, true);
+        return new Sampling(provider, options, world, limits, seed, threads, Strategy.stress());
     }
 
-    private <S, M extends Message, O extends Record> Sampling(
+    /** Prepares the schedules of some strategies, which must be all guided or all stress ones. */
+    public <S, M extends Message, O extends Record> Sampling(
             ProtocolProvider<S, M, O> provider,
             O options,
             SearchBounds world,
             Limits limits,
             long seed,
             int threads,
-            boolean isStress) {
-        this.isStress = isStress;
+            List<Strategy> strategies) {
         SearchBounds bounds = provider.searchBounds()
                 .with(Switch.ORDERED, world.has(Switch.ORDERED))
                 .with(Switch.LOSSLESS, world.has(Switch.LOSSLESS));
@@ -71,9 +73,8 @@ public final class Sampling {
                 return bounds;
             }
         };
-        search = isStress
-                ? GuidedSearch.stressing(inWorld, options, limits, seed)
-                : new GuidedSearch<>(inWorld, options, limits, seed);
+        search = new GuidedSearch<>(inWorld, options, limits, seed, strategies);
+        isStress = strategies.getFirst().isStress();
         channels = new OtherChannels(Channels.of(bounds), Channels.of(provider.searchBounds()));
         this.seed = seed;
         this.threads = threads;

@@ -2,6 +2,7 @@ package dev.drydock.check.explore;
 
 import dev.drydock.check.schedule.guided.Fault;
 import dev.drydock.check.schedule.guided.Limits;
+import dev.drydock.check.schedule.guided.Strategy;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.ProtocolProvider;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Searches a protocol without being given bounds: small worlds completely, then larger ones until the time is up, and
@@ -178,6 +180,34 @@ public final class Widening<S, M extends Message, O extends Record> {
 
     boolean hasClients() {
         return bounds.get(Bound.WRITES) > 0 || provider.searchBounds().get(Bound.WRITES) > 0;
+    }
+
+    /** Prepares the schedules of some strategies in a group with these limits. */
+    Sampling sampling(List<Strategy> strategies, Limits group) {
+        return new Sampling(provider, options, bounds, group, seed, explorer.threads, strategies)
+                .reducingUntil(endsReduction);
+    }
+
+    /**
+     * Returns the numbers of members that get stress schedules. Three members hide many bugs: a leader and any other node are
+     * a majority, so it cannot matter that a reply is counted twice.
+     */
+    List<Integer> stressedSizes() {
+        if (!triesSchedules || !hasClients()) {
+            return List.of();
+        }
+        return limits().members() == 3 && limits().spares() == 0 && !fixedSize
+                ? Stream.of(3, 5, 4).filter(this::accepts).toList()
+                : List.of(limits().members());
+    }
+
+    private boolean accepts(int members) {
+        try {
+            provider.check(options, members);
+            return true;
+        } catch (IllegalArgumentException refused) {
+            return false;
+        }
     }
 
     Limits limits() {

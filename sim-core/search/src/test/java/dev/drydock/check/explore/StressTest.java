@@ -57,8 +57,8 @@ class StressTest {
     void aGroupOfThreeIsAlsoTriedWithFiveAndFourUnlessItsSizeIsKept() {
         Widening<?, ?, ?> plan = Widening.of(new LeaderPaxos(Flaw.NONE, false)).withThreads(1);
 
-        assertThat(new Stressing(plan).sizes()).containsExactly(3, 5, 4);
-        assertThat(new Stressing(plan.keepingSize()).sizes()).containsExactly(3);
+        assertThat(plan.stressedSizes()).containsExactly(3, 5, 4);
+        assertThat(plan.keepingSize().stressedSizes()).containsExactly(3);
     }
 
     @Test

@@ -165,7 +165,7 @@ class ProtocolContractTest {
         assertThat(verdict.status()).isEqualTo(Verdict.Status.HELD);
         assertThat(verdict.detail())
                 .matches("kept; checked 30 schedules of 800 events, with [1-9][0-9,]* acknowledged writes \\(group"
-                        + " sizes: 1, 3, 4, 5\\), and 30 schedules with changes of leaders, 30 guided schedules");
+                        + " sizes: 1, 3, 4, 5\\), and 30 stress schedules, 30 guided schedules");
         assertThatThrownBy(() -> new ProtocolContract<>(RIGHT).withSchedules(0))
                 .hasMessage("schedules must be at least 1, not 0");
     }

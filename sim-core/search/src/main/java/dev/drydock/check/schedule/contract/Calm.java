@@ -4,34 +4,38 @@ import dev.drydock.check.schedule.Action;
 import dev.drydock.check.schedule.Envelope;
 import dev.drydock.check.schedule.FairRun;
 import dev.drydock.check.schedule.Word;
+import dev.drydock.check.schedule.guided.Driver;
 import dev.drydock.protocol.ClientRequest;
+import dev.drydock.protocol.Command;
 import java.util.List;
 import java.util.function.IntSupplier;
 
-/** A fair run of the running nodes of a play: every step is one of its events, and messages can take time. */
+/** A fair run of the running nodes of a schedule: every step is one of its events, and messages can take time. */
 final class Calm extends FairRun {
     /** Clients wait until the longest timer can have fired this often. */
     private static final int TIMEOUTS = 10;
 
-    private final Play<?, ?> play;
+    private static final int ENDLESS = 50_000;
+
+    private final Driver<?, ?> driver;
     private final long delayNanos;
 
     /** Messages arrive at once. */
-    Calm(Play<?, ?> play) {
-        this(play, 0);
+    Calm(Driver<?, ?> driver) {
+        this(driver, 0);
     }
 
     /** Every message takes this time, so timers that are due together fire before any of their messages arrives. */
-    Calm(Play<?, ?> play, long delayNanos) {
-        super(play.group);
-        this.play = play;
+    Calm(Driver<?, ?> driver, long delayNanos) {
+        super(driver.group);
+        this.driver = driver;
         this.delayNanos = delayNanos;
     }
 
     /** Ends all faults. */
     Calm mended() {
-        play.happen(new Action.Mend());
-        play.start(node -> true);
+        driver.perform(new Action.Mend());
+        driver.start(node -> true);
         return this;
     }
 
@@ -56,7 +60,7 @@ final class Calm extends FairRun {
     /** Ends all faults, lets clients write, and waits until all members can have applied the same commands. */
     void heal() {
         if (!mended().writes()) {
-            throw new Play.NoProgress(play);
+            throw new Unmet.NoProgress(driver);
         }
         keepAsking(round -> fresh(false));
         rest(REPEATS_NANOS);
@@ -74,24 +78,38 @@ final class Calm extends FairRun {
         return serves(rounds, round -> fresh(read), () -> served.getAsInt() > before);
     }
 
+    /** Ends a schedule whose nodes have taken this number of steps without a new timeout or request, if that is endless. */
+    private static void checkEnds(int steps) {
+        if (steps > ENDLESS) {
+            throw new Unmet("the messages never end, although no timer fires and no client asks");
+        }
+    }
+
+    /** Sends a node the request of a new client. */
+    ClientRequest ask(int node, Command command) {
+        ClientRequest request = driver.clients.newRequest(command);
+        request(node, request);
+        return request;
+    }
+
     private ClientRequest fresh(boolean read) {
-        return play.newRequest(read ? Word.read() : play.newWrite());
+        return driver.clients.newRequest(read ? Word.read() : driver.clients.newWrite());
     }
 
     @Override
     protected boolean isShortForTimers(long nanos) {
-        return nanos / TIMEOUTS < play.longestTimerNanos();
+        return nanos / TIMEOUTS < driver.longestTimerNanos();
     }
 
     @Override
     protected void request(int node, ClientRequest request) {
-        play.happen(new Action.Ask(node, request));
+        driver.perform(new Action.Ask(node, request));
     }
 
     /** Also settles, since the story may go on with a fault after any round. */
     @Override
     protected boolean fireNext() {
-        boolean fired = play.fireNext();
+        boolean fired = driver.fireNext(any -> true);
         settle();
         return fired;
     }
@@ -99,29 +117,33 @@ final class Calm extends FairRun {
     @Override
     protected void settle() {
         if (delayNanos == 0) {
-            play.settle();
+            for (int steps = 0; driver.syncOne(any -> true) || driver.deliverOldest(); steps++) {
+                checkEnds(steps);
+            }
             return;
         }
         int steps = 0;
         while (true) {
-            play.settle((from, to) -> false, node -> true);
+            while (driver.syncOne(any -> true)) {
+                checkEnds(++steps);
+            }
             List<? extends Envelope<?>> arriving = group.messages().stream()
-                    .filter(envelope -> play.isUp(envelope.to().number()))
+                    .filter(envelope -> driver.isUp(envelope.to().number()))
                     .toList();
             if (arriving.isEmpty()) {
                 return;
             }
             steps += arriving.size();
-            play.happen(new Action.Pass(delayNanos));
-            while (play.nextTimeout(node -> true)
-                    .filter(timeout -> play.dueNanos(timeout) <= group.nowNanos())
+            driver.perform(new Action.Pass(delayNanos));
+            while (driver.nextTimeout(node -> true)
+                    .filter(timeout -> driver.dueNanos(timeout) <= group.nowNanos())
                     .isPresent()) {
-                play.fireNext();
-                Play.checkEnds(++steps);
+                driver.fireNext(any -> true);
+                checkEnds(++steps);
             }
-            arriving.forEach(one -> play.happen(new Action.OneMessage(
+            arriving.forEach(one -> driver.perform(new Action.OneMessage(
                     Action.Fate.DELIVER, one.from().number(), one.to().number(), 1)));
-            Play.checkEnds(steps);
+            checkEnds(steps);
         }
     }
 }

@@ -44,7 +44,7 @@ record FailureText(Subject<?, ?, ?> subject, int size) {
     }
 
     /** Tells of a promise that a story has found unmet, after these events. */
-    Told of(Play.Unmet unmet, List<Event> events) {
+    Told of(Unmet unmet, List<Event> events) {
         List<String> script =
                 Failure.script(title(), name(), options(false), size, 0, unmet.shown.isEmpty() ? events : unmet.shown);
         return new Told("in a group of " + size + ": " + unmet.getMessage(), save(script));

@@ -38,8 +38,8 @@ final class FirstFailures {
                             ThrowSite.of(thrown).orElseGet(thrown::toString));
         }
 
-        static Way of(Play.Unmet unmet) {
-            return unmet instanceof Play.NoProgress
+        static Way of(Unmet unmet) {
+            return unmet instanceof Unmet.NoProgress
                     ? new Way("no new write is acknowledged,", "")
                     : new Way("the group fails in the same way", unmet.getMessage());
         }

@@ -4,7 +4,7 @@ import dev.drydock.check.schedule.Action;
 import dev.drydock.check.schedule.Event;
 import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.Odds;
-import dev.drydock.check.schedule.contract.Play.Unmet;
+import dev.drydock.check.schedule.guided.Driver;
 import dev.drydock.protocol.Message;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ final class Liveness<S, M extends Message, O extends Record> {
         Odds odds = subject.odds();
         int few = Math.max(1, schedules / 6);
         return new Schedules<>(subject, () -> new EffectRules<>(subject))
-                .stories(schedules, play -> afterFaults(play, odds))
+                .stories(schedules, driver -> afterFaults(driver, odds))
                 .also("with equal delays", size -> size > 1 ? 1 : 0, this::inLockstep)
                 .also("with a split vote", size -> size > 1 ? 1 : 0, this::afterSplitVote)
                 .also("in which a node that is behind times out first", size -> size > 1 ? few : 0, this::withHastyNode)
@@ -48,11 +48,11 @@ final class Liveness<S, M extends Message, O extends Record> {
                 .finding("");
     }
 
-    private void afterFaults(Play<S, M> play, Odds odds) {
-        Group<S, M> group = play.group;
-        play.atRandom(odds, Promises.EVENTS);
+    private void afterFaults(Driver<S, M> driver, Odds odds) {
+        Group<S, M> group = driver.group;
+        driver.atRandom(odds, Promises.EVENTS);
         int before = group.acknowledged();
-        Calm calm = new Calm(play);
+        Calm calm = new Calm(driver);
         calm.heal();
         int more = group.acknowledged() - before;
         // Clients that know of no leader ask each node in turn, although only one may take writes.
@@ -60,41 +60,41 @@ final class Liveness<S, M extends Message, O extends Record> {
         if (more <= (group.leader().isPresent() ? WRITES : WRITES / group.size())) {
             throw new Unmet("after all faults ended, only " + more + " writes were acknowledged");
         }
-        Promises.requireApplied(play, Promises.applied(play, 1), "was applied by n1");
+        Promises.requireApplied(driver, Promises.applied(driver, 1), "was applied by n1");
         if (!calm.reads()) {
             throw new Unmet("after all faults ended, writes were acknowledged, but no read was answered");
         }
     }
 
-    private void inLockstep(Play<S, M> play) {
-        play.happen(new Action.StartAll());
-        requireWrite(play, DELAY_NANOS, """
+    private void inLockstep(Driver<S, M> driver) {
+        driver.perform(new Action.StartAll());
+        requireWrite(driver, DELAY_NANOS, """
                 no write is ever acknowledged if all nodes start together and all messages take the
                 same time. If timers that fire together split the vote, draw each from a range:
                 effects.setTimer(timer, min, max) with max well above min.""");
     }
 
-    private void afterSplitVote(Play<S, M> play) {
-        play.happen(new Action.StartAll());
-        play.nodes().forEach(node -> play.nextTimeout(any -> any == node).ifPresent(play::happen));
-        requireWrite(play, 0, """
+    private void afterSplitVote(Driver<S, M> driver) {
+        driver.perform(new Action.StartAll());
+        driver.nodes().forEach(node -> driver.nextTimeout(any -> any == node).ifPresent(driver::perform));
+        requireWrite(driver, 0, """
                 no write is ever acknowledged once the timers of all nodes have fired together. A
                 candidate that does not win must set its timer again, and then start a new election.""");
     }
 
     /** A node that has missed a write cannot lead in some protocols. It must not keep the others from trying. */
-    private void withHastyNode(Play<S, M> play) {
-        Calm calm = new Calm(play);
+    private void withHastyNode(Driver<S, M> driver) {
+        Calm calm = new Calm(driver);
         calm.mended().writes();
-        int hasty = 1 + (calm.lastAsked() + play.dice.below(play.group.size() - 1)) % play.group.size();
-        play.happen(new Action.Crash(hasty));
+        int hasty = 1 + (calm.lastAsked() + driver.dice.below(driver.group.size() - 1)) % driver.group.size();
+        driver.perform(new Action.Crash(hasty));
         calm.tries();
-        play.crashAll();
-        play.happen(new Event.DropAll());
-        play.hurry(hasty);
+        driver.crashAll();
+        driver.perform(new Event.DropAll());
+        driver.hurry(hasty);
         calm.mended();
         requireWrite(
-                play,
+                driver,
                 0,
                 "no write is ever acknowledged if n" + hasty + ", which has missed a write, always times out first,\n"
                         + """
@@ -104,32 +104,34 @@ final class Liveness<S, M extends Message, O extends Record> {
                 refuses a vote or only learns of a higher term.""");
     }
 
-    private void withMajority(Play<S, M> play) {
-        Group<S, M> group = play.group;
-        Calm calm = new Calm(play);
+    private void withMajority(Driver<S, M> driver) {
+        Group<S, M> group = driver.group;
+        Calm calm = new Calm(driver);
         calm.mended().writes();
         int leader = calm.lastAsked();
         Optional<Long> term = group.node(leader).leads();
-        calm.rest(REIGN * play.longestTimerNanos());
+        calm.rest(REIGN * driver.longestTimerNanos());
         if (!group.node(leader).leads().equals(term)) {
             throw new Unmet(
                     "n" + leader + " lost its leadership without any fault. A leader must send heartbeats more often"
                             + "\nthan the shortest election timeout, and each must restart its receiver's timer.");
         }
-        int first = play.dice.onceIn(3) ? play.anyNode() : leader;
+        int first = driver.dice.onceIn(3) ? driver.anyNode() : leader;
         int voters =
                 group.size() - subject.provider().learners(subject.options()).size();
         for (int down = 0; down < (voters - 1) / 2; down++) {
-            play.happen(new Action.Crash(1 + (first - 1 + down) % group.size()));
+            driver.perform(new Action.Crash(1 + (first - 1 + down) % group.size()));
         }
         requireWrite(
-                play, 0, "no write is ever acknowledged while a minority is down, although the others hear each other");
+                driver,
+                0,
+                "no write is ever acknowledged while a minority is down, although the others hear each other");
     }
 
-    private void requireWrite(Play<S, M> play, long delayNanos, String otherwise) {
-        int before = play.events().size();
-        if (!new Calm(play, delayNanos).writes()) {
-            List<Event> events = play.events();
+    private void requireWrite(Driver<S, M> driver, long delayNanos, String otherwise) {
+        int before = driver.events().size();
+        if (!new Calm(driver, delayNanos).writes()) {
+            List<Event> events = driver.events();
             throw new Unmet(otherwise, events.subList(0, Math.min(events.size(), before + CIRCLES)));
         }
     }

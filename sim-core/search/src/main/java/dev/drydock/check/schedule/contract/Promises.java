@@ -7,7 +7,7 @@ import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.Odds;
 import dev.drydock.check.schedule.Transcript;
 import dev.drydock.check.schedule.Word;
-import dev.drydock.check.schedule.contract.Play.Unmet;
+import dev.drydock.check.schedule.guided.Driver;
 import dev.drydock.protocol.Administration;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Command;
@@ -46,18 +46,18 @@ final class Promises<S, M extends Message, O extends Record> {
         this.odds = subject.odds();
     }
 
-    private Schedules<S, M, O> each(Consumer<Play<S, M>> story) {
+    private Schedules<S, M, O> each(Consumer<Driver<S, M>> story) {
         return new Schedules<>(subject, () -> new EffectRules<>(subject)).stories(schedules, story);
     }
 
     Finding appliesOnce() {
-        return each(play -> {
-                    play.atRandom(odds.withRequests(60, 60), EVENTS);
-                    Calm calm = new Calm(play);
+        return each(driver -> {
+                    driver.atRandom(odds.withRequests(60, 60), EVENTS);
+                    Calm calm = new Calm(driver);
                     calm.heal();
-                    for (int node : play.nodes()) {
+                    for (int node : driver.nodes()) {
                         HashSet<String> once = new HashSet<>();
-                        for (String write : applied(play, node)) {
+                        for (String write : applied(driver, node)) {
                             if (!once.add(write)) {
                                 throw new Unmet("n" + node + " applied " + write + " twice");
                             }
@@ -65,23 +65,23 @@ final class Promises<S, M extends Message, O extends Record> {
                     }
                     // A write that takes effect again undoes a later one.
                     calm.writes();
-                    ClientRequest first = play.ask(calm.lastAsked(), play.newWrite());
+                    ClientRequest first = calm.ask(calm.lastAsked(), driver.clients.newWrite());
                     calm.writes();
-                    play.nodes().forEach(node -> play.happen(new Action.Ask(node, first)));
+                    driver.nodes().forEach(node -> driver.perform(new Action.Ask(node, first)));
                     calm.reads();
                 })
                 .finding("");
     }
 
     Finding durableBeforeAnswered() {
-        return each(play -> crashAtAnswer(play, List.of()))
+        return each(driver -> crashAtAnswer(driver, List.of()))
                 .also(
                         "with disks that lag",
                         size -> size == subject.sizes().getFirst() ? schedules : schedules / 4,
-                        play -> crashAtAnswer(
-                                play,
-                                play.nodes().stream()
-                                        .filter(any -> !play.dice.onceIn(3))
+                        driver -> crashAtAnswer(
+                                driver,
+                                driver.nodes().stream()
+                                        .filter(any -> !driver.dice.onceIn(3))
                                         .toList()))
                 .finding("");
     }
@@ -91,64 +91,64 @@ final class Promises<S, M extends Message, O extends Record> {
      *
      * @param lagging the nodes whose disks are overtaken for a while
      */
-    private void crashAtAnswer(Play<S, M> play, List<Integer> lagging) {
-        play.happen(new Action.SlowDisks());
-        Calm calm = new Calm(play);
+    private void crashAtAnswer(Driver<S, M> driver, List<Integer> lagging) {
+        driver.perform(new Action.SlowDisks());
+        Calm calm = new Calm(driver);
         if (!calm.mended().writes()) {
-            throw new Play.NoProgress(play);
+            throw new Unmet.NoProgress(driver);
         }
         calm.rest(0);
-        int server = play.group.leader().orElse(calm.lastAsked());
-        Action.Ask ask = new Action.Ask(server, play.ask(server, play.newWrite()));
+        int server = driver.group.leader().orElse(calm.lastAsked());
+        Action.Ask ask = new Action.Ask(server, calm.ask(server, driver.clients.newWrite()));
         String done = Transcript.of(ask.request().id()) + ": done";
-        for (int steps = 0; !answers(play).contains(done); steps++) {
+        for (int steps = 0; !answers(driver).contains(done); steps++) {
             if (steps < LAG && !lagging.isEmpty()) {
-                advanceWithLag(play, lagging, ask);
+                advanceWithLag(driver, lagging, ask);
             } else if (steps < GIVEN_UP) {
-                advanceAtRandom(play);
+                advanceAtRandom(driver);
             } else if (lagging.isEmpty()) {
                 throw new Unmet("without any fault a write was never acknowledged");
             } else {
                 return; // The lag may have deposed the leader.
             }
         }
-        play.crashAll();
-        play.happen(new Event.DropAll());
-        int late = play.dice.onceIn(3) ? play.anyNode() : ask.node();
-        play.start(node -> node != late);
+        driver.crashAll();
+        driver.perform(new Event.DropAll());
+        int late = driver.dice.onceIn(3) ? driver.anyNode() : ask.node();
+        driver.start(node -> node != late);
         calm.tries();
         calm.mended().reads();
         calm.heal();
         requireApplied(
-                play,
+                driver,
                 List.of(ask.request().command().toString()),
                 "was acknowledged, then all nodes crashed and restarted");
     }
 
     /** Delivers a message or finishes a write, at random, or fires the next timer. */
-    private void advanceAtRandom(Play<S, M> play) {
+    private void advanceAtRandom(Driver<S, M> driver) {
         List<Event> choices = new ArrayList<>();
-        play.nodes().stream()
-                .filter(node -> play.group.node(node).awaitsSync())
+        driver.nodes().stream()
+                .filter(node -> driver.group.node(node).awaitsSync())
                 .forEach(node -> choices.add(new Action.Sync(node)));
-        play.group.messages().forEach(envelope -> choices.add(oldest(Action.Fate.DELIVER, envelope)));
-        if (choices.isEmpty() || !play.happen(choices.get(play.dice.below(choices.size())))) {
-            play.fireNext();
+        driver.group.messages().forEach(envelope -> choices.add(oldest(Action.Fate.DELIVER, envelope)));
+        if (choices.isEmpty() || !driver.perform(choices.get(driver.dice.below(choices.size())))) {
+            driver.fireNext(any -> true);
         }
     }
 
     /** Lets messages, their copies, timers and a repeated request overtake the writes of some disks. */
-    private void advanceWithLag(Play<S, M> play, List<Integer> lagging, Action.Ask again) {
-        List<Envelope<M>> messages = play.group.messages();
-        if (messages.isEmpty() && play.dice.onceIn(6)) {
-            play.happen(again);
-        } else if (!messages.isEmpty() && play.dice.onceIn(4)) {
-            play.happen(oldest(Action.Fate.DUPLICATE, messages.getFirst()));
-        } else if (!play.deliverOne(Play.ALL_LINKS)
-                && !play.syncOne(node -> !lagging.contains(node))
-                && (play.dice.onceIn(3) || !play.fireNext())) {
-            int one = play.anyNode();
-            play.syncOne(node -> node == one);
+    private void advanceWithLag(Driver<S, M> driver, List<Integer> lagging, Action.Ask again) {
+        List<Envelope<M>> messages = driver.group.messages();
+        if (messages.isEmpty() && driver.dice.onceIn(6)) {
+            driver.perform(again);
+        } else if (!messages.isEmpty() && driver.dice.onceIn(4)) {
+            driver.perform(oldest(Action.Fate.DUPLICATE, messages.getFirst()));
+        } else if (!driver.deliverOldest()
+                && !driver.syncOne(node -> !lagging.contains(node))
+                && (driver.dice.onceIn(3) || !driver.fireNext(any -> true))) {
+            int one = driver.anyNode();
+            driver.syncOne(node -> node == one);
         }
     }
 
@@ -157,41 +157,41 @@ final class Promises<S, M extends Message, O extends Record> {
     }
 
     Finding recovers() {
-        return each(play -> {
-                    play.atRandom(odds, EVENTS);
-                    Calm calm = new Calm(play);
+        return each(driver -> {
+                    driver.atRandom(odds, EVENTS);
+                    Calm calm = new Calm(driver);
                     calm.heal();
-                    List<String> known = applied(play, 1);
-                    for (int node : play.nodes()) {
-                        play.happen(new Action.Crash(node));
-                        play.happen(new Action.Start(node));
+                    List<String> known = applied(driver, 1);
+                    for (int node : driver.nodes()) {
+                        driver.perform(new Action.Crash(node));
+                        driver.perform(new Action.Start(node));
                     }
-                    play.crashAll();
+                    driver.crashAll();
                     calm.mended().reads();
                     calm.heal();
-                    requireApplied(play, known, "was applied by all, then all nodes restarted");
+                    requireApplied(driver, known, "was applied by all, then all nodes restarted");
                 })
                 .finding("");
     }
 
-    static List<String> applied(Play<?, ?> play, int node) {
-        return play.group.node(node).writes(CommandText.ONLY_KEY);
+    static List<String> applied(Driver<?, ?> driver, int node) {
+        return driver.group.node(node).writes(CommandText.ONLY_KEY);
     }
 
-    /** Ends a play in which a node of a replicated log lacks one of these writes. */
-    static void requireApplied(Play<?, ?> play, List<String> writes, String story) {
-        for (int node : play.group.style().isLog() ? play.nodes() : List.<Integer>of()) {
-            HashSet<String> held = new HashSet<>(applied(play, node));
+    /** Ends a schedule in which a node of a replicated log lacks one of these writes. */
+    static void requireApplied(Driver<?, ?> driver, List<String> writes, String story) {
+        for (int node : driver.group.style().isLog() ? driver.nodes() : List.<Integer>of()) {
+            HashSet<String> held = new HashSet<>(applied(driver, node));
             for (String write : writes) {
                 if (!held.contains(write)) {
                     throw new Unmet(write + " " + story + "; n" + node + " lacks it"
-                            + play.group
+                            + driver.group
                                     .node(node)
                                     .halted()
                                     .map(why -> ", and has halted: " + why)
                                     .orElse("")
                             + ".\nEvery node of a replicated log must apply every write in the end."
-                            + (play.group.leader().isPresent()
+                            + (driver.group.leader().isPresent()
                                     ? ""
                                     : " If the protocol is\nno log, let replicatesLog() return false."));
                 }
@@ -200,32 +200,32 @@ final class Promises<S, M extends Message, O extends Record> {
     }
 
     Finding answersEveryone() {
-        return each(play -> {
-                    Group<S, M> group = play.group;
-                    new Calm(play).heal();
-                    for (int node : play.nodes()) {
-                        requireAnswer(play, node, play.newWrite(), group::acknowledged);
-                        requireAnswer(play, node, Word.read(), group::answeredReads);
-                        requireAnswer(play, node, new Administration.AddMember(new NodeId(1)), () -> 0);
+        return each(driver -> {
+                    Group<S, M> group = driver.group;
+                    new Calm(driver).heal();
+                    for (int node : driver.nodes()) {
+                        requireAnswer(driver, node, driver.clients.newWrite(), group::acknowledged);
+                        requireAnswer(driver, node, Word.read(), group::answeredReads);
+                        requireAnswer(driver, node, new Administration.AddMember(new NodeId(1)), () -> 0);
                     }
                 })
                 .finding("");
     }
 
     /** @param served counts the requests of this kind that got a result */
-    private void requireAnswer(Play<S, M> play, int node, Command command, IntSupplier served) {
+    private void requireAnswer(Driver<S, M> driver, int node, Command command, IntSupplier served) {
         int before = served.getAsInt();
-        RequestId id = play.ask(node, command).id();
-        play.settle();
+        Calm calm = new Calm(driver);
+        RequestId id = calm.ask(node, command).id();
+        calm.settle();
         // Some protocols wait a little before they send.
-        for (int timers = 0; timers < Calm.ROUNDS && answer(play, id).isEmpty(); timers++) {
-            play.fireNext();
-            play.settle();
+        for (int timers = 0; timers < Calm.ROUNDS && answer(driver, id).isEmpty(); timers++) {
+            calm.fireNext();
         }
         boolean isOperators = command instanceof Administration;
         String request =
                 (isOperators ? "an operator's request to " : "a client's request to ") + CommandText.request(command);
-        Optional<String> answer = answer(play, id);
+        Optional<String> answer = answer(driver, id);
         if (answer.isEmpty()) {
             throw new Unmet("n" + node + " gave no answer to " + request + ".\n"
                     + (isOperators
@@ -241,25 +241,25 @@ final class Promises<S, M extends Message, O extends Record> {
         }
     }
 
-    private static Optional<String> answer(Play<?, ?> play, RequestId id) {
-        return play.nodes().stream()
-                .flatMap(node -> play.group.node(node).answerTo(id).stream())
+    private static Optional<String> answer(Driver<?, ?> driver, RequestId id) {
+        return driver.nodes().stream()
+                .flatMap(node -> driver.group.node(node).answerTo(id).stream())
                 .findFirst();
     }
 
-    private static List<String> answers(Play<?, ?> play) {
-        return play.nodes().stream()
-                .flatMap(node -> play.group.node(node).answers().stream())
+    private static List<String> answers(Driver<?, ?> driver) {
+        return driver.nodes().stream()
+                .flatMap(node -> driver.group.node(node).answers().stream())
                 .toList();
     }
 
     Finding haltsSafely() {
-        return each(play -> {
-                    play.atRandom(odds, EVENTS);
-                    Calm calm = new Calm(play);
+        return each(driver -> {
+                    driver.atRandom(odds, EVENTS);
+                    Calm calm = new Calm(driver);
                     calm.heal();
-                    int ruined = play.anyNode();
-                    corrupt(play, ruined, play.group.node(ruined).journal().size() / 2);
+                    int ruined = driver.anyNode();
+                    corrupt(driver, ruined, driver.group.node(ruined).journal().size() / 2);
                     calm.mended().tries();
                     calm.rest(0);
                 })
@@ -268,26 +268,27 @@ final class Promises<S, M extends Message, O extends Record> {
     }
 
     /** Corrupts a journal that holds one of few copies of a write, and lets the nodes without a copy go on with it. */
-    private void corruptWitness(Play<S, M> play) {
-        Calm calm = new Calm(play);
+    private void corruptWitness(Driver<S, M> driver) {
+        Calm calm = new Calm(driver);
         calm.mended().writes();
-        List<Integer> others = new ArrayList<>(play.nodes());
+        List<Integer> others = new ArrayList<>(driver.nodes());
         others.remove(Integer.valueOf(calm.lastAsked()));
-        int ruined = play.dice.onceIn(3) ? calm.lastAsked() : others.remove(/* index */ play.dice.below(others.size()));
-        List<Integer> absent = others.subList(0, (play.group.size() - 1) / 2);
-        int kept = play.group.node(ruined).journal().size();
-        absent.forEach(node -> play.happen(new Action.Crash(node)));
+        int ruined =
+                driver.dice.onceIn(3) ? calm.lastAsked() : others.remove(/* index */ driver.dice.below(others.size()));
+        List<Integer> absent = others.subList(0, (driver.group.size() - 1) / 2);
+        int kept = driver.group.node(ruined).journal().size();
+        absent.forEach(node -> driver.perform(new Action.Crash(node)));
         calm.tries();
-        play.crashAll();
-        play.happen(new Event.DropAll());
-        corrupt(play, ruined, kept);
-        play.start(node -> node == ruined || absent.contains(node));
+        driver.crashAll();
+        driver.perform(new Event.DropAll());
+        corrupt(driver, ruined, kept);
+        driver.start(node -> node == ruined || absent.contains(node));
         calm.tries();
         calm.mended().tries();
     }
 
-    private static void corrupt(Play<?, ?> play, int node, int keptRecords) {
-        play.happen(new Action.Crash(node));
-        play.happen(new Event.Corrupt(node, keptRecords));
+    private static void corrupt(Driver<?, ?> driver, int node, int keptRecords) {
+        driver.perform(new Action.Crash(node));
+        driver.perform(new Event.Corrupt(node, keptRecords));
     }
 }

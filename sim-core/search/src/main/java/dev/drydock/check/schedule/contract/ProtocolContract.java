@@ -132,10 +132,7 @@ public final class ProtocolContract<S, M extends Message, O extends Record> {
         Subject<S, M, O> subject = isRaft ? plain.withRaftLaws() : plain;
         Finding finding = new Schedules<>(subject, subject::protocol)
                 .random(plain.odds(), schedules, EVENTS)
-                .also(
-                        "with changes of leaders",
-                        size -> size > 1 && size != 4 ? (schedules + 1) / 2 : 0,
-                        play -> new LeaderChanges(play).run())
+                .stress(schedules)
                 .guided(schedules, false)
                 .findingWithReads("of " + EVENTS + " events");
         if (!finding.isKept()) {

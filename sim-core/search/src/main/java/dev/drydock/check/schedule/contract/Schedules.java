@@ -7,9 +7,11 @@ import dev.drydock.check.schedule.Reducer;
 import dev.drydock.check.schedule.Reduction;
 import dev.drydock.check.schedule.contract.FailureText.Told;
 import dev.drydock.check.schedule.contract.FirstFailures.Way;
+import dev.drydock.check.schedule.guided.Driver;
 import dev.drydock.check.schedule.guided.Fault;
 import dev.drydock.check.schedule.guided.GuidedSearch;
 import dev.drydock.check.schedule.guided.Limits;
+import dev.drydock.check.schedule.guided.Strategy;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.text.CountText;
@@ -66,22 +68,22 @@ final class Schedules<S, M extends Message, O extends Record> {
     Schedules<S, M, O> random(Odds odds, int schedules, int events) {
         int spares = odds.administer() > 0 && subject.provider().administrable() ? 1 : 0;
         int other = Math.max(1, schedules / 10);
-        Consumer<Play<S, M>> story = play -> play.atRandom(odds, events);
+        Consumer<Driver<S, M>> story = driver -> driver.atRandom(odds, events);
         for (int size : sizes) {
             int planned = size == sizes.getFirst() ? Math.max(1, schedules - other * (sizes.size() - 1)) : other;
             for (int seed = 1; isOpen(size) && (seed <= planned || (!tried.isEvidence() && seed <= PATIENCE)); seed++) {
-                play(size, spares, seed, story).ifPresent(play -> tried.add(size, play.group));
+                play(size, spares, seed, story).ifPresent(driver -> tried.add(size, driver.group));
             }
         }
         return this;
     }
 
     /** Plays a story this number of times in all, equally often in each size. */
-    Schedules<S, M, O> stories(int schedules, Consumer<Play<S, M>> story) {
+    Schedules<S, M, O> stories(int schedules, Consumer<Driver<S, M>> story) {
         for (int seed = 0; seed < schedules; seed++) {
             int size = sizes.get(seed % sizes.size());
             if (isOpen(size)) {
-                play(size, 0, seed, story).ifPresent(play -> tried.add(size, play.group));
+                play(size, 0, seed, story).ifPresent(driver -> tried.add(size, driver.group));
             }
         }
         return this;
@@ -90,10 +92,10 @@ final class Schedules<S, M extends Message, O extends Record> {
     /**
      * Plays a further story, which the finding counts on its own.
      *
-     * @param what follows the number of schedules in the finding, such as {@code with changes of leaders}
+     * @param what follows the number of schedules in the finding, such as {@code with equal delays}
      * @param bySize gives the number of schedules for a size
      */
-    Schedules<S, M, O> also(String what, IntUnaryOperator bySize, Consumer<Play<S, M>> story) {
+    Schedules<S, M, O> also(String what, IntUnaryOperator bySize, Consumer<Driver<S, M>> story) {
         int count = 0;
         for (int size : sizes) {
             for (int seed = 1; isOpen(size) && seed <= bySize.applyAsInt(size); seed++, count++) {
@@ -107,51 +109,74 @@ final class Schedules<S, M extends Message, O extends Record> {
     }
 
     /**
-     * Runs guided schedules without operators and corrupt journals, in a group of the first size.
+     * Runs guided schedules in a group of the first size.
      *
      * @param progress whether their fair endings must serve a write and a read
      */
     Schedules<S, M, O> guided(int schedules, boolean progress) {
-        int size = sizes.getFirst();
+        search(Strategy.guided(), sizes.getFirst(), schedules, progress);
+        more.add(CountText.grouped(schedules, "guided schedule"));
+        return this;
+    }
+
+    /** Runs about this number of stress schedules, shared by the first two sizes. */
+    Schedules<S, M, O> stress(int schedules) {
+        List<Integer> two = sizes.stream().limit(2).toList();
+        int each = Math.ceilDiv(schedules, two.size());
+        two.forEach(size -> search(List.of(Strategy.LEADER_CHANGES), size, each, false));
+        more.add(CountText.grouped((long) each * two.size(), "stress schedule"));
+        return this;
+    }
+
+    /** Other checks cover operators and corrupt journals. */
+    private void search(List<Strategy> strategies, int size, int schedules, boolean progress) {
         if (isOpen(size)) {
             Limits limits =
                     Limits.of(size).without(Fault.OPERATOR, Fault.CORRUPTION).withProgress(progress);
-            new GuidedSearch<>(subject.provider(), subject.options(), limits, 1)
+            new GuidedSearch<>(subject.provider(), subject.options(), limits, 1, strategies)
                     .run(schedules)
                     .ifPresent(found -> broke(size, 0, found.law(), found.violation(), found.events()));
-            more.add(CountText.grouped(schedules, "guided schedule"));
         }
-        return this;
     }
 
     private boolean isOpen(int size) {
         return !flaws.containsKey(size);
     }
 
-    /** Returns the play if nothing went wrong. */
-    private Optional<Play<S, M>> play(int size, int spares, int seed, Consumer<Play<S, M>> story) {
-        Play<S, M> play = subject.play(size, spares, protocols.get(), seed);
+    /** Returns the driver if nothing went wrong. */
+    private Optional<Driver<S, M>> play(int size, int spares, int seed, Consumer<Driver<S, M>> story) {
+        Driver<S, M> driver = subject.driver(size, spares, protocols.get(), seed);
         try {
-            story.accept(play);
-            return Optional.of(play);
-        } catch (Play.LawBroken broken) {
-            Breach first = play.group.breaches().getFirst();
-            broke(size, spares, first.law(), first.text(), play.events());
-        } catch (Play.Unmet unmet) {
+            Optional<Breach> breach = driver.run(() -> story.accept(driver));
+            if (breach.isEmpty()) {
+                return Optional.of(driver);
+            }
+            driver.thrown()
+                    .ifPresentOrElse(
+                            thrown -> threw(size, spares, thrown, driver.events()),
+                            () -> broke(
+                                    size,
+                                    spares,
+                                    breach.get().law(),
+                                    breach.get().text(),
+                                    driver.events()));
+        } catch (Unmet unmet) {
             flaws.put(
                     size,
                     new Flaw(
                             story,
                             () -> new Story(
-                                    Way.of(unmet), () -> new FailureText(subject, size).of(unmet, play.events()))));
-        } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
-            String law = Reducer.lawOf(thrown);
-            Supplier<Told> text = () -> reduced(size, spares, law, ThrowSite.describe(thrown), play.events())
-                    .text()
-                    .get();
-            flaws.put(size, new Flaw(law, () -> new Story(Way.of(thrown), text)));
+                                    Way.of(unmet), () -> new FailureText(subject, size).of(unmet, driver.events()))));
         }
         return Optional.empty();
+    }
+
+    private void threw(int size, int spares, Throwable thrown, List<Event> events) {
+        String law = Reducer.lawOf(thrown);
+        Supplier<Told> text = () -> reduced(size, spares, law, ThrowSite.describe(thrown), events)
+                .text()
+                .get();
+        flaws.put(size, new Flaw(law, () -> new Story(Way.of(thrown), text)));
     }
 
     private void broke(int size, int spares, String law, String violation, List<Event> events) {

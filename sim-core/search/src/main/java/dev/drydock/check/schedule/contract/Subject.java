@@ -6,6 +6,7 @@ import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.Odds;
 import dev.drydock.check.schedule.PlainGroups;
 import dev.drydock.check.schedule.RandomSchedule;
+import dev.drydock.check.schedule.guided.Driver;
 import dev.drydock.protocol.Effects;
 import dev.drydock.protocol.ForwardingProvider;
 import dev.drydock.protocol.InputException;
@@ -75,16 +76,14 @@ record Subject<S, M extends Message, O extends Record>(
     boolean looksLikeRaft() {
         try {
             Subject<S, M, O> judged = withRaftLaws();
-            Play<S, M> play = judged.play(sizes().getFirst(), 0, protocol(), 1);
-            try {
-                new Calm(play).mended().writes();
-            } catch (Play.LawBroken broken) {
-                // The check finds it again.
-            }
-            return play.nodes().stream()
-                    .flatMap(node -> play.group.node(node).state().stream())
-                    .map(state -> provider.display().view(state, new StateView.Window(1, 1)))
-                    .anyMatch(view -> view.lastIndex() > 0);
+            Driver<S, M> driver = judged.driver(sizes().getFirst(), 0, protocol(), 1);
+            // If a law breaks, the check finds it again.
+            driver.run(() -> new Calm(driver).mended().writes());
+            return driver.thrown().isEmpty()
+                    && driver.nodes().stream()
+                            .flatMap(node -> driver.group.node(node).state().stream())
+                            .map(state -> provider.display().view(state, new StateView.Window(1, 1)))
+                            .anyMatch(view -> view.lastIndex() > 0);
         } catch (RuntimeException | StackOverflowError | AssertionError unfit) {
             // If the protocol has thrown it, the check finds it again.
             return false;
@@ -140,8 +139,8 @@ record Subject<S, M extends Message, O extends Record>(
         return PlainGroups.open(members, spares, protocol, provider.invariants(), style);
     }
 
-    Play<S, M> play(int members, int spares, Protocol<S, M> protocol, long seed) {
-        return new Play<>(protocol, timed -> group(members, spares, timed), seed);
+    Driver<S, M> driver(int members, int spares, Protocol<S, M> protocol, long seed) {
+        return new Driver<>(protocol, members + spares, observed -> group(members, spares, observed), seed);
     }
 
     /**

@@ -25,7 +25,7 @@ final class Archive {
     private final List<Cell> cells = new ArrayList<>();
 
     /** Records that the first events of a schedule lead to a signature. */
-    void visit(Walk.Sighting sighting, List<Event> schedule) {
+    void visit(Sightings.Sighting sighting, List<Event> schedule) {
         long signature = sighting.signature();
         Cell cell = bySignature.get(signature);
         if (cell == null) {

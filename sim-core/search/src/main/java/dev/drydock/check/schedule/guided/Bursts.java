@@ -1,30 +1,19 @@
 package dev.drydock.check.schedule.guided;
 
 import dev.drydock.check.schedule.Action;
-import dev.drydock.check.schedule.Dice;
 import dev.drydock.check.schedule.Envelope;
-import dev.drydock.check.schedule.Group;
-import java.util.Set;
 
 /**
- * The faults of a {@link Stress} schedule as a network that changes all the time. In each burst, one node times out or
+ * The faults of a stress schedule as a network that changes all the time. In each burst, one node times out or
  * gets requests, and what follows reaches only some nodes, for a few hops. All other messages are lost, or arrive in a
  * much later burst. Unlike {@link Rounds}, this needs no roles, and a node that has been replaced keeps getting requests.
  */
-final class Bursts {
+final class Bursts extends Generator {
     /** The most messages that are kept for later, for each node. */
     private static final int KEPT = 8;
 
     /** The hops of a burst that is not cut short. */
     private static final int ALL_HOPS = 8;
-
-    private final Walk<?, ?> walk;
-    private final Group<?, ?> group;
-    private final Clients clients;
-    private final Troubles troubles;
-    private final Set<Fault> faults;
-    private final boolean timeMatters;
-    private final Dice dice;
 
     // Percentages of bursts.
     private final int moved;
@@ -44,14 +33,8 @@ final class Bursts {
     /** The number of the oldest messages in flight that are left over from earlier bursts. */
     private int old;
 
-    Bursts(Walk<?, ?> walk, Clients clients, Set<Fault> faults, Continuation.Time time, Dice dice) {
-        this.walk = walk;
-        this.group = walk.group;
-        this.clients = clients;
-        this.faults = faults;
-        this.timeMatters = time.matters();
-        this.dice = dice;
-        troubles = new Troubles(walk, time.errorNanos(), dice);
+    Bursts(Plan plan) {
+        super(plan);
         moved = Mix.any(dice, 35, 55, 75);
         cutShort = Mix.any(dice, 10, 25, 50);
         narrowed = Mix.any(dice, 10, 35, 60);
@@ -62,21 +45,22 @@ final class Bursts {
         former = anyNode();
     }
 
+    @Override
     void run() {
-        for (int left = Mix.any(dice, 20, 40, 60); left > 0 && !walk.hasFailed(); left--) {
+        for (int left = Mix.any(dice, 20, 40, 60); left > 0; left--) {
             burst();
         }
     }
 
     private void burst() {
-        boolean moves = dice.below(100) < moved;
+        boolean moves = chance(moved);
         if (moves) {
             int next = dice.below(2) == 0 ? former : anyNode();
             former = next == node ? former : node;
             node = next;
         }
         setAside();
-        boolean isAsked = dice.below(100) < (moves ? 30 : 85);
+        boolean isAsked = chance(moves ? 30 : 85);
         for (int count = isAsked ? Mix.any(dice, 1, 1, 1, 2, 3) : 0; count > 0; count--) {
             clients.actAt(node);
         }
@@ -85,13 +69,13 @@ final class Bursts {
         // A node that is behind may need several attempts to be elected.
         for (int tries = moves && timesOut ? Mix.any(dice, 1, 3) : 1; tries > 0; tries--) {
             if (timesOut) {
-                Timers.fireUntilActive(walk, node, timeMatters, dice);
+                driver.fireUntilActive(node);
             }
             if (spread(audience, timesOut)) {
                 break;
             }
         }
-        if (dice.below(100) < crashed) {
+        if (chance(crashed)) {
             crash(audience);
         }
         if (faults.contains(Fault.CLOCK_JUMP) && dice.below(16) == 0) {
@@ -102,9 +86,9 @@ final class Bursts {
     /** Lets the new messages travel; returns false if they die out after a question and its answers. */
     private boolean spread(boolean[] first, boolean mayElect) {
         boolean[] audience = first;
-        int hops = dice.below(100) < cutShort ? Mix.any(dice, 1, 1, 2, 3) + (mayElect ? dice.below(3) : 0) : ALL_HOPS;
-        boolean recalls = dice.below(100) < recalled;
-        for (int hop = 0; hop < hops && !walk.hasFailed(); hop++) {
+        int hops = chance(cutShort) ? Mix.any(dice, 1, 1, 2, 3) + (mayElect ? dice.below(3) : 0) : ALL_HOPS;
+        boolean recalls = chance(recalled);
+        for (int hop = 0; hop < hops; hop++) {
             if (recalls && dice.below(2) == 0) {
                 recall(dice.below(3) > 0 ? node : anyNode());
             }
@@ -115,7 +99,7 @@ final class Bursts {
                 if (dice.below(2) == 0) {
                     clients.actAt(node);
                 }
-                audience = dice.below(100) < narrowed ? audience(70) : audience;
+                audience = chance(narrowed) ? audience(70) : audience;
             }
         }
         return true;
@@ -124,25 +108,25 @@ final class Bursts {
     /** Returns the node and some others: a majority, all, or with this chance too few. */
     private boolean[] audience(int tooFewPercent) {
         int majority = group.size() / 2 + 1;
-        int size = dice.below(100) < tooFewPercent
+        int size = chance(tooFewPercent)
                 ? Math.max(1, majority - Mix.any(dice, 1, 1, 2))
                 : dice.below(6) == 0 ? group.size() : majority;
         if (size < group.size() && faults.contains(Fault.PARTITION)) {
-            walk.count(Fault.PARTITION);
+            driver.count(Fault.PARTITION);
         }
         return Traffic.around(node, size, group.size(), dice);
     }
 
     /** Finishes most writes of the audience, and delivers the new messages among it; returns whether anything happened. */
     private boolean hop(boolean[] audience) {
-        int before = walk.events.size();
-        for (int each = 1; each <= group.size() && walk.hasSlowDisks(); each++) {
+        int before = driver.events.size();
+        for (int each = 1; each <= group.size() && driver.hasSlowDisks(); each++) {
             boolean stalls = audience[each] && group.node(each).awaitsSync() && dice.below(5) == 0;
             if (stalls) {
-                walk.count(Fault.SLOW_DISK);
+                driver.count(Fault.SLOW_DISK);
             }
             int left = audience[each] && !stalls ? ALL_HOPS : 0;
-            while (left > 0 && walk.perform(new Action.Sync(each))) {
+            while (left > 0 && driver.perform(new Action.Sync(each))) {
                 left--;
             }
         }
@@ -154,14 +138,14 @@ final class Bursts {
                 place++;
             }
         }
-        return walk.events.size() > before;
+        return driver.events.size() > before;
     }
 
     /** Delivers some of the old messages for a node. */
     private void recall(int receiver) {
         int percent = Mix.any(dice, 30, 100);
         for (int place = 0; place < Math.min(old, group.waiting()); place++) {
-            if (group.messages().get(place).to().number() == receiver && dice.below(100) < percent && deliver(place)) {
+            if (group.messages().get(place).to().number() == receiver && chance(percent) && deliver(place)) {
                 place--;
                 old--;
             }
@@ -169,10 +153,10 @@ final class Bursts {
     }
 
     private boolean deliver(int place) {
-        if (dice.below(100) < duplicated) {
-            walk.inflict(Fault.DUPLICATE, group.meeting(Action.Fate.DUPLICATE, place));
+        if (chance(duplicated)) {
+            driver.inflict(Fault.DUPLICATE, group.meeting(Action.Fate.DUPLICATE, place));
         }
-        return walk.perform(group.meeting(Action.Fate.DELIVER, place));
+        return driver.deliver(place);
     }
 
     /** Keeps the messages in flight for later. If they are too many, some are lost or arrive now. */
@@ -181,9 +165,9 @@ final class Bursts {
         for (int left = group.waiting() - most; left > 0 && group.waiting() > 0; left--) {
             int place = dice.below(group.waiting());
             if (faults.contains(Fault.LOSS)) {
-                walk.inflict(Fault.LOSS, group.meeting(Action.Fate.LOSE, place));
+                driver.inflict(Fault.LOSS, group.meeting(Action.Fate.LOSE, place));
             } else if (group.waiting() > KEPT * group.size()) {
-                walk.perform(group.meeting(Action.Fate.DELIVER, place));
+                driver.deliver(place);
             }
         }
         old = group.waiting();
@@ -196,12 +180,8 @@ final class Bursts {
         for (int each = 1; each <= group.size(); each++) {
             if (form < 2 ? each == one : audience[each] && each != node) {
                 troubles.stop(each);
-                walk.perform(new Action.Start(each));
+                driver.perform(new Action.Start(each));
             }
         }
-    }
-
-    private int anyNode() {
-        return 1 + dice.below(group.size());
     }
 }

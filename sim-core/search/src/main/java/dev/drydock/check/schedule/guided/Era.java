@@ -35,7 +35,7 @@ final class Era {
 
     private final Dice dice;
     private final Set<Fault> faults = EnumSet.noneOf(Fault.class);
-    private final Map<Walk.Level, Archive> archives = new EnumMap<>(Walk.Level.class);
+    private final Map<Sightings.Level, Archive> archives = new EnumMap<>(Sightings.Level.class);
 
     /** The percentage of its schedules that go in {@link Rounds}. */
     private final int inRounds;
@@ -49,7 +49,7 @@ final class Era {
         this.dice = dice;
         left = SHORTEST << Math.min(MOST_DOUBLINGS, Long.numberOfTrailingZeros(number));
         inRounds = plain ? 0 : number == 1 ? 40 : Mix.any(dice, 10, 40, 80);
-        for (Walk.Level level : Walk.Level.values()) {
+        for (Sightings.Level level : Sightings.Level.values()) {
             archives.put(level, new Archive());
         }
         for (Fault fault : List.copyOf(lastEras.keySet())) {
@@ -97,9 +97,9 @@ final class Era {
         return !plain && dice.below(100) < inRounds;
     }
 
-    /** Draws the dice of the next schedule. */
-    Dice ownDice() {
-        return new Dice(dice.below(Long.MAX_VALUE));
+    /** Draws the seed of the next schedule. */
+    long nextSeed() {
+        return dice.below(Long.MAX_VALUE);
     }
 
     boolean isOver() {
@@ -113,14 +113,15 @@ final class Era {
         if (choice == 0 || (inRounds && dice.below(3) == 0)) {
             return List.of();
         }
-        Walk.Level level = choice < 3 ? Walk.Level.STEP : choice < 6 ? Walk.Level.COARSE : Walk.Level.FINE;
+        Sightings.Level level =
+                choice < 3 ? Sightings.Level.STEP : choice < 6 ? Sightings.Level.COARSE : Sightings.Level.FINE;
         return archives.get(level).choose(dice);
     }
 
     /** Keeps the ways to the signatures of a schedule, up to this number of events. */
-    void learn(Walk<?, ?> walk, int longest) {
-        List<Event> schedule = List.copyOf(walk.events.subList(0, Math.min(longest, walk.events.size())));
-        for (Walk.Sighting sighting : walk.sightings) {
+    void learn(Driver<?, ?> driver, int longest) {
+        List<Event> schedule = List.copyOf(driver.events.subList(0, Math.min(longest, driver.events.size())));
+        for (Sightings.Sighting sighting : driver.sightings.all) {
             if (sighting.length() <= longest) {
                 archives.get(sighting.level()).visit(sighting, schedule);
             }

@@ -3,7 +3,6 @@ package dev.drydock.check.schedule.guided;
 import dev.drydock.check.schedule.Action;
 import dev.drydock.check.schedule.Breach;
 import dev.drydock.check.schedule.ClientStyle;
-import dev.drydock.check.schedule.Dice;
 import dev.drydock.check.schedule.Event;
 import dev.drydock.check.schedule.Failure;
 import dev.drydock.check.schedule.Group;
@@ -13,16 +12,18 @@ import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.SearchBounds.Bound;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Searches random schedules for one that breaks a law. Each schedule draws its own faults and their rates, and most
- * continue an earlier one from a state that was rarely seen.
+ * Searches random schedules for one that breaks a law. Each schedule draws its {@link Strategy}, its faults and their rates.
+ * Most guided ones continue an earlier one from a state that was rarely seen.
  *
  * <pre>{@code
  * var search = new GuidedSearch<>(provider, provider.defaults(), Limits.of(3), 1);
@@ -45,9 +46,6 @@ public final class GuidedSearch<S, M extends Message, O extends Record> {
     /** No schedule continues from a state that takes more events for each node to reach. */
     private static final int LONGEST_WAY_PER_NODE = 60;
 
-    /** One schedule in this number ends without faults. */
-    private static final int HEALED = 8;
-
     /** A lack of progress is often the symptom of a broken law, which this number of further schedules look for. */
     private static final int AFTER_STUCK = 1_000;
 
@@ -58,9 +56,10 @@ public final class GuidedSearch<S, M extends Message, O extends Record> {
     private final O options;
     private final Limits limits;
     private final ClientStyle style;
-    private final Continuation.Time time;
+    private final Driver.Time time;
     private final Novelty novelty = new Novelty();
     private final Map<Fault, Long> faults = new TreeMap<>();
+    private final List<Strategy> strategies;
     private final boolean stresses;
     private Era era;
 
@@ -69,40 +68,43 @@ public final class GuidedSearch<S, M extends Message, O extends Record> {
 
     private long schedules;
     private long events;
+    private long steps;
     private long writes;
     private long reads;
     private long halts;
     private long fairEndings;
 
     /**
-     * Prepares a search.
+     * Prepares a search with the {@linkplain Strategy#guided guided strategies}.
      *
      * @throws IllegalArgumentException if the provider refuses a group of this size with these options
      */
     public GuidedSearch(ProtocolProvider<S, M, O> provider, O options, Limits limits, long seed) {
-        this(provider, options, limits, seed, false);
+        this(provider, options, limits, seed, Strategy.guided());
     }
 
     /**
-     * Prepares a search of stress schedules. They are long, begin afresh, and resemble harsh trials: several clients with
-     * sessions keep the group busy during the faults. They have no operator and no corruption, and count no states.
+     * Prepares a search with these strategies.
+     *
+     * @throws IllegalArgumentException also if there are none, or if guided and stress strategies are mixed
      */
-    public static <S, M extends Message, O extends Record> GuidedSearch<S, M, O> stressing(
-            ProtocolProvider<S, M, O> provider, O options, Limits limits, long seed) {
-        return new GuidedSearch<>(provider, options, limits.without(Fault.OPERATOR, Fault.CORRUPTION), seed, true);
-    }
-
-    private GuidedSearch(ProtocolProvider<S, M, O> provider, O options, Limits limits, long seed, boolean stresses) {
-        this.stresses = stresses;
+    public GuidedSearch(
+            ProtocolProvider<S, M, O> provider, O options, Limits limits, long seed, List<Strategy> strategies) {
+        if (strategies.stream().map(Strategy::isStress).distinct().count() != 1) {
+            throw new IllegalArgumentException(
+                    "a search must have either guided or stress strategies, not " + strategies);
+        }
+        this.strategies = List.copyOf(strategies);
+        stresses = strategies.getFirst().isStress();
         provider.check(options, limits.members());
         this.provider = provider;
         this.options = options;
         style = ClientStyle.of(provider, options);
         Observer<S, M> observer = new Observer<>(provider.create(options), limits.members());
         Survey survey = Survey.of(group(limits.members(), 0, observer), observer);
-        this.time = new Continuation.Time(
+        this.time = new Driver.Time(
                 survey.readsClocks(), provider.clockErrorBound(options).toNanos());
-        this.limits = possible(limits, survey);
+        this.limits = possible(stresses ? limits.without(Fault.OPERATOR, Fault.CORRUPTION) : limits, survey);
         this.limits.faults().forEach(fault -> faults.put(fault, 0L));
         era = Era.first(false, this.limits.faults(), seed);
         waiting = Era.first(true, this.limits.faults(), seed);
@@ -125,6 +127,11 @@ public final class GuidedSearch<S, M extends Message, O extends Record> {
     /** Returns the limits without all that means nothing to this protocol, and with the number of keys that it gets. */
     public Limits limits() {
         return limits;
+    }
+
+    /** Returns the cost so far: the events of all schedules, including those that they repeat, without fair endings. */
+    public long steps() {
+        return steps;
     }
 
     /** Returns what has been tried so far. */
@@ -173,64 +180,150 @@ public final class GuidedSearch<S, M extends Message, O extends Record> {
                 era = waiting;
                 waiting = over.next();
             }
-            List<Walk<S, M>> walks = new ArrayList<>();
-            List<Runnable> tasks = new ArrayList<>();
-            while (walks.size() < Math.min(ROUND, left)) {
-                Walk<S, M> walk = open();
-                walks.add(walk);
-                tasks.add(task(walk, limits.progress() && stuck.isEmpty()));
+            List<Schedule> round = new ArrayList<>();
+            while (round.size() < Math.min(ROUND, left)) {
+                round.add(new Schedule(limits.progress() && stuck.isEmpty()));
             }
-            runner.accept(tasks);
-            for (Walk<S, M> walk : walks) {
-                count(walk);
-                Optional<Failure> broken = broken(walk);
+            runner.accept(List.copyOf(round));
+            for (Schedule schedule : round) {
+                Driver<S, M> driver = schedule.driver;
+                schedule.count();
+                Optional<Failure> broken = schedule.broken();
                 if (broken.isPresent()) {
                     return broken;
                 }
-                Optional<Breach> obstacle = walk.ending.flatMap(Healing.Outcome::obstacle);
+                Optional<Breach> obstacle = schedule.ending.flatMap(Healing.Outcome::obstacle);
                 if (stuck.isEmpty() && obstacle.isPresent()) {
-                    stuck = Optional.of(failure(obstacle.get(), walk.events));
+                    stuck = Optional.of(failure(obstacle.get(), driver.events));
                     left = Math.min(left, AFTER_STUCK);
                 }
                 if (!stresses) {
-                    era.learn(walk, LONGEST_WAY_PER_NODE * size());
+                    era.learn(driver, LONGEST_WAY_PER_NODE * size());
                 }
             }
         }
         return stuck;
     }
 
-    /** Draws a schedule; any thread may run it. */
-    private Runnable task(Walk<S, M> walk, boolean progress) {
-        if (stresses) {
-            Dice own = era.ownDice();
-            return () -> stress(walk, progress, own);
+    /** One schedule. It is created and counted on the caller's thread, and any thread may run it. */
+    private final class Schedule implements Runnable {
+        private final boolean progress;
+        private final List<Strategy> family;
+        private final List<Event> way;
+        private final Driver<S, M> driver;
+        private Optional<Breach> breach = Optional.empty();
+
+        /** Empty unless a fair ending followed the events. */
+        private Optional<Healing.Outcome> ending = Optional.empty();
+
+        // What the way has led to, which is not counted again.
+        private int oldWrites;
+        private int oldReads;
+        private int oldHalts;
+
+        Schedule(boolean progress) {
+            this.progress = progress;
+            family =
+                    stresses ? strategies : family(era.goesInRounds() ? Strategy.Family.ROUNDS : Strategy.Family.PLAIN);
+            way = stresses ? List.of() : era.begin(family.getFirst().family == Strategy.Family.ROUNDS);
+            driver = open(era.nextSeed());
         }
-        boolean inRounds = era.goesInRounds();
-        List<Event> way = era.begin(inRounds);
-        Dice own = era.ownDice();
-        return () -> extend(walk, way, inRounds, progress, own);
+
+        @Override
+        public void run() {
+            breach = driver.run(() -> {
+                boolean endsFairly = stresses ? stress() : extend();
+                if (endsFairly && progress && driver.owesProgress()) {
+                    ending = Optional.of(Healing.endFairly(driver.group, time.matters()));
+                }
+            });
+        }
+
+        /**
+         * Lets clients keep the group busy during the faults, and read every key at the end. So nearly any damage shows in a
+         * reply, also in a protocol that has no laws of its own. Returns whether a fair ending follows.
+         */
+        private boolean stress() {
+            driver.clients.addRegulars(limits);
+            Set<Fault> chosen = EnumSet.noneOf(Fault.class);
+            for (Fault fault : limits.faults()) {
+                if (driver.dice.below(100) < (fault == Fault.SLOW_DISK ? 30 : 80)) {
+                    chosen.add(fault);
+                }
+            }
+            if (chosen.contains(Fault.SLOW_DISK)) {
+                driver.perform(new Action.SlowDisks());
+            }
+            driver.perform(new Action.StartAll());
+            Generator generator = generate(new Plan(driver, limits, chosen, false, EVENTS_PER_NODE * size()));
+            Healing.readAfterStress(driver);
+            return generator.endsFairly();
+        }
+
+        /** Continues the way, or begins afresh; returns whether a fair ending follows. */
+        private boolean extend() {
+            driver.repeat(way);
+            oldWrites = driver.group.acknowledged();
+            oldReads = driver.group.answeredReads();
+            oldHalts = driver.observer.halts();
+            driver.sightings = new Sightings(driver, provider.display());
+            if (way.isEmpty()) {
+                driver.perform(new Action.StartAll());
+            }
+            // Now and then a long schedule reaches what takes many commands, such as a full window.
+            int length = EVENTS_PER_NODE * size() * (driver.dice.onceIn(32) ? 8 : 1);
+            boolean plain = era.isPlain() && family.getFirst().family == Strategy.Family.PLAIN;
+            Plan plan = new Plan(driver, limits, era.faults(), plain, length);
+            boolean endsFairly = generate(plan).endsFairly();
+            if (endsFairly && !plain && (!progress || driver.dice.onceIn(2))) {
+                Healing.readFinalValues(driver, new Mix(plan, driver.dice));
+            }
+            return endsFairly;
+        }
+
+        private Generator generate(Plan plan) {
+            Generator generator =
+                    Strategy.draw(family, style.isLog(), driver.dice).generator.apply(plan);
+            generator.run();
+            return generator;
+        }
+
+        /** Returns how it or its fair ending breaks a law other than progress. */
+        Optional<Failure> broken() {
+            if (ending.isEmpty() || ending.get().harm().isEmpty()) {
+                return breach.map(how -> failure(how, driver.events));
+            }
+            // The ending went on after the harm, or it was the group that gave up on messages that never end.
+            Driver<S, M> again = open(0);
+            return again.run(() -> {
+                        again.repeat(driver.events);
+                        again.repeat(ending.get().harm());
+                    })
+                    .map(how -> failure(how, again.events));
+        }
+
+        void count() {
+            schedules++;
+            events += Math.max(0, driver.events.size() - way.size());
+            steps += driver.events.size();
+            writes += driver.group.acknowledged() - oldWrites;
+            reads += driver.group.answeredReads() - oldReads;
+            fairEndings += ending.isPresent() ? 1 : 0;
+            halts += driver.observer.halts() - oldHalts;
+            faults.replaceAll((fault, count) -> count + driver.faults.getOrDefault(fault, 0L));
+            if (driver.sightings != null) {
+                driver.sightings.all.stream()
+                        .filter(sighting -> sighting.level() == Sightings.Level.FINE)
+                        .forEach(sighting -> novelty.see(sighting.signature(), schedules));
+            }
+        }
     }
 
-    private void stress(Walk<S, M> walk, boolean progress, Dice own) {
-        new Stress(walk, limits, time, own).run();
-        if (progress && own.below(HEALED) == 0 && walk.owesProgress()) {
-            walk.ending = Optional.of(Healing.endFairly(walk.group, time.matters()));
-        }
-    }
-
-    /** Returns how a schedule or its fair ending breaks a law other than progress. */
-    private Optional<Failure> broken(Walk<S, M> walk) {
-        if (walk.ending.isEmpty()) {
-            return walk.violation().map(violation -> failure(violation, walk.events));
-        } else if (walk.ending.get().harm().isEmpty()) {
-            return Optional.empty();
-        }
-        // The ending went on after the harm, or it was the group that gave up on messages that never end.
-        Walk<S, M> again = open();
-        again.repeat(walk.events);
-        again.repeat(walk.ending.get().harm());
-        return broken(again);
+    /** Returns the strategies of a family, or all if the search has none of them. */
+    private List<Strategy> family(Strategy.Family wanted) {
+        List<Strategy> members =
+                strategies.stream().filter(each -> each.family == wanted).toList();
+        return members.isEmpty() ? strategies : members;
     }
 
     private Failure failure(Breach breach, List<Event> schedule) {
@@ -241,55 +334,13 @@ public final class GuidedSearch<S, M extends Message, O extends Record> {
         return limits.members() + limits.spares();
     }
 
-    private Walk<S, M> open() {
-        Observer<S, M> observer = new Observer<>(provider.create(options), size());
-        return new Walk<>(group(limits.members(), limits.spares(), observer), observer, provider.display());
-    }
-
-    private void extend(Walk<S, M> walk, List<Event> way, boolean inRounds, boolean progress, Dice own) {
-        if (way.isEmpty()) {
-            walk.perform(new Action.StartAll());
-        } else {
-            walk.repeat(way);
-        }
-        // Now and then a long schedule reaches what takes many commands, such as a full window.
-        int length = EVENTS_PER_NODE * size() * (own.below(32) == 0 ? 8 : 1);
-        if (inRounds && !style.isLog() && own.below(3) > 0) {
-            new Operations(walk, mix(own), time, own).run(length / 4 + own.below(length / 2));
-        } else if (inRounds) {
-            new Rounds(walk, mix(own), time, own).run(length / 4 + own.below(length / 2));
-        } else {
-            for (int phase = 0; phase < 2; phase++) {
-                new Moves(walk, mix(own), time, own).run(length / 4 + own.below(length / 2));
-            }
-        }
-        if (own.below(HEALED) == 0) {
-            if (!era.isPlain() && (!progress || own.below(2) == 0)) {
-                Healing.readFinalValues(walk, mix(own), time.matters(), own);
-            }
-            if (progress && walk.owesProgress()) {
-                walk.ending = Optional.of(Healing.endFairly(walk.group, time.matters()));
-            }
-        }
-    }
-
-    private Mix mix(Dice own) {
-        return new Mix(era, limits, own);
-    }
-
-    private void count(Walk<S, M> walk) {
-        schedules++;
-        events += walk.newEvents();
-        writes += walk.newWrites();
-        reads += walk.newReads();
-        fairEndings += walk.ending.isPresent() ? 1 : 0;
-        halts += walk.newHalts();
-        faults.replaceAll((fault, count) -> count + walk.faults.getOrDefault(fault, 0L));
-        for (Walk.Sighting sighting : walk.sightings) {
-            if (sighting.level() == Walk.Level.FINE) {
-                novelty.see(sighting.signature(), schedules);
-            }
-        }
+    private Driver<S, M> open(long seed) {
+        return new Driver<>(
+                provider.create(options),
+                size(),
+                observed -> group(limits.members(), limits.spares(), observed),
+                seed,
+                time);
     }
 
     private Group<S, M> group(int members, int spares, Protocol<S, M> protocol) {

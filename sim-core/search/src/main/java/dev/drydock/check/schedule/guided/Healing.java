@@ -2,7 +2,6 @@ package dev.drydock.check.schedule.guided;
 
 import dev.drydock.check.schedule.Action;
 import dev.drydock.check.schedule.Breach;
-import dev.drydock.check.schedule.Dice;
 import dev.drydock.check.schedule.Event;
 import dev.drydock.check.schedule.FairEnding;
 import dev.drydock.check.schedule.Group;
@@ -22,27 +21,48 @@ final class Healing {
      */
     record Outcome(List<Event> harm, Optional<Breach> obstacle) {}
 
+    /** The most deliveries after each final read or timeout of a stress schedule. */
+    private static final int SETTLING = 200;
+
     private Healing() {}
 
+    /** Ends all faults, and reads at every node. While none answers, one after the other times out. */
+    static void readAfterStress(Driver<?, ?> driver) {
+        Group<?, ?> group = driver.group;
+        driver.perform(new Action.StartAll());
+        driver.settle(SETTLING);
+        int answered = group.answeredReads();
+        int first = driver.dice.below(group.size());
+        for (int tries = 0; tries < 3 && group.answeredReads() == answered; tries++) {
+            if (tries > 0 || driver.dice.below(2) == 0) {
+                driver.fireUntilActive(1 + (first + tries) % group.size());
+                driver.settle(SETTLING);
+            }
+            for (int node = 1; node <= group.size(); node++) {
+                driver.clients.readAll(node);
+                driver.settle(SETTLING);
+            }
+        }
+    }
+
     /** Starts all nodes, and reads each key at each of them before a new write can hide that its value was lost. */
-    static void readFinalValues(Walk<?, ?> walk, Mix mix, boolean timeMatters, Dice dice) {
-        Traffic traffic = new Traffic(walk, mix, dice);
-        Requests requests = new Requests(walk, mix, dice);
-        Timers timers = new Timers(walk, mix, timeMatters, dice);
+    static void readFinalValues(Driver<?, ?> driver, Mix mix) {
+        Traffic traffic = new Traffic(driver, mix);
+        Timers timers = new Timers(driver, mix);
         traffic.setAside();
-        walk.shelved = 0;
-        walk.perform(new Action.StartAll());
+        driver.shelved = 0;
+        driver.perform(new Action.StartAll());
         traffic.settle(traffic.everyone());
-        int answered = walk.group.answeredReads();
+        int answered = driver.group.answeredReads();
         for (int tries = 0; tries < 3; tries++) {
-            for (String key : requests.written()) {
-                for (int node = 1; node <= walk.group.size(); node++) {
-                    requests.read(node, key);
+            for (String key : driver.clients.writtenKeys()) {
+                for (int node = 1; node <= driver.group.size(); node++) {
+                    driver.clients.ask(node, Clients.readOf(key));
                     traffic.settle(traffic.everyone());
                 }
             }
-            walk.look();
-            if (walk.group.answeredReads() > answered || timers.fireFirst() == 0) {
+            driver.look();
+            if (driver.group.answeredReads() > answered || timers.fireFirst() == 0) {
                 return;
             }
             traffic.settle(traffic.everyone());

@@ -98,9 +98,9 @@ final class Mix {
     private final long timerSalt;
     private int total;
 
-    Mix(Era era, Limits limits, Dice dice) {
-        plain = era.isPlain();
-        for (Fault fault : era.faults()) {
+    Mix(Plan plan, Dice dice) {
+        plain = plan.plain();
+        for (Fault fault : plan.faults()) {
             if (dice.below(3) > 0) {
                 faults.add(fault);
             }
@@ -122,15 +122,15 @@ final class Mix {
         triggered = any(dice, 15, 40, 80);
         duplicated = has(Fault.DUPLICATE) ? any(dice, 0, 10, 40) : 0;
         punctual = any(dice, 0, 70, 100);
-        parts = any(dice, 1, 1, 1, limits.keys());
-        swapped = !plain && limits.swaps() ? any(dice, 0, 0, 0, 30, 70) : 0;
+        parts = any(dice, 1, 1, 1, plan.limits().keys());
+        swapped = !plain && plan.limits().swaps() ? any(dice, 0, 0, 0, 30, 70) : 0;
         administered = plain ? 0 : any(dice, 30, 70, 100);
         read = plain ? 0 : any(dice, 0, 0, 30, 60);
         rivalry = plain ? 0 : any(dice, 0, 50, 90);
         shelving = plain ? 0 : any(dice, 0, 50, 100);
         unanswered = plain ? 0 : any(dice, 0, 25, 50);
         troubled = plain ? 0 : any(dice, 0, 20, 60);
-        administration = plain || dice.below(2) == 0 ? -1 : dice.below(Requests.ADMINISTRATIONS);
+        administration = plain || dice.below(2) == 0 ? -1 : dice.below(Clients.ADMINISTRATIONS);
         timerSalt = dice.below(Long.MAX_VALUE);
     }
 

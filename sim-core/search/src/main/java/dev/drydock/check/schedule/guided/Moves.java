@@ -1,7 +1,5 @@
 package dev.drydock.check.schedule.guided;
 
-import dev.drydock.check.schedule.Action;
-import dev.drydock.check.schedule.Dice;
 import java.util.function.IntConsumer;
 
 /**
@@ -9,14 +7,21 @@ import java.util.function.IntConsumer;
  * messages among a majority, so that few events go a long way.
  */
 final class Moves extends Continuation {
-    Moves(Walk<?, ?> walk, Mix mix, Time time, Dice dice) {
-        super(walk, mix, time, dice);
+    Moves(Plan plan) {
+        super(plan);
     }
 
+    /** Runs two phases, each with a mix of its own. */
     @Override
-    void run(int events) {
-        int end = walk.events.size() + events;
-        walk.shelved = 0;
+    void run() {
+        phase();
+        new Moves(plan).phase();
+    }
+
+    private void phase() {
+        int events = length();
+        int end = driver.events.size() + events;
+        driver.shelved = 0;
         if (mix.has(Fault.PARTITION) && dice.below(2) == 0) {
             traffic.partition(dice.below(2) == 0 ? server() : someNode());
         }
@@ -24,11 +29,11 @@ final class Moves extends Continuation {
             traffic.stall(dice.below(2) == 0 ? server() : someNode());
         }
         if (dice.below(3) == 0) {
-            ambush(walk.observer.actor());
+            ambush(driver.observer.actor());
         }
-        for (int moves = 0; moves < events && walk.events.size() < end && !walk.hasFailed(); moves++) {
+        for (int moves = 0; moves < events && driver.events.size() < end; moves++) {
             make(mix.move(dice));
-            walk.look();
+            driver.look();
         }
     }
 
@@ -37,13 +42,13 @@ final class Moves extends Continuation {
             case TRAFFIC -> flow(someNode());
             case TIMEOUT -> timeout(anyNode());
             case CAMPAIGN -> campaign(anyNode());
-            case WRITE -> follow(server(), requests::write);
-            case READ -> follow(server(), requests::read);
+            case WRITE -> follow(server(), clients::write);
+            case READ -> follow(server(), clients::read);
             case READ_ELSEWHERE -> readElsewhere(server());
             case READ_EVERYWHERE -> readEverywhere();
-            case RETRY -> follow(server(), requests::retry);
-            case ADMINISTER -> follow(server(), requests::administer);
-            case START -> start();
+            case RETRY -> follow(server(), clients::retry);
+            case ADMINISTER -> follow(server(), node -> clients.administer(node, mix.administration));
+            case START -> driver.start(node -> !group.isUp(node) && dice.below(4) > 0);
             case PARTITION -> traffic.partition(someNode());
             case LOSE -> traffic.lose();
             case DUPLICATE -> traffic.duplicate();
@@ -55,38 +60,38 @@ final class Moves extends Continuation {
     }
 
     private void follow(int node, IntConsumer cause) {
-        int before = walk.events.size();
+        int before = driver.events.size();
         cause.accept(node);
-        if (walk.events.size() > before && dice.below(100) < mix.followed) {
+        if (driver.events.size() > before && chance(mix.followed)) {
             flow(node);
         }
     }
 
     private void flow(int node) {
         if (traffic.flow(node)) {
-            walk.look();
-            ambush(walk.observer.actor());
+            driver.look();
+            ambush(driver.observer.actor());
         }
     }
 
     /** Lets the others acknowledge a write without this node, and then asks it to read. */
     private void readElsewhere(int node) {
         traffic.bypass(node);
-        requests.write(group.leader().orElseGet(this::anyNode));
+        clients.write(group.leader().orElseGet(this::anyNode));
         traffic.bypass(node);
         if (mix.has(Fault.CLOCK_JUMP)) {
             troubles.jumpClock(node);
         }
-        follow(node, requests::read);
+        follow(node, clients::read);
     }
 
     /** Lets a write get some way, and then asks one node after the other to read. */
     private void readEverywhere() {
-        follow(server(), requests::write);
+        follow(server(), clients::write);
         int first = dice.below(group.size());
         for (int step = 0; step < group.size(); step++) {
             int node = 1 + (first + step) % group.size();
-            requests.readLatest(node);
+            clients.readLatest(node);
             traffic.flow(node);
         }
     }
@@ -95,11 +100,11 @@ final class Moves extends Continuation {
     private void ambush(int node) {
         if (group.node(node).leads().isPresent()) {
             switch (dice.below(6)) {
-                case 0, 1 -> requests.write(node);
-                case 2 -> requests.read(node);
+                case 0, 1 -> clients.write(node);
+                case 2 -> clients.read(node);
                 case 3, 4 -> {
                     if (mix.has(Fault.OPERATOR)) {
-                        requests.administer(node);
+                        clients.administer(node, mix.administration);
                     }
                 }
                 default -> {}
@@ -119,7 +124,7 @@ final class Moves extends Continuation {
 
     private void timeout(int node) {
         int fired = timers.fire(node);
-        if (fired > 0 && dice.below(100) < mix.followed) {
+        if (fired > 0 && chance(mix.followed)) {
             flow(fired);
         }
     }
@@ -135,8 +140,8 @@ final class Moves extends Continuation {
         }
         for (int tries = 0; tries < 3 && timers.fire(node) > 0; tries++) {
             if (traffic.elect(majority)) {
-                walk.look();
-                int leader = walk.observer.actor();
+                driver.look();
+                int leader = driver.observer.actor();
                 switch (dice.below(4)) {
                     case 0 -> ambush(leader);
                     case 1 -> flow(leader);
@@ -152,14 +157,6 @@ final class Moves extends Continuation {
                     }
                 }
                 return;
-            }
-        }
-    }
-
-    private void start() {
-        for (int node = 1; node <= group.size(); node++) {
-            if (!group.isUp(node) && dice.below(4) > 0) {
-                walk.perform(new Action.Start(node));
             }
         }
     }
@@ -180,6 +177,6 @@ final class Moves extends Continuation {
 
     /** Returns the node that acted last, or any. */
     private int someNode() {
-        return dice.below(3) == 0 ? walk.observer.actor() : anyNode();
+        return dice.below(3) == 0 ? driver.observer.actor() : anyNode();
     }
 }

@@ -17,11 +17,12 @@ import dev.drydock.protocol.RequestId;
 import dev.drydock.protocol.Result;
 import dev.drydock.protocol.Role;
 import dev.drydock.protocol.Start;
+import dev.drydock.protocol.TimerName;
 import dev.drydock.protocol.UnknownOutcome;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs a protocol unchanged, and notes what its nodes do in terms that every protocol has. */
+/** Runs a protocol, and notes what its nodes do in terms that every protocol has. */
 @SuppressWarnings("EnumOrdinal") // Only for hashes, which are never stored.
 final class Observer<S, M extends Message> implements Protocol<S, M> {
 
@@ -89,6 +90,11 @@ final class Observer<S, M extends Message> implements Protocol<S, M> {
 
     /** The latest event made a node send a client elsewhere. */
     static final int REDIRECTED = 128;
+
+    /** The node that is {@linkplain Driver#hurry hurried}; 0 leaves all timers as they are. */
+    int hasty;
+
+    long longestTimerNanos;
 
     private final Protocol<S, M> protocol;
     private final Node[] nodes;
@@ -297,6 +303,13 @@ final class Observer<S, M extends Message> implements Protocol<S, M> {
             add(4);
             news |= ANSWERED;
             super.read(request);
+        }
+
+        @Override
+        public void setTimer(TimerName timer, long minNanos, long maxNanos) {
+            longestTimerNanos = Math.max(longestTimerNanos, maxNanos);
+            long spared = hasty == 0 ? 0 : (maxNanos - minNanos) / 4 * 3;
+            super.setTimer(timer, minNanos + (actor == hasty ? 0 : spared), maxNanos - (actor == hasty ? spared : 0));
         }
 
         @Override

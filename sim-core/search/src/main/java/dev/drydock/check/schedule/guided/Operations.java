@@ -1,7 +1,6 @@
 package dev.drydock.check.schedule.guided;
 
 import dev.drydock.check.schedule.Action;
-import dev.drydock.check.schedule.Dice;
 import dev.drydock.check.schedule.Envelope;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,26 +18,27 @@ final class Operations extends Continuation {
     /** The percentage of deliveries that take a late reply, if there is one. */
     private final int late;
 
-    Operations(Walk<?, ?> walk, Mix mix, Time time, Dice dice) {
-        super(walk, mix, time, dice);
+    Operations(Plan plan) {
+        super(plan);
         late = Mix.any(dice, 0, 25, 25, 50);
     }
 
-    /** Adds about this number of events: a few writes, mostly at one node, then reads at others, and so on. */
+    /** Adds a few writes, mostly at one node, then reads at others, and so on. */
     @Override
-    void run(int events) {
-        int end = walk.events.size() + events;
+    void run() {
+        int events = length();
+        int end = driver.events.size() + events;
         boolean crashes = mix.has(Fault.CRASH) && mix.troubled > 0;
         if (crashes && mix.has(Fault.SLOW_DISK)) {
             traffic.slowDisks();
         }
-        for (int turn = 0; turn < events && walk.events.size() < end && !walk.hasFailed(); turn++) {
+        for (int turn = 0; turn < events && driver.events.size() < end; turn++) {
             int writer = anyNode();
             for (int left = 1 + dice.below(3); left > 0; left--) {
                 operate(dice.below(4) == 0 ? anyNode() : writer, false);
             }
             for (int node = 1; crashes && node <= group.size(); node++) {
-                if (dice.below(100) < mix.troubled) {
+                if (chance(mix.troubled)) {
                     troubles.crash(node);
                 }
             }
@@ -49,27 +49,27 @@ final class Operations extends Continuation {
     }
 
     private void operate(int node, boolean reads) {
-        walk.perform(new Action.Start(node));
+        driver.perform(new Action.Start(node));
         boolean[] heard = traffic.majority(node);
         boolean[] reached = reads || dice.below(2) == 0 ? heard : traffic.everyone();
         int old = group.waiting();
         int served = served();
         if (reads) {
-            requests.readLatest(node);
+            clients.readLatest(node);
         } else {
-            requests.write(node);
+            clients.write(node);
         }
         int steps = reads || dice.below(4) > 0 ? MOST_STEPS_PER_NODE * group.size() : dice.below(3 * group.size());
-        for (int retries = 2; steps > 0 && served() == served && !walk.hasFailed(); steps--) {
-            int place = dice.below(100) < late ? lateReply(node, old) : -1;
+        for (int retries = 2; steps > 0 && served() == served; steps--) {
+            int place = chance(late) ? lateReply(node, old) : -1;
             place = place < 0 ? next(node, old, heard, reached) : place;
-            if (place >= 0 && walk.perform(group.meeting(Action.Fate.DELIVER, place))) {
+            if (place >= 0 && driver.perform(group.meeting(Action.Fate.DELIVER, place))) {
                 old -= place < old ? 1 : 0;
             } else if (!finishesWrites(reached) && (retries-- == 0 || timers.fire(node) == 0)) {
                 break;
             }
         }
-        walk.look();
+        driver.look();
     }
 
     private int served() {
@@ -105,7 +105,7 @@ final class Operations extends Continuation {
     private boolean finishesWrites(boolean[] nodes) {
         boolean any = false;
         for (int node = 1; node <= group.size(); node++) {
-            any |= nodes[node] && walk.perform(new Action.Sync(node));
+            any |= nodes[node] && driver.perform(new Action.Sync(node));
         }
         return any;
     }

@@ -1,7 +1,5 @@
 package dev.drydock.check.schedule.guided;
 
-import dev.drydock.check.schedule.Action;
-import dev.drydock.check.schedule.Dice;
 
 /**
  * Continues a schedule round by round. In each, one node is in charge: it is elected if the protocol has leaders, gets a
@@ -9,28 +7,29 @@ import dev.drydock.check.schedule.Dice;
  * events leave nodes with work that they have only begun, and with different views of it.
  */
 final class Rounds extends Continuation {
-    Rounds(Walk<?, ?> walk, Mix mix, Time time, Dice dice) {
-        super(walk, mix, time, dice);
+    Rounds(Plan plan) {
+        super(plan);
     }
 
     @Override
-    void run(int events) {
-        int end = walk.events.size() + events;
-        for (int rounds = 0; rounds < events && walk.events.size() < end && !walk.hasFailed(); rounds++) {
+    void run() {
+        int events = length();
+        int end = driver.events.size() + events;
+        for (int rounds = 0; rounds < events && driver.events.size() < end; rounds++) {
             int node = group.leader().filter(any -> dice.below(4) == 0).orElseGet(this::elected);
             serve(node);
-            walk.look();
-            if (dice.below(100) < mix.read) {
+            driver.look();
+            if (chance(mix.read)) {
                 readAt(dice.below(2) == 0 ? challenger() : node);
             }
-            if (dice.below(100) < (walk.hasSlowDisks() ? Math.max(50, mix.troubled) : mix.troubled)) {
-                trouble(Mix.any(dice, node, walk.observer.actor(), anyNode()));
+            if (chance(driver.hasSlowDisks() ? Math.max(50, mix.troubled) : mix.troubled)) {
+                trouble(Mix.any(dice, node, driver.observer.actor(), anyNode()));
             }
         }
     }
 
     private void trouble(int node) {
-        if (mix.has(Fault.CORRUPTION) && !walk.hasCorrupted() && dice.below(2) == 0) {
+        if (mix.has(Fault.CORRUPTION) && !driver.hasCorrupted() && dice.below(2) == 0) {
             troubles.corrupt(node);
         } else if (mix.has(Fault.CRASH)) {
             troubles.crash(troubles.victim(node));
@@ -45,9 +44,7 @@ final class Rounds extends Continuation {
         if (group.node(node).leads().isPresent() && mix.has(Fault.CRASH)) {
             troubles.crash(node);
         }
-        for (int each = 1; each <= group.size(); each++) {
-            walk.perform(new Action.Start(each));
-        }
+        driver.start(any -> true);
         boolean contested = mix.has(Fault.CRASH) && dice.below(200) < mix.troubled;
         boolean[] voters = contested || dice.below(3) == 0 ? traffic.majority(node) : traffic.everyone();
         int winner = campaign(node, voters);
@@ -73,8 +70,8 @@ final class Rounds extends Continuation {
     private int campaign(int node, boolean[] voters) {
         for (int tries = 0; tries < 3 && timers.fire(node) > 0; tries++) {
             if (traffic.elect(voters)) {
-                walk.look();
-                return walk.observer.actor();
+                driver.look();
+                return driver.observer.actor();
             }
         }
         return node;
@@ -83,13 +80,13 @@ final class Rounds extends Continuation {
     /** Returns a node other than the leader: often the one that led before it, whose work may be unfinished. */
     private int challenger() {
         int leader = group.leader().orElse(0);
-        boolean rival = dice.below(100) < mix.rivalry;
+        boolean rival = chance(mix.rivalry);
         int first = dice.below(group.size());
         int chosen = 0;
         for (int step = 0; step < group.size(); step++) {
             int node = 1 + (first + step) % group.size();
             if (node != leader
-                    && (chosen == 0 || (rival && walk.observer.node(node).led > walk.observer.node(chosen).led))) {
+                    && (chosen == 0 || (rival && driver.observer.node(node).led > driver.observer.node(chosen).led))) {
                 chosen = node;
             }
         }
@@ -114,14 +111,14 @@ final class Rounds extends Continuation {
         boolean[] audience = traffic.around(node, size);
         if (stalls) {
             traffic.stall(memberOf(audience));
-        } else if (dice.below(100) < mix.unanswered) {
+        } else if (chance(mix.unanswered)) {
             traffic.announce(node, audience);
             return;
         }
         traffic.settle(audience);
         // A node that gets no answer repeats itself.
         if ((stalls || dice.below(3) == 0) && timers.fire(node) > 0) {
-            walk.look();
+            driver.look();
             traffic.settle(audience);
         }
     }
@@ -136,24 +133,24 @@ final class Rounds extends Continuation {
 
     /** Asks a node to read before it has heard of what is in flight. */
     private void readAt(int node) {
-        walk.shelved = group.waiting();
+        driver.shelved = group.waiting();
         if (mix.has(Fault.CLOCK_JUMP) && dice.below(2) == 0) {
             troubles.jumpClock(node);
         }
-        requests.readLatest(node);
+        clients.readLatest(node);
         traffic.settle(dice.below(2) == 0 ? traffic.majority(node) : traffic.everyone());
-        walk.look();
+        driver.look();
     }
 
     private void request(int node) {
-        if (mix.has(Fault.OPERATOR) && dice.below(100) < mix.administered) {
-            requests.administer(node);
-        } else if (dice.below(100) < mix.read) {
-            requests.read(node);
+        if (mix.has(Fault.OPERATOR) && chance(mix.administered)) {
+            clients.administer(node, mix.administration);
+        } else if (chance(mix.read)) {
+            clients.read(node);
         } else if (mix.has(Fault.RETRY) && dice.below(6) == 0) {
-            requests.retry(node);
+            clients.retry(node);
         } else {
-            requests.write(node);
+            clients.write(node);
         }
     }
 }

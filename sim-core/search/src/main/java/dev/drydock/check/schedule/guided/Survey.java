@@ -25,7 +25,7 @@ record Survey(boolean readsClocks, boolean oneRegister, boolean swaps) {
             new RandomSchedule(group, Odds.STANDARD, 1).heal();
             askEveryNode(group, 1, node -> Word.read());
             boolean sound = group.isSound();
-            askEveryNode(group, 2, node -> Word.read(Requests.key(1)));
+            askEveryNode(group, 2, node -> Word.read(Clients.key(1)));
             oneRegister = sound && !group.isSound() && !group.style().isLog();
             askEveryNode(group, 3, node -> RealCommands.swap(Word.write("w1"), Word.write("swapped" + node)));
         } catch (RuntimeException | StackOverflowError | AssertionError thrown) {

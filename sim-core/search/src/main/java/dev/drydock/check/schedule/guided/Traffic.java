@@ -18,7 +18,7 @@ final class Traffic {
     /** With more messages in flight than this, they are lost, so that the old ones do not crowd out all else. */
     private static final int CROWD = 60;
 
-    private final Walk<?, ?> walk;
+    private final Driver<?, ?> driver;
     private final Group<?, ?> group;
     private final Mix mix;
     private final Dice dice;
@@ -36,11 +36,11 @@ final class Traffic {
     /** The only node whose messages are delivered; 0 for all. */
     private int speaker;
 
-    Traffic(Walk<?, ?> walk, Mix mix, Dice dice) {
-        this.walk = walk;
-        this.group = walk.group;
+    Traffic(Driver<?, ?> driver, Mix mix) {
+        this.driver = driver;
+        this.group = driver.group;
         this.mix = mix;
-        this.dice = dice;
+        this.dice = driver.dice;
         side = new boolean[group.size() + 1];
     }
 
@@ -50,7 +50,7 @@ final class Traffic {
         side = mends ? new boolean[side.length] : around(node, 1 + dice.below(group.size() / 2 + 1));
         oneWay = dice.below(5) == 0;
         if (!mends) {
-            walk.count(Fault.PARTITION);
+            driver.count(Fault.PARTITION);
         }
     }
 
@@ -58,12 +58,12 @@ final class Traffic {
     void stall(int node) {
         slowDisks();
         stalled = stalled == node ? 0 : node;
-        walk.count(Fault.SLOW_DISK);
+        driver.count(Fault.SLOW_DISK);
     }
 
     void slowDisks() {
-        if (!walk.hasSlowDisks()) {
-            walk.perform(new Action.SlowDisks());
+        if (!driver.hasSlowDisks()) {
+            driver.perform(new Action.SlowDisks());
         }
     }
 
@@ -108,7 +108,7 @@ final class Traffic {
                 : everyone();
         int burst = dice.below(2) == 0 ? LONGEST_BURST : 1 + dice.below(3 * group.size());
         for (; burst > 0 && advance(among); burst--) {
-            if ((walk.observer.news() & mix.triggers) != 0 && dice.below(100) < mix.triggered) {
+            if ((driver.observer.news() & mix.triggers) != 0 && dice.below(100) < mix.triggered) {
                 return true;
             }
         }
@@ -142,18 +142,18 @@ final class Traffic {
         if (mix.has(Fault.LOSS) && (group.waiting() > CROWD || dice.below(100) >= mix.shelving)) {
             loseAll();
         }
-        walk.shelved = group.waiting();
+        driver.shelved = group.waiting();
     }
 
     /** Delivers some of the messages for a node that were set aside; returns whether there were any. */
     boolean release(int node) {
-        int before = walk.events.size();
-        for (int place = 0; place < walk.shelved && group.isUp(node) && !walk.hasFailed(); place++) {
-            if (group.messages().get(place).to().number() == node && dice.below(4) > 0 && deliver(place)) {
+        int before = driver.events.size();
+        for (int place = 0; place < driver.shelved && group.isUp(node); place++) {
+            if (group.messages().get(place).to().number() == node && dice.below(4) > 0 && driver.deliver(place)) {
                 place--;
             }
         }
-        return walk.events.size() > before;
+        return driver.events.size() > before;
     }
 
     /** Returns a random majority with this node in it. */
@@ -164,7 +164,7 @@ final class Traffic {
     /** Delivers messages and finishes writes among these nodes, until one is elected; returns whether one was. */
     boolean elect(boolean[] among) {
         for (int left = LONGEST_BURST; left > 0 && advance(among); left--) {
-            if ((walk.observer.news() & Observer.ELECTED) != 0) {
+            if ((driver.observer.news() & Observer.ELECTED) != 0) {
                 return true;
             }
         }
@@ -174,7 +174,7 @@ final class Traffic {
     private boolean advance(boolean[] among) {
         List<? extends Envelope<?>> messages = group.messages();
         int count = 0;
-        for (int place = walk.shelved; place < messages.size() && count < places.length; place++) {
+        for (int place = driver.shelved; place < messages.size() && count < places.length; place++) {
             int from = messages.get(place).from().number();
             int to = messages.get(place).to().number();
             if (to <= group.size()
@@ -185,32 +185,23 @@ final class Traffic {
                 places[count++] = place;
             }
         }
-        int writer = walk.hasSlowDisks() ? writer(among) : 0;
+        int writer = driver.hasSlowDisks() ? writer(among) : 0;
         if (writer > 0 && (count == 0 || dice.below(3) > 0)) {
-            return walk.perform(new Action.Sync(writer));
+            return driver.perform(new Action.Sync(writer));
         }
         if (count == 0) {
             return false;
         }
         int place = places[dice.below(100) < mix.reordered ? dice.below(count) : 0];
         if (dice.below(100) < mix.duplicated) {
-            walk.inflict(Fault.DUPLICATE, group.meeting(Action.Fate.DUPLICATE, place));
+            driver.inflict(Fault.DUPLICATE, group.meeting(Action.Fate.DUPLICATE, place));
             if (dice.below(2) == 0
                     && group.waiting() > messages.size()
                     && !group.channels().ordered()) {
-                deliver(messages.size());
+                driver.deliver(messages.size());
             }
         }
-        return deliver(place);
-    }
-
-    private boolean deliver(int place) {
-        int shelved = walk.shelved;
-        boolean delivered = place < group.waiting() && walk.perform(group.meeting(Action.Fate.DELIVER, place));
-        if (delivered && place < shelved) {
-            walk.shelved = Math.min(shelved - 1, group.waiting());
-        }
-        return delivered;
+        return driver.deliver(place);
     }
 
     /** Returns a random node whose disk has work to finish; 0 if there is none. */
@@ -236,8 +227,8 @@ final class Traffic {
 
     void loseAll() {
         int lost = group.waiting();
-        if (lost > 0 && walk.perform(new Event.DropAll())) {
-            walk.faults.merge(Fault.LOSS, (long) lost, Long::sum);
+        if (lost > 0 && driver.perform(new Event.DropAll())) {
+            driver.faults.merge(Fault.LOSS, (long) lost, Long::sum);
         }
     }
 
@@ -247,7 +238,7 @@ final class Traffic {
 
     private void strike(Fault fault, Action.Fate fate) {
         if (group.waiting() > 0) {
-            walk.inflict(fault, group.meeting(fate, dice.below(group.waiting())));
+            driver.inflict(fault, group.meeting(fate, dice.below(group.waiting())));
         }
     }
 }

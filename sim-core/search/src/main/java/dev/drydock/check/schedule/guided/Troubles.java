@@ -9,35 +9,34 @@ import dev.drydock.check.schedule.Group;
 final class Troubles {
     private static final long DAY = 86_400_000_000_000L;
 
-    private final Walk<?, ?> walk;
+    private final Driver<?, ?> driver;
     private final Group<?, ?> group;
     private final long errorNanos;
     private final Dice dice;
 
-    /** @param errorNanos how far a clock may fall behind unnoticed */
-    Troubles(Walk<?, ?> walk, long errorNanos, Dice dice) {
-        this.walk = walk;
-        this.group = walk.group;
-        this.errorNanos = errorNanos;
-        this.dice = dice;
+    Troubles(Driver<?, ?> driver) {
+        this.driver = driver;
+        this.group = driver.group;
+        this.errorNanos = driver.time.errorNanos();
+        this.dice = driver.dice;
     }
 
     /** Crashes a node, and usually restarts it at once. */
     void crash(int node) {
         stop(node);
         if (dice.below(5) > 0) {
-            walk.perform(new Action.Start(node));
+            driver.perform(new Action.Start(node));
         }
     }
 
     /** No protocol survives the loss of many journals, so a schedule corrupts one. */
     void corrupt(int node) {
         int records = group.node(node).journal().size();
-        if (!walk.hasCorrupted() && records > 0) {
-            walk.inflict(Fault.CRASH, new Action.Crash(node));
+        if (!driver.hasCorrupted() && records > 0) {
+            driver.inflict(Fault.CRASH, new Action.Crash(node));
             int kept = dice.below(2) == 0 ? records - 1 : dice.below(records);
-            walk.inflict(Fault.CORRUPTION, new Event.Corrupt(node, kept));
-            walk.perform(new Action.Start(node));
+            driver.inflict(Fault.CORRUPTION, new Event.Corrupt(node, kept));
+            driver.perform(new Action.Start(node));
         }
     }
 
@@ -45,15 +44,15 @@ final class Troubles {
     void jumpClock(int node) {
         boolean exact = group.node(node).clockNanos() == group.nowNanos();
         if (exact && errorNanos > 0 && dice.below(3) > 0) {
-            walk.inflict(Fault.CLOCK_JUMP, new Action.JumpClock(node, -errorNanos));
+            driver.inflict(Fault.CLOCK_JUMP, new Action.JumpClock(node, -errorNanos));
         } else {
-            walk.inflict(Fault.CLOCK_JUMP, new Action.JumpClock(node, -DAY));
+            driver.inflict(Fault.CLOCK_JUMP, new Action.JumpClock(node, -DAY));
         }
     }
 
     /** Returns a node to crash: this one, unless a look at a few finds one that has unfinished writes to lose. */
     int victim(int node) {
-        for (int tries = 0; tries < group.size() && walk.hasSlowDisks(); tries++) {
+        for (int tries = 0; tries < group.size() && driver.hasSlowDisks(); tries++) {
             int other = tries == 0 ? node : 1 + dice.below(group.size());
             if (group.node(other).awaitsSync()) {
                 return other;
@@ -64,11 +63,11 @@ final class Troubles {
 
     /** Crashes a node. Channels that otherwise lose nothing may lose the last messages that it sent. */
     void stop(int node) {
-        walk.inflict(Fault.CRASH, new Action.Crash(node));
+        driver.inflict(Fault.CRASH, new Action.Crash(node));
         int percent = group.channels().closeAtCrash() ? Mix.any(dice, 0, 50, 100) : 0;
         for (int place = group.waiting() - 1; place >= 0 && percent > 0; place--) {
             if (group.messages().get(place).from().number() == node && dice.below(100) < percent) {
-                walk.perform(group.meeting(Action.Fate.LOSE, place));
+                driver.perform(group.meeting(Action.Fate.LOSE, place));
             }
         }
     }

@@ -1,19 +1,16 @@
 package dev.drydock.check.schedule.guided;
 
 import dev.drydock.check.schedule.Action;
-import dev.drydock.check.schedule.Dice;
 import dev.drydock.check.schedule.Envelope;
-import dev.drydock.check.schedule.Group;
 import dev.drydock.protocol.TimerName;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /**
- * The faults of a {@link Stress} schedule as in a harsh trial: all nodes work at once, most timers fire when they are due,
+ * The faults of a stress schedule as in a harsh trial: all nodes work at once, most timers fire when they are due,
  * and one fault follows the other. Durations are counted in turns, so they suit any protocol's timers.
  */
-final class Turns {
+final class Turns extends Generator {
     /** With more messages in flight than this, the oldest arrive or are lost. */
     private static final int CROWD = 48;
 
@@ -41,14 +38,7 @@ final class Turns {
     /** A message that does not arrive before a turn. */
     private record Late(Envelope<?> envelope, int since, int until) {}
 
-    private final Walk<?, ?> walk;
-    private final Group<?, ?> group;
-    private final Continuation.Time time;
-    private final Dice dice;
-    private final Clients clients;
-    private final Troubles faults;
-    private final Set<Fault> allowed;
-    private final List<Trouble> troubles = new ArrayList<>();
+    private final List<Trouble> choices = new ArrayList<>();
     private final List<Late> late = new ArrayList<>();
 
     // The turn at which each trouble ends, by the numbers of nodes.
@@ -94,22 +84,16 @@ final class Turns {
 
     private int turn;
 
-    Turns(Walk<?, ?> walk, Clients clients, Set<Fault> allowed, Continuation.Time time, Dice dice) {
-        this.walk = walk;
-        this.group = walk.group;
-        this.time = time;
-        this.dice = dice;
-        this.clients = clients;
-        this.allowed = allowed;
-        faults = new Troubles(walk, time.errorNanos(), dice);
+    Turns(Plan plan) {
+        super(plan);
         for (Trouble trouble : Trouble.values()) {
             int weight = switch (trouble) {
                 case RIVAL -> Mix.any(dice, 0, 8, 16);
                 case CRASH, ISOLATE -> Mix.any(dice, 1, 3, 8);
                 default -> dice.below(2);
             };
-            for (; weight > 0 && allowed.contains(trouble.needs); weight--) {
-                troubles.add(trouble);
+            for (; weight > 0 && faults.contains(trouble.needs); weight--) {
+                choices.add(trouble);
             }
         }
         int size = group.size();
@@ -122,10 +106,10 @@ final class Turns {
         troubled = Mix.any(dice, 1, 2, 5);
         hurried = Mix.any(dice, 0, 3, 10);
         reordered = Mix.any(dice, 0, 30, 100);
-        lost = allowed.contains(Fault.LOSS) ? Mix.any(dice, 0, 5, 25) : 0;
-        duplicated = allowed.contains(Fault.DUPLICATE) ? Mix.any(dice, 0, 3, 15) : 0;
+        lost = faults.contains(Fault.LOSS) ? Mix.any(dice, 0, 5, 25) : 0;
+        duplicated = faults.contains(Fault.DUPLICATE) ? Mix.any(dice, 0, 3, 15) : 0;
         delayed = Mix.any(dice, 0, 10, 30);
-        early = time.matters() ? 0 : Mix.any(dice, 0, 30, 100);
+        early = driver.timeMatters() ? 0 : Mix.any(dice, 0, 30, 100);
         ambushed = Mix.any(dice, 0, 10, 30);
         triggers = Mix.any(
                 dice,
@@ -136,39 +120,36 @@ final class Turns {
         bridged = Mix.any(dice, 0, 50, 100);
         strayed = Mix.any(dice, 0, 0, 40);
         recalled = Mix.any(dice, 0, 10, 40);
-        cutsLose = allowed.contains(Fault.LOSS) && dice.below(2) == 0;
+        cutsLose = faults.contains(Fault.LOSS) && dice.below(2) == 0;
     }
 
+    @Override
     void run() {
         int turns = group.size() * Mix.any(dice, 50, 100, 100, 200);
-        for (; turn < turns && !walk.hasFailed(); turn++) {
+        for (; turn < turns; turn++) {
             takeTurn();
         }
     }
 
     private void takeTurn() {
-        for (int node = 1; node <= group.size(); node++) {
-            if (!group.isUp(node) && downUntil[node] <= turn) {
-                walk.perform(new Action.Start(node));
-            }
-        }
-        if (dice.below(100) < troubled) {
+        driver.start(node -> !group.isUp(node) && downUntil[node] <= turn);
+        if (chance(troubled)) {
             trouble(dice.below(2) == 0 ? clients.leader(anyNode()) : anyNode());
         }
-        int before = walk.events.size();
-        if (dice.below(100) < requested) {
+        int before = driver.events.size();
+        if (chance(requested)) {
             clients.act();
-        } else if (dice.below(100) < hurried || !advance()) {
+        } else if (chance(hurried) || !advance()) {
             rest();
         }
-        if (walk.events.size() > before) {
-            react(walk.observer.actor(), walk.observer.news());
+        if (driver.events.size() > before) {
+            react(driver.observer.actor(), driver.observer.news());
         }
     }
 
     /** With nothing else to do, a client or a timer has its turn. */
     private void rest() {
-        if (dice.below(100) < requested || !fireTimer()) {
+        if (chance(requested) || !fireTimer()) {
             clients.act();
         }
     }
@@ -178,13 +159,13 @@ final class Turns {
         if ((news & Observer.ANSWERED) != 0) {
             clients.servedBy(node);
         }
-        if ((news & (Observer.ELECTED | Observer.BROADCAST)) != 0 && dice.below(100) < requested) {
+        if ((news & (Observer.ELECTED | Observer.BROADCAST)) != 0 && chance(requested)) {
             clients.actAt(node);
         }
         if ((news & (Observer.WROTE | Observer.BROADCAST)) != 0) {
             recall(node);
         }
-        if ((news & triggers) != 0 && dice.below(100) < ambushed) {
+        if ((news & triggers) != 0 && chance(ambushed)) {
             trouble(node);
         }
     }
@@ -192,11 +173,11 @@ final class Turns {
     /** Delivers some of the late messages for a node, which may take them for answers to what it has just sent. */
     private void recall(int node) {
         for (Late each : List.copyOf(late)) {
-            if (each.envelope().to().number() == node && turn - each.since() > lasting && dice.below(100) < recalled) {
+            if (each.envelope().to().number() == node && turn - each.since() > lasting && chance(recalled)) {
                 late.remove(each);
                 int place = group.messages().indexOf(each.envelope());
                 if (place >= 0) {
-                    walk.perform(group.meeting(Action.Fate.DELIVER, place));
+                    driver.deliver(place);
                 }
             }
         }
@@ -210,11 +191,11 @@ final class Turns {
     }
 
     private void trouble(int node) {
-        if (troubles.isEmpty()) {
+        if (choices.isEmpty()) {
             return;
         }
         int until = turn + 1 + dice.below(2 * lasting);
-        Trouble trouble = troubles.get(dice.below(troubles.size()));
+        Trouble trouble = choices.get(dice.below(choices.size()));
         switch (trouble) {
             case RIVAL -> rival(node, until);
             case CRASH -> crash(node, dice.below(4) == 0 ? until : turn);
@@ -235,10 +216,10 @@ final class Turns {
             }
             case PAUSE -> pausedUntil[node] = until;
             case STALL_DISK -> stalledUntil[node] = until;
-            case JUMP_CLOCK -> faults.jumpClock(node);
+            case JUMP_CLOCK -> troubles.jumpClock(node);
         }
         if (trouble.needs == Fault.PARTITION || trouble.needs == Fault.SLOW_DISK) {
-            walk.count(trouble.needs);
+            driver.count(trouble.needs);
         }
     }
 
@@ -247,7 +228,7 @@ final class Turns {
         int rival = 1 + (node + dice.below(Math.max(1, group.size() - 1))) % group.size();
         int absent = dice.below(2) == 0 ? node : anyNode();
         split(absent == rival ? node : absent, until, true, true);
-        if (dice.below(100) < bridged) {
+        if (chance(bridged)) {
             // Only the rival is cut off from them, so the others hear both sides.
             for (int from = 1; from <= group.size(); from++) {
                 for (int to = 1; to <= group.size(); to++) {
@@ -255,13 +236,13 @@ final class Turns {
                 }
             }
         }
-        if (!time.matters()) {
-            Timers.fireUntilActive(walk, rival, false, dice);
+        if (!driver.timeMatters()) {
+            driver.fireUntilActive(rival);
         }
     }
 
     private void crash(int node, int until) {
-        faults.stop(node);
+        troubles.stop(node);
         downUntil[node] = until;
     }
 
@@ -294,9 +275,9 @@ final class Turns {
             }
             boolean isCut = cutUntil[message.from().number()][to] > turn || !group.isUp(to);
             boolean isCrowdedOut = place < messages.size() - CROWD;
-            if (isCut && late.size() < MOST_LATE && dice.below(100) < strayed) {
+            if (isCut && late.size() < MOST_LATE && chance(strayed)) {
                 delay(message);
-            } else if (((isCut && cutsLose) || (isCrowdedOut && allowed.contains(Fault.LOSS))) && lose(place)) {
+            } else if (((isCut && cutsLose) || (isCrowdedOut && faults.contains(Fault.LOSS))) && lose(place)) {
                 return advance();
             } else if (group.isUp(to) && (isCrowdedOut || (!isCut && pausedUntil[to] <= turn))) {
                 ready[count++] = place;
@@ -307,25 +288,25 @@ final class Turns {
         } else if (count == 0) {
             return false;
         }
-        int place = ready[dice.below(100) < reordered ? dice.below(count) : 0];
+        int place = ready[chance(reordered) ? dice.below(count) : 0];
         move(place, messages.get(place));
         return true;
     }
 
     private void move(int place, Envelope<?> message) {
-        if (dice.below(100) < lost && lose(place)) {
+        if (chance(lost) && lose(place)) {
             return;
         }
-        boolean isCopied = dice.below(100) < duplicated;
+        boolean isCopied = chance(duplicated);
         if (isCopied) {
-            walk.inflict(Fault.DUPLICATE, group.meeting(Action.Fate.DUPLICATE, place));
+            driver.inflict(Fault.DUPLICATE, group.meeting(Action.Fate.DUPLICATE, place));
         }
-        boolean isDelayed = dice.below(100) < (isCopied ? 50 : delayed);
+        boolean isDelayed = chance(isCopied ? 50 : delayed);
         if (isDelayed) {
             delay(message);
         }
         if (isCopied || !isDelayed) {
-            walk.perform(group.meeting(Action.Fate.DELIVER, place));
+            driver.deliver(place);
         }
     }
 
@@ -340,9 +321,9 @@ final class Turns {
     }
 
     private boolean lose(int place) {
-        boolean isLost = walk.perform(group.meeting(Action.Fate.LOSE, place));
+        boolean isLost = driver.perform(group.meeting(Action.Fate.LOSE, place));
         if (isLost) {
-            walk.count(Fault.LOSS);
+            driver.count(Fault.LOSS);
         }
         return isLost;
     }
@@ -353,7 +334,7 @@ final class Turns {
             int node = 1 + (first + step) % group.size();
             if (Math.max(stalledUntil[node], pausedUntil[node]) <= turn
                     && group.node(node).awaitsSync()) {
-                return walk.perform(new Action.Sync(node));
+                return driver.perform(new Action.Sync(node));
             }
         }
         return false;
@@ -361,13 +342,15 @@ final class Turns {
 
     /** Fires a timer on a node that is not paused, usually the first that is due; returns whether there is one. */
     private boolean fireTimer() {
-        boolean isAny = dice.below(100) < early;
+        if (!chance(early)) {
+            return driver.fireNext(node -> pausedUntil[node] <= turn);
+        }
         int first = 0;
         TimerName name = null;
         long least = Long.MAX_VALUE;
         for (int node = 1; node <= group.size(); node++) {
             for (TimerName timer : group.node(node).timers()) {
-                long rank = isAny ? dice.below(1_000) : group.node(node).dueNanos(timer);
+                long rank = dice.below(1_000);
                 if (pausedUntil[node] <= turn && rank < least) {
                     first = node;
                     name = timer;
@@ -375,16 +358,6 @@ final class Turns {
                 }
             }
         }
-        if (name == null) {
-            return false;
-        }
-        if (!isAny && least > group.nowNanos()) {
-            walk.perform(new Action.Pass(least - group.nowNanos()));
-        }
-        return walk.perform(time.matters() ? new DueTimeout(first, name) : new Action.Timeout(first, name));
-    }
-
-    private int anyNode() {
-        return 1 + dice.below(group.size());
+        return name != null && driver.fire(first, name);
     }
 }

@@ -1,12 +1,8 @@
-package dev.drydock.check.schedule.contract;
+package dev.drydock.check.schedule.guided;
 
 import dev.drydock.check.schedule.Action;
-import dev.drydock.check.schedule.Dice;
-import dev.drydock.check.schedule.Envelope;
-import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.Word;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -18,16 +14,13 @@ import java.util.function.BooleanSupplier;
  * events hardly ever line up like this, yet it is the shape of Figure 8 of the Raft paper, of a forgotten vote and of a reply
  * that is taken for one of a later term.
  */
-final class LeaderChanges {
+final class LeaderChanges extends Generator {
     private static final int ATTEMPTS = 4;
 
-    private final Play<?, ?> play;
-    private final Group<?, ?> group;
-    private final Dice dice;
-    private final List<Integer> leaders = new ArrayList<>();
+    /** The most steps after a timeout or the writes of a round, for each node. */
+    private static final int MOST_STEPS = 40;
 
-    /** For each link, the number of its oldest messages that are left from earlier rounds, and held back. */
-    private final int[][] late;
+    private final List<Integer> leaders = new ArrayList<>();
 
     /** The last leader, and the nodes that its writes have reached. */
     private List<Integer> reached = List.of();
@@ -37,42 +30,22 @@ final class LeaderChanges {
 
     private int lastSender = 1;
 
-    LeaderChanges(Play<?, ?> play) {
-        this.play = play;
-        this.group = play.group;
-        this.dice = play.dice;
-        this.late = new int[group.size() + 1][group.size() + 1];
+    LeaderChanges(Plan plan) {
+        super(plan);
     }
 
+    @Override
     void run() {
-        play.happen(new Action.StartAll());
-        if (dice.onceIn(16)) {
-            cutOffLeader();
-            return;
-        }
         for (int left = 4 + dice.below(3); left > 0; left--) {
             round();
         }
-        if (dice.onceIn(8)) {
-            new Calm(play).mended().tries();
-        }
-    }
-
-    /** Lets the others go on without a leader that may not notice, and then asks every node for a read. */
-    private void cutOffLeader() {
-        Calm calm = new Calm(play);
-        calm.tries();
-        play.happen(new Action.Isolate(group.leader().orElseGet(play::anyNode)));
-        calm.tries();
-        play.nodes().forEach(node -> play.ask(node, Word.read()));
-        play.settle();
     }
 
     private void round() {
-        if (!leaders.isEmpty() && dice.onceIn(3)) {
-            int node = dice.onceIn(2) ? play.anyNode() : decider;
-            play.happen(new Action.Crash(node));
-            play.happen(new Action.Start(node));
+        if (faults.contains(Fault.CRASH) && !leaders.isEmpty() && dice.onceIn(3)) {
+            int node = dice.onceIn(2) ? anyNode() : decider;
+            troubles.stop(node);
+            driver.perform(new Action.Start(node));
         }
         holdBack();
         int leader = nextLeader();
@@ -80,10 +53,10 @@ final class LeaderChanges {
         decider = lastSender;
         int writes = dice.onceIn(5) ? 0 : leaders.isEmpty() ? 1 + dice.below(4) : dice.onceIn(4) ? 2 : 1;
         for (int write = 0; write < writes; write++) {
-            play.ask(leader, play.newWrite());
+            clients.ask(leader, clients.newWrite());
         }
         if (dice.onceIn(6)) {
-            play.ask(leader, Word.read());
+            clients.ask(leader, Word.read());
         }
         reached = audience(leader);
         boolean answers = !dice.onceIn(leaders.isEmpty() ? 2 : 4);
@@ -93,18 +66,18 @@ final class LeaderChanges {
             releaseTo(leader);
         }
         if (!leaders.isEmpty() && dice.onceIn(2)) {
-            play.ask(dice.onceIn(3) ? play.anyNode() : leaders.getLast(), Word.read());
+            clients.ask(dice.onceIn(3) ? anyNode() : leaders.getLast(), Word.read());
         }
         leaders.add(leader);
     }
 
     private int nextLeader() {
         List<Integer> others =
-                play.nodes().stream().filter(node -> !reached.contains(node)).toList();
+                driver.nodes().stream().filter(node -> !reached.contains(node)).toList();
         if (leaders.size() > 1 && !dice.onceIn(leaders.size() == 2 ? 4 : 2)) {
             return leaders.get(leaders.size() - 2);
         }
-        return others.isEmpty() || dice.onceIn(6) ? play.anyNode() : pick(others);
+        return others.isEmpty() || dice.onceIn(6) ? anyNode() : pick(others);
     }
 
     /** Lets the timers of a node fire, and stops delivering as soon as it leads. */
@@ -116,13 +89,13 @@ final class LeaderChanges {
         BooleanSupplier elected = () -> group.node(node).leads().isPresent()
                 && !group.node(node).leads().equals(before);
         for (int attempt = 0; attempt < ATTEMPTS && !elected.getAsBoolean(); attempt++) {
-            List<Integer> voters = attempt == 0 && !dice.onceIn(3) ? with(node, group.size() / 2) : play.nodes();
+            List<Integer> voters = attempt == 0 && !dice.onceIn(3) ? with(node, group.size() / 2) : driver.nodes();
             if (attempt == ATTEMPTS - 1) {
                 // Followers may ignore candidates until their own timers have fired.
-                voters.stream().filter(other -> other != node).forEach(other -> play.fireNext(any -> any == other));
+                voters.stream().filter(other -> other != node).forEach(other -> driver.fireNext(any -> any == other));
                 holdBack();
             }
-            play.fireNext(any -> any == node);
+            driver.fireNext(any -> any == node);
             exchange(
                     (from, to) -> voters.contains(from) && voters.contains(to) && (from == node || to == node),
                     elected);
@@ -145,7 +118,7 @@ final class LeaderChanges {
 
     /** Returns a node and this number of others. */
     private List<Integer> with(int node, int others) {
-        List<Integer> rest = new ArrayList<>(play.nodes());
+        List<Integer> rest = new ArrayList<>(driver.nodes());
         List<Integer> chosen = new ArrayList<>(List.of(rest.remove(/* index */ node - 1)));
         while (chosen.size() <= others) {
             chosen.add(rest.remove(/* index */ dice.below(rest.size())));
@@ -159,41 +132,27 @@ final class LeaderChanges {
 
     /** Holds back all messages in flight. Channels that keep their order cannot let later ones pass. */
     private void holdBack() {
-        for (int[] row : late) {
-            Arrays.fill(row, 0);
-        }
-        for (Envelope<?> envelope : group.messages()) {
-            if (envelope.to().number() <= group.size() && !group.channels().ordered()) {
-                late[envelope.from().number()][envelope.to().number()]++;
-            }
-        }
+        driver.shelved = group.channels().ordered() ? 0 : group.waiting();
     }
 
     /** Delivers the messages of this round on some links, until there are none or something has happened. */
     private void exchange(BiPredicate<Integer, Integer> links, BooleanSupplier done) {
-        for (int steps = 0; !done.getAsBoolean() && deliverNew(links); steps++) {
-            Play.checkEnds(steps);
-        }
-    }
-
-    private boolean deliverNew(BiPredicate<Integer, Integer> links) {
-        int[][] seen = new int[late.length][late.length];
-        for (Envelope<?> envelope : group.messages()) {
-            int from = envelope.from().number();
-            int to = envelope.to().number();
-            if (play.isUp(to) && ++seen[from][to] > late[from][to] && links.test(from, to)) {
-                lastSender = from;
-                return play.happen(new Action.OneMessage(Action.Fate.DELIVER, from, to, seen[from][to]));
+        for (int left = MOST_STEPS * group.size(); left > 0 && !done.getAsBoolean(); left--) {
+            if (!driver.syncOne(any -> true)) {
+                int sender = driver.deliverOldest(links);
+                if (sender == 0) {
+                    return;
+                }
+                lastSender = sender;
             }
         }
-        return false;
     }
 
     /** Delivers what earlier rounds have sent to a node. */
     private void releaseTo(int node) {
-        for (int from = 1; from <= group.size(); from++) {
-            for (; late[from][node] > 0; late[from][node]--) {
-                play.happen(new Action.OneMessage(Action.Fate.DELIVER, from, node, 1));
+        for (int place = 0; place < driver.shelved; place++) {
+            if (group.messages().get(place).to().number() == node && driver.deliver(place)) {
+                place--;
             }
         }
     }
