@@ -158,7 +158,7 @@
     <test.forks>1</test.forks>
     <!-- Tests with these tags need -Pall: CONTRIBUTING.md. -->
     <slow.test.groups>simulation | process | browser | docker</slow.test.groups>
-    <excluded.test.groups>long | ${slow.test.groups}</excluded.test.groups>
+    <excluded.test.groups>long | timed | ${slow.test.groups}</excluded.test.groups>
     <!-- Of all property tests: a number, or "fresh". -->
     <drydock.seed>1</drydock.seed>
 
@@ -892,12 +892,12 @@
       <!-- ./mvnw verify -Pall: also the tests with processes, browsers, Docker or many simulated trials. -->
       <id>all</id>
       <properties>
-        <excluded.test.groups>long</excluded.test.groups>
+        <excluded.test.groups>long | timed</excluded.test.groups>
         <skip.products>false</skip.products>
       </properties>
     </profile>
     <profile>
-      <!-- ./mvnw verify -Plong: all of those, and the searches tagged "long", with fresh seeds. -->
+      <!-- ./mvnw verify -Plong: all of those, and the tests tagged "long" or "timed", with fresh seeds. -->
       <id>long</id>
       <properties>
         <excluded.test.groups/>

@@ -51,7 +51,7 @@ class RealKafkaTest extends KafkaOracles {
     }
 
     /** Needs an idle machine. An answer that comes while the client is still in its poll saves the next one. */
-    @Tag("long")
+    @Tag("timed")
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aCooperativeRebalanceCostsABusyLeaderAsManyPollsAsInTheModel(boolean autoCommit) {

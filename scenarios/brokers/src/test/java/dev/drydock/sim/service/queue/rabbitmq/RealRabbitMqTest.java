@@ -152,7 +152,7 @@ class RealRabbitMqTest extends RabbitMqOracles {
     }
 
     /** Needs an idle machine, as do the tests below. */
-    @Tag("long")
+    @Tag("timed")
     @ParameterizedTest
     @ValueSource(ints = {1, 0})
     void theMeanTimeInTheSystemIsThatOfTheModel(int prefetch) throws Exception {
@@ -168,7 +168,7 @@ class RealRabbitMqTest extends RabbitMqOracles {
         assertThat(measured).isCloseTo(simulated, withinPercentage(10));
     }
 
-    @Tag("long")
+    @Tag("timed")
     @ParameterizedTest
     @ValueSource(ints = {2, 4})
     void aSilentConsumerIsNoticedTwoToThreeHeartbeatsAfterItsLastFrame(int seconds) throws Exception {
@@ -180,7 +180,7 @@ class RealRabbitMqTest extends RabbitMqOracles {
         assertThat((back - sockets.lastWrite()) / 1e9).isBetween(2.0 * seconds, 3.0 * seconds + 0.5);
     }
 
-    @Tag("long")
+    @Tag("timed")
     @Test
     void theConsumerTimeoutIsCheckedOnceAMinuteOrFrom43OnByQuorumQueuesOnTime(@TempDir Path own) throws Exception {
         double seconds = version().isAtLeast("4.3") ? 10 : 60;
