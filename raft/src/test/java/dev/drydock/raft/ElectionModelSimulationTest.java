@@ -62,6 +62,7 @@ class ElectionModelSimulationTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @CsvSource({"5,0", "5,1"})
     void theMeanTimeToALeaderIsThatOfTheModelWhenLatencyIsShort(int servers, int failed) {
         double l = 0.05;

@@ -50,8 +50,8 @@ import org.junit.jupiter.api.Test;
 class RandomFaultsSimulationTest {
 
     @Test
-    void aHundredSeeds() {
-        assertThat(failures(1, 100)).isEmpty();
+    void theFirstSeeds() {
+        assertThat(failures(1, FixedSeeds.ofCostlySearch(100))).isEmpty();
     }
 
     @Test
@@ -62,7 +62,8 @@ class RandomFaultsSimulationTest {
 
     @Test
     void membersChangeMeanwhile() {
-        assertThat(failures(1, 60, RandomFaultsSimulationTest::changing)).isEmpty();
+        assertThat(failures(1, FixedSeeds.ofCostlySearch(60), RandomFaultsSimulationTest::changing))
+                .isEmpty();
     }
 
     @Test

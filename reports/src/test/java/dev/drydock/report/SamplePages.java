@@ -6,14 +6,21 @@ import dev.drydock.report.text.TextStyle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** Writes the pages of all samples into a folder, to be looked at. */
 final class SamplePages {
+    private static final Map<String, RunRecord> ALL = Collections.unmodifiableMap(build());
+
     private SamplePages() {}
 
     static Map<String, RunRecord> all() {
+        return ALL;
+    }
+
+    private static Map<String, RunRecord> build() {
         return new TreeMap<>(Map.of(
                 "leader-crash", SampleRuns.leaderCrash(),
                 "one-trial", SampleRuns.oneTrial(),

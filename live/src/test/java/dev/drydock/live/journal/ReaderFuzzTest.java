@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.live.journal.NodeJournal.Found;
 import dev.drydock.protocol.Start.Condition;
+import dev.drydock.testing.FixedSeeds;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** With any input the reader returns a prefix of what was written, or reports that nothing is left. */
 @Tag("simulation")
 class ReaderFuzzTest {
-    private static final int DEFAULT_INPUTS = 100_000;
+    private static final int DEFAULT_INPUTS = FixedSeeds.ofCostlySearch(100_000);
     private static final int LONG_INPUTS = 10_000_000;
 
     @Test

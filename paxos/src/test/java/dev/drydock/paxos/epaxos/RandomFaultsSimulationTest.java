@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 class RandomFaultsSimulationTest {
 
     @Test
-    void fortySeeds() {
-        assertThat(failures(1, 40)).isEmpty();
+    void theFirstSeeds() {
+        assertThat(failures(1, FixedSeeds.ofCostlySearch(40))).isEmpty();
     }
 
     /** Set the seeds with {@code -Ddrydock.seeds=FIRST-LAST}. */

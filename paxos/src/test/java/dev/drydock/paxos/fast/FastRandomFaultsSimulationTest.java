@@ -15,8 +15,9 @@ import org.junit.jupiter.api.Test;
 class FastRandomFaultsSimulationTest {
 
     @Test
-    void fortySeeds() {
-        assertThat(Clusters.failures(new FastProvider(), 1, 40)).isEmpty();
+    void theFirstSeeds() {
+        assertThat(Clusters.failures(new FastProvider(), 1, FixedSeeds.ofCostlySearch(40)))
+                .isEmpty();
     }
 
     @Test

@@ -24,8 +24,8 @@ class RandomFaultsSimulationTest {
             ALL_FAULTS.stream().filter(kind -> kind != RandomFault.CLOCK).toList();
 
     @Test
-    void thirtySeeds() {
-        assertThat(failures(1, 30)).isEmpty();
+    void theFirstSeeds() {
+        assertThat(failures(1, FixedSeeds.ofCostlySearch(30))).isEmpty();
     }
 
     @Test

@@ -89,6 +89,8 @@ public final class Browser implements AutoCloseable {
                 "--disable-background-networking",
                 "--disable-component-update",
                 "--disable-sync",
+                // The browser's own pages, such as that of the address bar, take more than half of its start.
+                "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,InitialWebUI,WebUIReloadButton,PreloadTopChromeWebUI",
                 // Gives every sandboxed frame a session of its own.
                 "--enable-features=IsolateSandboxedIframes",
                 "--window-size=1200,900",

@@ -49,6 +49,10 @@ class LibraryTest {
     /** Fails on purpose, because it shows the drift from which leases fail. */
     private static final Path LEASE_DRIFT = Path.of("../library", "raft", "lease-clock-drift.yaml");
 
+    /** These two take over a third of the time of the whole library. */
+    private static final List<String> LARGEST =
+            List.of("prequal-against-weighted-round-robin.yaml", "metastability-map.yaml");
+
     static Stream<Path> files() throws IOException {
         try (Stream<Path> files = Files.walk(Path.of("../library"))) {
             return files.filter(file -> file.toString().endsWith(".yaml")).sorted().toList().stream();
@@ -131,13 +135,18 @@ class LibraryTest {
     /** Most are sweeps, whose answers also have to name variants. */
     @AfterAll
     static void theMedianAnswerIsShort() throws IOException {
-        if (WORDS.size() == filesThatPass().count()) {
+        if (WORDS.size() >= filesThatPass().count()) {
             assertThat(WORDS.stream().sorted().toList().get(WORDS.size() / 2)).isLessThanOrEqualTo(38);
         }
     }
 
     static Stream<Path> filesThatPass() throws IOException {
-        return files().filter(file -> !file.equals(LEASE_DRIFT));
+        return files().filter(
+                        file -> !file.equals(LEASE_DRIFT) && LARGEST.stream().noneMatch(file::endsWith));
+    }
+
+    static Stream<Path> largestFiles() throws IOException {
+        return files().filter(file -> LARGEST.stream().anyMatch(file::endsWith));
     }
 
     /** Under a permanent fault, a scenario may show that a group makes no progress. */
@@ -179,6 +188,13 @@ class LibraryTest {
                     .extracting(Expectation::status)
                     .containsOnly(Verdict.Status.HELD);
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("largestFiles")
+    @Tag("long")
+    void soDoTheLargest(Path file) throws Mistakes {
+        doesWhatItExpects(file);
     }
 
     /** Lease reads are linearizable up to the bound and not far beyond it; reads by ReadIndex always are. */

@@ -1,5 +1,6 @@
 package dev.drydock.lab;
 
+import dev.drydock.testing.FixedSeeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,8 +73,9 @@ class SameResultsTest {
         }
         String yaml = Files.readString(file);
 
-        CompletableFuture<Sample> jvm = CompletableFuture.supplyAsync(() -> Sample.onJvm(bench, folder, yaml, TRIALS));
+        int trials = FixedSeeds.ofCostlySearch(TRIALS);
+        CompletableFuture<Sample> jvm = CompletableFuture.supplyAsync(() -> Sample.onJvm(bench, folder, yaml, trials));
 
-        tab.run(yaml, TRIALS).assertIsLike(jvm.get());
+        tab.run(yaml, trials).assertIsLike(jvm.get());
     }
 }

@@ -3,6 +3,7 @@ package dev.drydock.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.sim.random.RandomStream;
+import dev.drydock.testing.FixedSeeds;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import net.jqwik.api.ForAll;
@@ -15,6 +16,7 @@ import net.jqwik.api.constraints.IntRange;
  * the same entries.
  */
 @Tag("simulation")
+@Tag(FixedSeeds.COSTLY)
 class EventListOrderTest {
     private record Entry(long time, long sequence) {
         static final Comparator<Entry> ORDER =

@@ -3,6 +3,7 @@ package dev.drydock.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.sim.random.RandomStream;
+import dev.drydock.testing.FixedSeeds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -17,6 +18,7 @@ import net.jqwik.api.constraints.IntRange;
  * whenever it is set or cancelled: both run the same events at the same times in the same order.
  */
 @Tag("simulation")
+@Tag(FixedSeeds.COSTLY)
 class SimTimerOrderTest {
     /** The actions after an event, or after a timer has fired; drawn from the same stream on both sides. */
     private abstract static class World {

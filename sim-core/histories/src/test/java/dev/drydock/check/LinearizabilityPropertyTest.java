@@ -6,6 +6,7 @@ import dev.drydock.record.Action;
 import dev.drydock.record.History;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
+import dev.drydock.testing.FixedSeeds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -23,6 +24,7 @@ import net.jqwik.api.statistics.Statistics;
 
 /** Compares the checker with the definition of linearizability, on many small histories. */
 @Tag("simulation")
+@Tag(FixedSeeds.COSTLY)
 class LinearizabilityPropertyTest {
     private static final int PROCESSES = 4;
 

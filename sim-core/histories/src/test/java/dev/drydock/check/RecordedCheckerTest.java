@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.record.edn.EdnHistory;
 import dev.drydock.record.edn.HistoryForm;
+import dev.drydock.testing.FixedSeeds;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares the verdicts on the texts of random histories, with Maelstrom's errors, with those of trying every order. */
 class RecordedCheckerTest {
-    private static final int HISTORIES = 1500;
+    private static final int HISTORIES = FixedSeeds.ofCostlySearch(1500);
     private static final int OPERATIONS = 6;
 
     private enum Answer {

@@ -3,6 +3,7 @@ package dev.drydock.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.record.Operation;
+import dev.drydock.testing.FixedSeeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -13,6 +14,7 @@ import net.jqwik.api.Tag;
 
 /** A stretch without an order implies that the whole history has none. */
 @Tag("simulation")
+@Tag(FixedSeeds.COSTLY)
 class StretchesTest {
 
     @Property(tries = 1_000)

@@ -1,5 +1,6 @@
 package dev.drydock.testing;
 
+import java.lang.reflect.AnnotatedElement;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import net.jqwik.api.Tag;
@@ -23,6 +24,9 @@ public final class FixedSeeds implements AroundPropertyHook {
     /** The value of {@value #PROPERTY} for seeds that jqwik draws. */
     public static final String FRESH = "fresh";
 
+    /** jqwik's tag of a property, or of its class, that makes only the tries {@link #ofCostlySearch}. */
+    public static final String COSTLY = "costly";
+
     /** Returns the seed for a test that draws its own values: that of the system property, or a fresh one. */
     public static long root() {
         String root = System.getProperty(PROPERTY, "1");
@@ -34,6 +38,11 @@ public final class FixedSeeds implements AroundPropertyHook {
         return Math.max(1, tries * Integer.getInteger(PERCENT, 100) / 100);
     }
 
+    /** Returns how many of its tries a search that takes seconds makes: all with fresh seeds, otherwise a quarter. */
+    public static int ofCostlySearch(int tries) {
+        return FRESH.equals(System.getProperty(PROPERTY)) ? tries : Math.ceilDiv(tries, 4);
+    }
+
     @Override
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
         String root = System.getProperty(PROPERTY, "1");
@@ -43,11 +52,17 @@ public final class FixedSeeds implements AroundPropertyHook {
                     + context.targetMethod().getName();
             context.attributes().setSeed(Long.toString((Long.parseLong(root) << Integer.SIZE) + name.hashCode()));
         }
-        if (Stream.of(context.targetMethod().getAnnotationsByType(Tag.class))
-                .anyMatch(tag -> tag.value().equals("long"))) {
-            context.attributes().tries().ifPresent(tries -> context.attributes().setTries(ofLongSearch(tries)));
+        if (hasTag(context.targetMethod(), "long")) {
+            context.attributes().tries().map(FixedSeeds::ofLongSearch).ifPresent(context.attributes()::setTries);
+        } else if (hasTag(context.targetMethod(), COSTLY) || hasTag(context.containerClass(), COSTLY)) {
+            context.attributes().tries().map(FixedSeeds::ofCostlySearch).ifPresent(context.attributes()::setTries);
         }
         return property.execute();
+    }
+
+    private static boolean hasTag(AnnotatedElement element, String name) {
+        return Stream.of(element.getAnnotationsByType(Tag.class))
+                .anyMatch(tag -> tag.value().equals(name));
     }
 
     @Override

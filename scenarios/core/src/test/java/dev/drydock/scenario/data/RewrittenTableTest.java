@@ -3,6 +3,7 @@ package dev.drydock.scenario.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.scenario.text.TextFile;
+import dev.drydock.testing.FixedSeeds;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
@@ -14,8 +15,10 @@ import java.util.Random;
 import java.util.function.Function;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /** Writes tables in the formats of various programs and spreadsheets, and reads them back. */
+@Tag(FixedSeeds.COSTLY)
 class RewrittenTableTest {
     private static final List<String> TEXTS = List.of(
             "",

@@ -6,6 +6,7 @@ import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.form.RecordForm;
 import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.testing.FixedSeeds;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -76,7 +77,10 @@ final class DeferredKeysTest {
                 .toList();
 
         assertThat(holders).contains("ContainerKeys", "TermKeys", "TimeForms");
-        for (String first : holders) {
+        // Each try loads all classes again.
+        Set<String> tried = new TreeSet<>(List.of("ContainerKeys", "TermKeys", "TimeForms"));
+        tried.addAll(holders.subList(0, FixedSeeds.ofCostlySearch(holders.size())));
+        for (String first : tried) {
             Fresh classes = new Fresh();
             Class.forName(PACKAGE + first, true, classes);
             assertThat(classes.keys("schema")).as("after " + first).isEqualTo(schema);

@@ -10,6 +10,7 @@ import dev.drydock.scenario.run.RunProgress;
 import dev.drydock.scenario.run.Runner;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.testing.FixedSeeds;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -47,7 +48,7 @@ class OneJudgeTest {
 
     static Stream<Generated> generated() {
         SplittableRandom random = new SplittableRandom(1);
-        return IntStream.range(0, 2 * SHAPES).mapToObj(i -> generate(i % SHAPES, random));
+        return IntStream.range(0, FixedSeeds.ofCostlySearch(4 * SHAPES)).mapToObj(i -> generate(i % SHAPES, random));
     }
 
     private static Generated generate(int shape, SplittableRandom random) {

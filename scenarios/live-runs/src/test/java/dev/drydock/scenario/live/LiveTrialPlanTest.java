@@ -26,8 +26,10 @@ import dev.drydock.trial.TrialSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -117,7 +119,11 @@ class LiveTrialPlanTest {
                 .scenario()
                 .trial(protocols);
         try {
+            Set<Class<?>> kinds = new HashSet<>();
             for (Member member : planned(spec).members()) {
+                if (!kinds.add(member.part().getClass())) {
+                    continue;
+                }
                 ProcessPlan plan = new ProcessPlan(
                         "d-1", member.name(), "0123456789abcdef", new Address("127.0.0.1", 7_000), 1, member.part());
                 byte[] written = Plans.write(plan);

@@ -18,7 +18,6 @@ class CompleteSearchTest {
         "raft, writes=1 reads=1 timeouts=1 crashes=1",
         "synod, writes=2 timeouts=0",
         "synod, writes=1 timeouts=0 crashes=1 slow",
-        "multi-paxos, writes=1 timeouts=2",
         "multi-paxos, writes=2 timeouts=1 crashes=1"
     })
     void noStateBreaksALaw(String protocol, String bounds) {
@@ -33,6 +32,7 @@ class CompleteSearchTest {
     @CsvSource({
         "raft, writes=2 timeouts=1 crashes=1 slow",
         "synod, writes=2 timeouts=1",
+        "multi-paxos, writes=1 timeouts=2",
         "multi-paxos, writes=2 timeouts=1 crashes=1 slow"
     })
     void norInLargerWorlds(String protocol, String bounds) {

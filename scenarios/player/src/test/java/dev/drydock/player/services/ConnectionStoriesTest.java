@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.testing.FixedSeeds;
 import dev.drydock.trial.TrialSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +90,7 @@ class ConnectionStoriesTest {
     @Tag("simulation")
     void inAnyCombinationTheLawsHoldAndWatchingChangesNothing() {
         Random random = new Random(1);
-        for (int i = 0; i < 200; i++) {
+        for (int i = 0; i < FixedSeeds.ofCostlySearch(200); i++) {
             String keys = combination(random);
             TrialSpec spec = Watched.service(keys);
             ServiceTape tape = new ServiceTape();

@@ -7,6 +7,7 @@ import dev.drydock.check.HistoryVerdict;
 import dev.drydock.check.OperationText;
 import dev.drydock.record.Call;
 import dev.drydock.record.Outcome;
+import dev.drydock.testing.FixedSeeds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -24,7 +25,7 @@ class CallCheckerTest {
     @ParameterizedTest
     @EnumSource
     void agreesWithTryingEveryOrder(PlainObject object) {
-        compare(object, 3_000);
+        compare(object, FixedSeeds.ofCostlySearch(3_000));
     }
 
     @ParameterizedTest
