@@ -31,7 +31,8 @@ public enum MachineFaultsKind implements PartKind<MachinesSpec> {
         Machines machines = new Machines(spec.machines());
         MachineFaults faults = new MachineFaults(
                 trial.simulation(), machines, spec.faults(), trial.measure().durationNanos());
-        ShardMachines.connect(trial.part(ClusterRun.class).orElseThrow(), machines, faults);
+        ClusterRun<?, ?> group = trial.part(ClusterRun.class).orElseThrow();
+        machines.observe(new ShardMachines(group.shareMachines(machine -> 0, () -> faults.passing() > 0)));
         return new Faults(trial.simulation(), faults);
     }
 

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * event never blocks: when the queue is full, the event is counted and dropped. Thread-safe.
  */
 public final class Events implements AutoCloseable {
-    /** Stands before and after a result, so that a line which a kill has cut short is not taken for one. */
+    /** Surrounds a result, so that a line which a kill has cut short is not taken for one. */
     private static final String MARK = "\t|";
 
     private static final int CAPACITY = 1 << 16;

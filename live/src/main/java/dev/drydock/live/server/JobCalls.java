@@ -11,7 +11,7 @@ final class JobCalls {
     private final int[] answered;
     private final int[] failed;
 
-    /** Null once nobody waits. */
+    /** Null once the job no longer waits. */
     private Consumer<Ended> then;
 
     private int satisfied;

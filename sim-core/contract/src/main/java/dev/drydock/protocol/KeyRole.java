@@ -1,6 +1,6 @@
 package dev.drydock.protocol;
 
-/** What a key of a scenario stands for, and so whether a cure may change it. */
+/** What a key of a scenario describes, and so whether a cure may change it. */
 public enum KeyRole {
     /** Something to configure, such as a timeout or a policy. */
     SETTING,

@@ -38,10 +38,7 @@ final class ChangeSearch {
     /** The best move of each key that was not enough. */
     private final Map<String, Lead> partial = new LinkedHashMap<>();
 
-    private final List<Lead> waiting = new ArrayList<>();
-
-    /** The larger steps of each key that waits, in case its step passed the screen by luck. */
-    private final Map<String, List<Move>> larger = new LinkedHashMap<>();
+    private final List<Waiting> waiting = new ArrayList<>();
 
     /** The keys that have given a cure, or can only postpone. */
     private final Set<String> settled = new HashSet<>();
@@ -58,6 +55,9 @@ final class ChangeSearch {
             return moves.getFirst().candidate().key();
         }
     }
+
+    /** @param larger the further steps, in case this one passed the screen by luck */
+    private record Waiting(Lead lead, List<Move> larger) {}
 
     ChangeSearch(Screen screen, Findings findings, int wanted) {
         this.screen = screen;
@@ -80,7 +80,7 @@ final class ChangeSearch {
             }
             String key = planned.move().candidate().key();
             if (settled.stream().noneMatch(each -> (each + ".").startsWith(key + "."))
-                    && waiting.stream().noneMatch(lead -> lead.key().equals(key))) {
+                    && waiting.stream().noneMatch(each -> each.lead().key().equals(key))) {
                 follow(planned);
             }
         }
@@ -113,10 +113,10 @@ final class ChangeSearch {
                 }
                 before = lead.rerun();
             } else if (rank(lead) > 0) {
-                waiting.add(lead);
+
                 List<Move> further = planned.further();
-                larger.put(
-                        lead.key(), further.subList(further.indexOf(lead.moves().getFirst()) + 1, further.size()));
+                waiting.add(new Waiting(
+                        lead, further.subList(further.indexOf(lead.moves().getFirst()) + 1, further.size())));
                 return;
             } else if (settle(lead)) {
                 return;
@@ -157,11 +157,11 @@ final class ChangeSearch {
     }
 
     private void confirmWaiting() {
-        waiting.sort(Comparator.comparingInt(this::rank));
+        waiting.sort(Comparator.comparingInt(each -> rank(each.lead())));
         while (!waiting.isEmpty() && findings.cures.size() < wanted) {
-            Lead lead = waiting.removeFirst();
-            boolean done = settle(lead);
-            for (Move move : larger.get(lead.key())) {
+            Waiting first = waiting.removeFirst();
+            boolean done = settle(first.lead());
+            for (Move move : first.larger()) {
                 // Leave enough to confirm the next one that waits.
                 if (!done && affords(1 + ROUNDING + (waiting.isEmpty() ? 0 : toConfirm))) {
                     done = look(List.of(move))

@@ -65,7 +65,7 @@ final class Changes {
         return kept;
     }
 
-    /** A block stands for the keys that are written in it. */
+    /** A block means all keys that are written in it. */
     private List<Candidate> named(String path) {
         return Stream.concat(Stream.of(path), keys.allWritten().stream().filter(each -> each.startsWith(path + ".")))
                 .flatMap(each -> otherValues(each).stream())

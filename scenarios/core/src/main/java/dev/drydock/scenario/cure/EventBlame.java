@@ -61,12 +61,15 @@ final class EventBlame {
             Effect among = effect(event, List.of(), MORE_TRIALS);
             List<Event> others =
                     all.stream().filter(other -> !other.equals(event)).toList();
-            Effect alone = among == Effect.MATTERS ? among : effect(event, others, MORE_TRIALS);
+            Effect alone = among == Effect.MATTERS || others.isEmpty() ? among : effect(event, others, MORE_TRIALS);
             if (alone == Effect.MATTERS) {
                 blame(event);
             } else if (among == Effect.NONE && alone == Effect.NONE) {
                 withoutEffect.add(event);
             }
+        }
+        if (withoutEffect.isEmpty()) {
+            return;
         }
         // If any two of three crashes take the majority, no single one has an effect.
         Effect together = compare(List.of(), withoutEffect, MORE_TRIALS);

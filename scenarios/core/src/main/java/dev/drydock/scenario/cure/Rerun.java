@@ -11,6 +11,7 @@ import dev.drydock.verdict.Ruling;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.commons.math3.stat.StatUtils;
 
 /**
  * What the judge says about the first trials of a changed scenario.
@@ -101,13 +102,7 @@ record Rerun(VariantRecord record, List<Ruling> rulings, boolean passes) {
 
     /** Returns the standard deviation of the trials; 0 for a single one. */
     static double deviation(MeasureSummary summary) {
-        double mean = summary.mean().value();
-        double squares = summary.samples().stream()
-                .mapToDouble(each -> (each - mean) * (each - mean))
-                .sum();
-        return summary.min() == summary.max()
-                ? 0
-                : Math.sqrt(squares / (summary.samples().size() - 1));
+        return summary.min() == summary.max() ? 0 : Math.sqrt(StatUtils.variance(samples(summary)));
     }
 
     static double[] samples(MeasureSummary summary) {

@@ -81,7 +81,7 @@ final class VariantKeys {
         return KeyLookup.key(form, KeyPath.keys(KeyPath.steps(path, file)));
     }
 
-    /** Nobody knows what depends on an option without a role, so it counts as a fact. */
+    /** Anything may depend on an option without a role, so it counts as a fact. */
     KeyRole role(String path) {
         return KeyRoles.of(form, KeyPath.keys(KeyPath.steps(path, file))).orElse(KeyRole.WORLD);
     }

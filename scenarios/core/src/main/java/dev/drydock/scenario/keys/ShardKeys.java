@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The keys under {@code nodes.group.shards}. A number stands for a map with that {@code count}. */
+/** The keys under {@code nodes.group.shards}. A number is short for a map with that {@code count}. */
 public final class ShardKeys {
     private static final Form<Integer> COUNT = Forms.count(1).as(ShardKeys::limited, count -> count);
 

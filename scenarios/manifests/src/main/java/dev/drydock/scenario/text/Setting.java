@@ -23,7 +23,7 @@ import org.snakeyaml.engine.v2.nodes.Tag;
  */
 public record Setting(String path, YamlValue value, String yaml) {
 
-    /** The key at which a number stands for a map with that {@code count}. A number set there keeps the map's other keys. */
+    /** The key at which a number is short for a map with that {@code count}. A number set there keeps the map's other keys. */
     public static final String COUNTED = "nodes.group.shards";
 
     private static final String COUNT = "count";

@@ -151,8 +151,9 @@ public final class DeploymentRun extends Entity implements Part, EndState, Conta
         this.group = group;
         if (group != null) {
             group.shards().ifPresent(shards -> {
-                ShardMachines.connect(group, world.machines(), faults);
-                group.runBeside(engine::containerNanos);
+                world.machines()
+                        .observe(new ShardMachines(
+                                group.shareMachines(engine::containerNanos, () -> faults.passing() > 0)));
                 for (int machine = 0; machine < shards.machines(); machine++) {
                     engine.share(machine, shards.machine(machine));
                 }

@@ -1,6 +1,6 @@
 package dev.drydock.protocol.hash;
 
-/** The 64-bit hashes that stand for the keys of requests, in simulations and in live runs. */
+/** The 64-bit hashes of the keys of requests, in simulations and in live runs. */
 public final class KeyHash {
     private KeyHash() {}
 

@@ -22,7 +22,6 @@ import dev.drydock.record.workload.WorkloadCheck;
 import dev.drydock.record.workload.WorkloadMeasures;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.fault.Injection;
-import dev.drydock.sim.fault.MachineMeans;
 import dev.drydock.sim.measure.EndState;
 import dev.drydock.sim.measure.HistoryLimit;
 import dev.drydock.sim.measure.Part;
@@ -162,27 +161,16 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, S
         return store.throwers.shardOf(thrown, spec.group().count());
     }
 
-    /** Sets what tells the processor time that containers have used on each machine of shards. */
-    public void runBeside(IntToLongFunction containerNanos) {
+    /**
+     * Lets an orchestrator share the machines of the shards, before the start.
+     *
+     * @param containerNanos gives the processor time that containers have used on a machine
+     * @param returnIsDue is true while a failed machine is going to return
+     */
+    public SharedMachines shareMachines(IntToLongFunction containerNanos, BooleanSupplier returnIsDue) {
         store.shards.containerNanos = containerNanos;
-    }
-
-    /** Returns the means to damage the machines of shards; empty without shards. */
-    public Optional<MachineMeans> machineMeans() {
-        return Optional.ofNullable(store.shards).map(all -> all.means);
-    }
-
-    /** Records that a machine of shards fails or returns, for another reason than the group's own faults. */
-    public void machineChanges(boolean fails) {
-        store.disturbed();
-        if (fails) {
-            store.recorder.disturbed();
-        }
-    }
-
-    /** Sets what tells whether such a machine is due to return. */
-    public void awaitMachinesWhile(BooleanSupplier due) {
-        store.awaitsMachines = due;
+        store.awaitsMachines = returnIsDue;
+        return new SharedMachines(store);
     }
 
     /** Returns the nodes of the group, or of the shard that is shown, for a tool that continues with them. */

@@ -34,7 +34,6 @@ final class Shards implements ShardView {
     private final int[] leaders;
     private final double[] keyShares;
     private final List<Place> sites;
-    private final long[] operations;
     private final long[] bySite;
     private final long[] answered;
     private final List<Observer> observers = new ArrayList<>();
@@ -50,7 +49,6 @@ final class Shards implements ShardView {
         sites = store.spec.clientSites();
         leaders = new int[layout.length];
         Arrays.fill(leaders, NOBODY);
-        operations = new long[layout.length];
         bySite = new long[layout.length * sites.size()];
         answered = new long[spec.machines().size()];
         for (ShardsSpec.Machine machine : spec.machines()) {
@@ -125,7 +123,6 @@ final class Shards implements ShardView {
     }
 
     void invoked(int shard, int site) {
-        operations[shard]++;
         bySite[shard * sites.size() + site]++;
     }
 
@@ -232,7 +229,11 @@ final class Shards implements ShardView {
 
     @Override
     public long operations(int shard) {
-        return operations[shard];
+        long sum = 0;
+        for (int site = 0; site < sites.size(); site++) {
+            sum += operations(shard, site);
+        }
+        return sum;
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.util.List;
  * see shard 0 as "shard 1". Counts and times only grow, and no method takes longer with more shards.
  */
 public interface ShardView {
-    /** Stands for no replica. */
+    /** Means no replica. */
     int NOBODY = -1;
 
     /** Hears what happens to shards, also before time 0. */

@@ -112,7 +112,7 @@ public final class GroupCondition implements Connectivity {
     /** The leader that reaches a majority; -1 if there is none. */
     private int leader = -1;
 
-    /** The leader that was lost last, as long as it keeps its role and nobody stands; otherwise -1. */
+    /** The leader that was lost last, as long as it keeps its role and no election has begun; otherwise -1. */
     private int away = -1;
 
     private OperationCause lostBy = OperationCause.FIRST_ELECTION;

@@ -14,7 +14,7 @@ import java.util.function.ObjLongConsumer;
 final class GroupCallTime implements ObjLongConsumer<OperationCause> {
     final Trail trail = new Trail();
 
-    /** Null if nobody asks. */
+    /** Null if it is not needed. */
     private final GroupBlames blames;
 
     private long began;
