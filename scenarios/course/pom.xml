@@ -19,6 +19,10 @@
       <artifactId>drydock-player</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.drydock</groupId>
+      <artifactId>drydock-jvm</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
     </dependency>

@@ -242,7 +242,7 @@ class ArchitectureTest {
             .whereLayer("player")
             .mayOnlyBeAccessedByLayers("course", "cli", "lab", "junit", "bench")
             .whereLayer("jvm")
-            .mayNotBeAccessedByAnyLayer()
+            .mayOnlyBeAccessedByLayers("course")
             .whereLayer("program")
             .mayOnlyBeAccessedByLayers("cli", "bench")
             .whereLayer("course")

@@ -91,25 +91,7 @@ final class Harness implements Protocol<State, Packet> {
     }
 
     private Step call(State state, Object input, int from) {
-        Server before = state.server();
-        Turn turn = new Turn(before.id(), before.peers(), options.studentSaves());
-        RaftNode node = student.thaw(before, turn);
-        node.log.allowCalls(
-                input instanceof AppendEntries request ? request.entries().size() : 0);
-        Reply reply = null;
-        switch (input) {
-            case RequestVote request -> reply = node.onRequestVote(request);
-            case AppendEntries request -> reply = node.onAppendEntries(request);
-            case Reply results -> node.onReply(from, results);
-            case Timeout timeout -> node.onTimeout(timeout);
-            default -> node.onClientRequest((Command) input);
-        }
-        if (reply != null && !input.equals(reply.request())) {
-            throw new IllegalStateException("a reply must have the request that it answers as its first argument, but "
-                    + (input instanceof RequestVote ? "onRequestVote" : "onAppendEntries") + " returned one with "
-                    + (reply.request() == null ? "null" : "another"));
-        }
-        return new Step(before, input, from, student.freeze(node, before), reply, turn);
+        return student.step(state.server(), input, from, options.studentSaves());
     }
 
     /** Judges a step, and carries out all but its reply. */

@@ -1,123 +1,140 @@
 package dev.drydock.course.raft;
 
+import static dev.drydock.course.raft.Surroundings.FIXED;
+
+import dev.drydock.course.raft.Rehearsal.Decision;
+import dev.drydock.jvm.rewrite.RestorableCode.Use;
 import dev.drydock.protocol.InputException;
-import java.io.DataInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 
 /**
- * Refuses a student's classes if they keep or read state that the lab cannot copy: static fields, random numbers, clocks and
- * threads. With those, a failure could not be repeated. This catches habits, and is no defence against an attacker.
+ * Finds out whether a student's decisions depend on a clock, on random numbers or on shared static fields. It repeats a {@link
+ * Rehearsal} with one of these let loose, so code that only prints them is not refused. A dependence that it misses cannot make
+ * points vary, because the checks run in {@link Surroundings#FIXED}. This catches habits, and is no defence against an attacker.
  */
 final class HiddenState {
-    private static final Pattern UNREPEATABLE = Pattern.compile("java/util/(Random|SplittableRandom|Timer)\\..*"
-            + "|java/util/concurrent/(ThreadLocalRandom|Executors|CompletableFuture)\\..*|java/security/SecureRandom\\..*"
-            + "|java/lang/(Math\\.random|System\\.(nanoTime|currentTimeMillis)|Thread\\.(<init>|sleep|of.*|startV.*))"
-            + "|java/time/\\w+\\.now|java/util/(Collections\\.shuffle|UUID\\.randomUUID)");
+    static final String USE_TIMERS = "Do the work in the handler itself, and later work in onTimeout";
 
-    /** The names in a class file, as in {@code java/lang/Math} and {@code java/lang/Math.random}. */
-    private record References(List<String> classes, List<String> methods) {}
+    private static final int MOST_NAMED = 4;
+    /** A number that is drawn only once, by a static initializer, may be the same with another seed. */
+    private static final int SEEDS = 3;
 
-    private HiddenState() {}
+    private final ClassLoader loader;
+    private final Runnable onStep;
+    private final List<Decision> usual;
+    private final List<String> warnings = new ArrayList<>();
 
-    /** Checks a class, and all others of the student that it uses. */
-    static void refuse(Class<?> student) {
-        List<Class<?>> all = new ArrayList<>(List.of(student));
-        for (int place = 0; place < all.size(); place++) {
-            Class<?> type = all.get(place);
-            References references = references(type);
-            references.methods().forEach(method -> refuseCall(type, method));
-            for (String name : references.classes()) {
-                Class<?> used = ownClass(name, student.getClassLoader());
-                if (used != null && !all.contains(used)) {
-                    all.add(used);
+    private HiddenState(ClassLoader loader, Student student, Runnable onStep) {
+        this.loader = loader;
+        this.onStep = onStep;
+        this.usual = Rehearsal.of(student, onStep);
+    }
+
+    /**
+     * Returns warnings about what is harmless, but may surprise the student.
+     *
+     * @throws InputException if a decision depends on hidden state; the message is for the student
+     */
+    static List<String> inspect(ClassLoader loader, Student student, Runnable onStep) {
+        boolean hasStatics = !student.own().statics().isEmpty();
+        if (!hasStatics && !student.code().needsProcess()) {
+            return List.of();
+        }
+        HiddenState hidden = new HiddenState(loader, student, onStep);
+        hidden.tryClock(student.code().lines(Use.CLOCK));
+        hidden.tryRandom(student.code().lines(Use.RANDOM));
+        if (hasStatics) {
+            hidden.tryStatics();
+        }
+        return hidden.warnings;
+    }
+
+    private void tryClock(List<String> lines) {
+        if (lines.isEmpty()) {
+            return;
+        }
+        SplittableRandom random = new SplittableRandom(1);
+        AtomicLong now = new AtomicLong();
+        // From nanoseconds to a minute pass between two readings.
+        LongSupplier clock = () -> now.addAndGet(random.nextLong(2L << random.nextInt(36)));
+        differing(Student.in(loader, new Surroundings(clock, FIXED.seeds(), FIXED.isShared())))
+                .ifPresent(handler -> {
+                    throw new InputException("decisions must not depend on a clock, but those of " + handler
+                            + " do. It is read at " + some(lines)
+                            + ". The lab runs the timers: act whenever onTimeout is"
+                            + " called, and count its calls to measure time");
+                });
+        warnings.add("The clock that is read at " + some(lines) + " stands still in the lab.");
+    }
+
+    private void tryRandom(List<String> lines) {
+        for (int seed = 1; seed <= SEEDS && !lines.isEmpty(); seed++) {
+            LongSupplier seeds = new SplittableRandom(seed)::nextLong;
+            differing(Student.in(loader, new Surroundings(FIXED.clock(), seeds, FIXED.isShared())))
+                    .ifPresent(handler -> {
+                        throw new InputException(
+                                "decisions must not depend on random numbers without a seed, but those of "
+                                        + handler + " do. They come from " + some(lines)
+                                        + ". resetElectionTimer() draws the random"
+                                        + " timeout for you; for other choices, add the field Random random = new Random(id)");
+                    });
+        }
+    }
+
+    private void tryStatics() {
+        Student sharing = Student.in(loader, new Surroundings(FIXED.clock(), FIXED.seeds(), any -> true));
+        Optional<String> handler = differing(sharing);
+        List<Field> statics = sharing.own().statics();
+        List<String> variables = statics.stream()
+                .filter(field -> !Shape.isFinal(field) || sharing.own().hasChanged(field))
+                .map(Shape::nameOf)
+                .toList();
+        if (handler.isPresent()) {
+            List<Field> guilty = new ArrayList<>(statics);
+            for (Field field : statics) {
+                List<Field> others =
+                        guilty.stream().filter(other -> !other.equals(field)).toList();
+                if (!others.isEmpty()
+                        && differing(Student.in(
+                                        loader,
+                                        new Surroundings(FIXED.clock(), FIXED.seeds(), names(others)::contains)))
+                                .isPresent()) {
+                    guilty.remove(field);
                 }
             }
-        }
-        all.forEach(HiddenState::refuseStatics);
-    }
-
-    private static void refuseCall(Class<?> type, String method) {
-        if (UNREPEATABLE.matcher(method).matches()) {
-            throw new InputException("handlers must not use random numbers, clocks or threads, but " + type.getName()
-                    + " uses " + method.substring(method.lastIndexOf('/') + 1).replace(".<init>", "")
-                    + ". The lab runs the timers, and resetElectionTimer() draws the random timeout");
-        }
-    }
-
-    private static void refuseStatics(Class<?> type) {
-        for (Field field : type.getDeclaredFields()) {
-            if (Modifier.isStatic(field.getModifiers()) && !field.isSynthetic()) {
-                field.setAccessible(true);
-                if (!Modifier.isFinal(field.getModifiers()) || !Values.isImmutable(Values.get(field, null))) {
-                    throw new InputException(
-                            "a static field must be a constant, but " + type.getName() + "."
-                                    + field.getName()
-                                    + " can change. All servers would share it, and it would survive crashes."
-                                    + " Remove 'static', or make it final with an immutable value, such as a number or List.of(...)");
-                }
-            }
+            throw new InputException("servers must not share a static field or keep it across a crash, but "
+                    + handler.get() + " decides differently if they do so with " + some(names(guilty)) + ". "
+                    + (guilty.stream().allMatch(field -> RaftNode.class.isAssignableFrom(field.getDeclaringClass()))
+                            ? "Remove 'static', also from the methods that use it"
+                            : "Keep that data in a field of Raft that is not static")
+                    + ". Only currentTerm, votedFor and log survive a crash");
+        } else if (!variables.isEmpty()) {
+            warnings.add("Each server has its own copy of the static " + some(variables) + ", and a crash resets it.");
         }
     }
 
-    /** Returns null for a class of Java or of Drydock. */
-    private static Class<?> ownClass(String name, ClassLoader loader) {
-        if (name.startsWith("[") || name.startsWith("java/") || name.startsWith("dev/drydock/")) {
-            return null;
-        }
-        try {
-            Class<?> type = Class.forName(name.replace('/', '.'), false, loader);
-            return loader.equals(type.getClassLoader()) ? type : null;
-        } catch (ClassNotFoundException missing) {
-            return null; // The handler that needs it fails with a message of its own.
-        }
+    /** Returns the first handler that decides otherwise than usual. Until then, both schedules are the same. */
+    private Optional<String> differing(Student student) {
+        List<Decision> other = Rehearsal.of(student, onStep);
+        return IntStream.range(0, usual.size())
+                .filter(place -> !usual.get(place).equals(other.get(place)))
+                .mapToObj(place -> usual.get(place).handler())
+                .findFirst();
     }
 
-    private static References references(Class<?> type) {
-        try (InputStream file = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
-            return constantPool(new DataInputStream(file));
-        } catch (IOException problem) {
-            throw new UncheckedIOException(problem);
-        }
+    private static List<String> names(List<Field> fields) {
+        return fields.stream().map(Shape::nameOf).toList();
     }
 
-    /** Reads the format of section 4.4 of the Java Virtual Machine Specification. */
-    private static References constantPool(DataInputStream in) throws IOException {
-        in.skipNBytes(8);
-        int count = in.readUnsignedShort();
-        int[] tags = new int[count];
-        int[] first = new int[count];
-        int[] second = new int[count];
-        String[] texts = new String[count];
-        int place = 1;
-        while (place < count) {
-            tags[place] = in.readUnsignedByte();
-            switch (tags[place]) {
-                case 1 -> texts[place] = in.readUTF();
-                case 5, 6 -> in.skipNBytes(8);
-                case 7, 8, 16, 19, 20 -> first[place] = in.readUnsignedShort();
-                case 15 -> in.skipNBytes(3);
-                default -> {
-                    first[place] = in.readUnsignedShort();
-                    second[place] = in.readUnsignedShort();
-                }
-            }
-            place += tags[place] == 5 || tags[place] == 6 ? 2 : 1;
-        }
-        References references = new References(new ArrayList<>(), new ArrayList<>());
-        for (int each = 1; each < count; each++) {
-            if (tags[each] == 7) {
-                references.classes().add(texts[first[each]]);
-            } else if (tags[each] == 10 || tags[each] == 11) {
-                references.methods().add(texts[first[first[each]]] + "." + texts[first[second[each]]]);
-            }
-        }
-        return references;
+    private static String some(List<String> all) {
+        return String.join(", ", all.subList(0, Math.min(all.size(), MOST_NAMED)))
+                + (all.size() > MOST_NAMED ? " and " + (all.size() - MOST_NAMED) + " more" : "");
     }
 }

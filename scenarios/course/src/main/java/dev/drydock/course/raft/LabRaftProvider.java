@@ -1,6 +1,7 @@
 package dev.drydock.course.raft;
 
 import dev.drydock.check.schedule.ClientLaws;
+import dev.drydock.course.grade.Inspecting;
 import dev.drydock.course.grade.LabOptions;
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.Display;
@@ -24,7 +25,9 @@ import java.util.Optional;
  * an empty subclass beside the student's classes, and registers that.
  */
 public class LabRaftProvider
-        implements ProtocolProvider<State, Packet, LabRaftProvider.Options>, LabOptions<LabRaftProvider.Options> {
+        implements ProtocolProvider<State, Packet, LabRaftProvider.Options>,
+                LabOptions<LabRaftProvider.Options>,
+                Inspecting {
     /** A server that is alone needs special cases that Figure 2 does not teach, and two tolerate no fault. */
     private static final int FEWEST_SERVERS = 3;
 
@@ -58,7 +61,7 @@ public class LabRaftProvider
             @About("The time between a leader's heartbeats.")
             Duration heartbeat) {}
 
-    private volatile Student student;
+    private Student student;
 
     /** Creates the provider. It loads the student's class when it is first needed. */
     public LabRaftProvider() {}
@@ -107,10 +110,21 @@ public class LabRaftProvider
     @Override
     public Protocol<State, Packet> create(Options options) {
         checkOptions(options);
+        return new Harness(student(), options);
+    }
+
+    private synchronized Student student() {
         if (student == null) {
-            student = Student.in(getClass().getClassLoader());
+            Student found = Student.in(getClass().getClassLoader(), Surroundings.FIXED);
+            found.boot(1, List.of(2, 3), Disk.EMPTY);
+            student = found;
         }
-        return new Harness(student, options);
+        return student;
+    }
+
+    @Override
+    public List<String> inspect(Runnable onStep) {
+        return HiddenState.inspect(getClass().getClassLoader(), student(), onStep);
     }
 
     @Override

@@ -5,14 +5,57 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 
-/** The fields that a student has added. They are volatile: kept from handler to handler, and lost in a crash. */
+/**
+ * The fields that a student has added. They are volatile: kept from handler to handler, and lost in a crash. That includes
+ * static fields, as if each server were a process.
+ */
 final class OwnFields {
-    private final List<Field> fields = new ArrayList<>();
+    /** The first values of the static fields that are no constants. */
+    private final Map<Field, Snapshot> statics = new LinkedHashMap<>();
 
-    /** @throws InputException if a field hides one of {@link RaftNode} */
-    OwnFields(Class<?> student) {
+    private final Snapshot atBoot;
+    private final Shape shape;
+
+    /** The only server whose static fields are in place. */
+    private RaftNode latest;
+
+    /**
+     * Initializes the classes.
+     *
+     * @param classes that of the node, and then all others
+     * @param isShared chooses static fields, by name, that are left alone
+     * @throws InputException if a field hides one of {@link RaftNode}, or a static one cannot be saved
+     */
+    OwnFields(List<Class<?>> classes, Predicate<String> isShared) {
+        refuseHiding(classes.getFirst());
+        for (Class<?> type : classes) {
+            try {
+                Class.forName(type.getName(), true, type.getClassLoader());
+            } catch (ClassNotFoundException impossible) {
+                throw new IllegalStateException(impossible);
+            }
+        }
+        for (Class<?> type : classes) {
+            for (Field field : type.getDeclaredFields()) {
+                if (Modifier.isStatic(field.getModifiers()) && !field.isSynthetic()) {
+                    statics.put(field, saveStatics(List.of(field)));
+                }
+            }
+        }
+        statics.values().removeIf(first -> !first.canChange());
+        List<Field> fields = new ArrayList<>(statics.keySet());
+        fields.removeIf(field -> isShared.test(Shape.nameOf(field)));
+        atBoot = saveStatics(fields);
+        fields.addAll(Shape.ofClass(classes.getFirst()).fields());
+        shape = Shape.ofFields(fields);
+    }
+
+    private static void refuseHiding(Class<?> student) {
         List<String> given = Arrays.stream(RaftNode.class.getDeclaredFields())
                 .filter(field -> Modifier.isProtected(field.getModifiers()))
                 .map(Field::getName)
@@ -22,49 +65,53 @@ final class OwnFields {
                 if (given.contains(field.getName())) {
                     throw new InputException("the field " + field.getName() + " of " + type.getSimpleName()
                             + " hides that of RaftNode, which the lab saves and checks. Delete yours, and use the"
-                            + " inherited one");
-                } else if (!Modifier.isStatic(field.getModifiers())) {
-                    field.setAccessible(true);
-                    fields.add(field);
+                            + " inherited one; if yours is something else, such as a logger, rename it");
                 }
             }
         }
     }
 
-    /**
-     * Returns their values as immutable ones.
-     *
-     * @throws InputException if one cannot be copied
-     */
-    List<Object> freeze(RaftNode node) {
-        if (fields.isEmpty()) {
-            return List.of();
-        }
-        Values.Freezer freezer = new Values.Freezer(node.nextIndex, node.matchIndex);
-        Object[] frozen = new Object[fields.size()];
-        for (int place = 0; place < frozen.length; place++) {
-            try {
-                frozen[place] = freezer.freeze(Values.get(fields.get(place), node));
-            } catch (Values.Unfit unfit) {
-                throw new InputException("the lab copies your fields between handlers, and cannot copy "
-                        + fields.get(place).getName() + ": " + unfit.getMessage());
-            }
-        }
-        return Arrays.asList(frozen);
+    private Snapshot saveStatics(List<Field> fields) {
+        return new Snapshot(this, Shape.ofFields(fields));
     }
 
-    void thaw(List<Object> frozen, RaftNode node) {
-        for (int place = 0; place < frozen.size(); place++) {
-            Field field = fields.get(place);
-            if (Modifier.isFinal(field.getModifiers())) {
-                Values.refill(Values.get(field, node), frozen.get(place));
-                continue;
-            }
-            try {
-                field.set(node, Values.thaw(frozen.get(place)));
-            } catch (IllegalAccessException impossible) {
-                throw new IllegalStateException(impossible);
-            }
+    /** Returns the static fields that could change. */
+    List<Field> statics() {
+        return List.copyOf(statics.keySet());
+    }
+
+    boolean hasChanged(Field staticField) {
+        return !statics.get(staticField).equals(saveStatics(List.of(staticField)));
+    }
+
+    /** Returns the lock to hold from {@link #restore} to {@link #save}. That of {@link #reset} is this object. */
+    Object lockOf(Snapshot saved) {
+        return statics.isEmpty() ? saved.root() : this;
+    }
+
+    /** Prepares the static fields for a server that boots. */
+    void reset() {
+        latest = null;
+        atBoot.restore();
+    }
+
+    Snapshot save(RaftNode node) {
+        node.unchangedSince = new Snapshot(node, shape);
+        return node.unchangedSince;
+    }
+
+    /** Prepares a node for a handler. Unless a search has gone back, it usually still is as it was saved. */
+    @SuppressWarnings("ReferenceEquality") // An equal snapshot may be of other objects.
+    void restore(Snapshot saved) {
+        RaftNode node = (RaftNode) saved.root();
+        boolean isInPlace = node.unchangedSince == saved;
+        node.unchangedSince = null;
+        if (!statics.isEmpty()) {
+            isInPlace &= latest == node;
+            latest = node;
+        }
+        if (!isInPlace) {
+            saved.restore();
         }
     }
 }

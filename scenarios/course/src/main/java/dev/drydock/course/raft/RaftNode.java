@@ -9,12 +9,16 @@ import java.util.List;
  * never waits. When it has returned, {@link #currentTerm}, {@link #votedFor} and {@link #log} are written to the disk, and then its
  * messages leave. After a crash those three are back, and all other fields have their initial values.
  *
- * <p>You may add fields: numbers, booleans, strings, enums, immutable records, and arrays, lists, sets and maps of these. They must
- * not be static, unless they are constants. The lab copies the fields into a new instance for every handler, so a constructor may
- * give your own fields their initial values, and must do nothing else.
+ * <p>You may add fields and classes. The lab saves and restores them, to try other orders of events. A constructor runs at every
+ * boot; it may set up your own fields, and must leave the others alone. Decisions must not depend on a clock, on random numbers
+ * without a seed, or on sharing a static field.
  */
 public abstract class RaftNode {
-    private final Turn turn = Turn.ofNewNode();
+    /** For the lab: collects what the current handler asks for. */
+    Turn turn = Turn.ofNewNode();
+
+    /** For the lab: what your own fields hold now; null if that is not known. */
+    Snapshot unchangedSince;
 
     /** The number of this server, from 1 to {@link #clusterSize}. Pictures and scripts call server 2 {@code n2}. */
     protected final int id = turn.id();

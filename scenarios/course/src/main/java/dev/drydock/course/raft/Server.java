@@ -6,7 +6,7 @@ import java.util.List;
  * The fields of a student's node between two handlers, as an immutable value.
  *
  * @param nextIndex by the number of the server, so the first element is unused
- * @param own the student's further fields, as {@link OwnFields} has frozen them
+ * @param own the student's further fields, as {@link OwnFields} has saved them
  */
 record Server(
         int id,
@@ -19,7 +19,13 @@ record Server(
         int lastApplied,
         List<Integer> nextIndex,
         List<Integer> matchIndex,
-        List<Object> own) {
+        Snapshot own) {
+
+    /** Returns only the fields of Figure 2, for comparisons. */
+    Server withoutOwn() {
+        return new Server(
+                id, peers, role, currentTerm, votedFor, log, commitIndex, lastApplied, nextIndex, matchIndex, null);
+    }
 
     boolean leads() {
         return role == Role.LEADER;

@@ -1,58 +1,114 @@
 package dev.drydock.course.raft;
 
+import dev.drydock.jvm.rewrite.Escape;
+import dev.drydock.jvm.rewrite.RestorableCode;
 import dev.drydock.protocol.InputException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 
-/** A student's class: makes an instance from an immutable {@link Server}, and the other way round. */
+/** A student's class: runs its handlers as functions from one immutable {@link Server} to the next. */
 final class Student {
     private static final String NAME = "Raft";
 
+    private final RestorableCode code;
+    private final Surroundings surroundings;
     private final Constructor<? extends RaftNode> constructor;
     private final OwnFields own;
 
-    private Student(Constructor<? extends RaftNode> constructor, OwnFields own) {
+    private Student(RestorableCode code, Surroundings surroundings, Constructor<? extends RaftNode> constructor) {
+        this.code = code;
+        this.surroundings = surroundings;
         this.constructor = constructor;
-        this.own = own;
+        this.own = run(() -> new OwnFields(code.classes(), surroundings.isShared()));
     }
 
     /**
-     * Finds the class, and tries it out.
+     * Loads a new copy of the class.
      *
      * @throws InputException if there is none, or if the lab cannot run it; the message is for the student
      */
-    static Student in(ClassLoader loader) {
-        Class<?> type;
+    static Student in(ClassLoader loader, Surroundings surroundings) {
+        RestorableCode code;
         try {
-            type = Class.forName(NAME, false, loader);
+            code = new RestorableCode(loader, NAME);
         } catch (ClassNotFoundException missing) {
             throw new InputException(
                     "the lab needs a class Raft without a package, and found none. Run drydock grade, which"
                             + " compiles Raft.java, and then use --plugin build/classes",
                     missing);
         }
+        Class<?> type = code.classes().getFirst();
         if (!RaftNode.class.isAssignableFrom(type) || Modifier.isAbstract(type.getModifiers())) {
             throw new InputException("the class Raft must extend RaftNode, and must not be abstract");
         }
-        HiddenState.refuse(type);
         try {
             Constructor<? extends RaftNode> constructor =
                     type.asSubclass(RaftNode.class).getDeclaredConstructor();
             constructor.setAccessible(true);
-            Student student = new Student(constructor, new OwnFields(type));
-            student.boot(1, List.of(2, 3), Disk.EMPTY);
-            return student;
+            return new Student(code, surroundings, constructor);
         } catch (NoSuchMethodException missing) {
             throw new InputException(
                     "the class Raft must have a constructor without arguments, or none at all", missing);
         }
     }
 
+    RestorableCode code() {
+        return code;
+    }
+
+    OwnFields own() {
+        return own;
+    }
+
     Server boot(int id, List<Integer> peers, Disk disk) {
-        RaftNode node = new Turn(id, peers, false).construct(this::construct);
+        synchronized (own) {
+            own.reset();
+            return run(() -> load(new Turn(id, peers, false).construct(this::construct), disk));
+        }
+    }
+
+    /** Calls the handler for an input; see {@link Step}. The same server can take any number of steps. */
+    Step step(Server before, Object input, int from, boolean studentSaves) {
+        Turn turn = new Turn(before.id(), before.peers(), studentSaves);
+        synchronized (own.lockOf(before.own())) {
+            return code.needsProcess() ? run(() -> call(before, input, from, turn)) : call(before, input, from, turn);
+        }
+    }
+
+    private <T> T run(Supplier<T> work) {
+        try {
+            return surroundings.newProcess().call(work);
+        } catch (Escape escape) {
+            throw new InputException("the lab must be able to repeat each step, but your code " + escape.getMessage()
+                    + ". Remove that call. " + HiddenState.USE_TIMERS);
+        }
+    }
+
+    private Step call(Server before, Object input, int from, Turn turn) {
+        RaftNode node = thaw(before, turn);
+        node.log.allowCalls(
+                input instanceof AppendEntries request ? request.entries().size() : 0);
+        Reply reply = null;
+        switch (input) {
+            case RequestVote request -> reply = node.onRequestVote(request);
+            case AppendEntries request -> reply = node.onAppendEntries(request);
+            case Reply results -> node.onReply(from, results);
+            case Timeout timeout -> node.onTimeout(timeout);
+            default -> node.onClientRequest((Command) input);
+        }
+        if (reply != null && !input.equals(reply.request())) {
+            throw new IllegalStateException("a reply must have the request that it answers as its first argument, but "
+                    + (input instanceof RequestVote ? "onRequestVote" : "onAppendEntries") + " returned one with "
+                    + (reply.request() == null ? "null" : "another"));
+        }
+        return new Step(before, input, from, freeze(node, before), reply, turn);
+    }
+
+    private Server load(RaftNode node, Disk disk) {
         if (node.currentTerm != 0
                 || node.votedFor != null
                 || node.log.lastIndex() != 0
@@ -69,8 +125,9 @@ final class Student {
         return freeze(node, List.of(), List.of());
     }
 
-    RaftNode thaw(Server server, Turn turn) {
-        RaftNode node = turn.construct(this::construct);
+    private RaftNode thaw(Server server, Turn turn) {
+        RaftNode node = (RaftNode) server.own().root();
+        node.turn = turn;
         node.role = server.role();
         node.currentTerm = server.currentTerm();
         node.votedFor = server.votedFor();
@@ -81,11 +138,13 @@ final class Student {
             node.nextIndex[place] = server.nextIndex().get(place);
             node.matchIndex[place] = server.matchIndex().get(place);
         }
-        own.thaw(server.own(), node);
+        // Last, because a comparator may read the fields above.
+        node.log.allowCalls(0);
+        own.restore(server.own());
         return node;
     }
 
-    Server freeze(RaftNode node, Server before) {
+    private Server freeze(RaftNode node, Server before) {
         if (node.role == null) {
             throw new IllegalStateException("role must be FOLLOWER, CANDIDATE or LEADER, not null");
         } else if (node.votedFor != null && (node.votedFor < 1 || node.votedFor > node.clusterSize)) {
@@ -107,7 +166,7 @@ final class Student {
                 node.lastApplied,
                 list(node.nextIndex, nextBefore),
                 list(node.matchIndex, matchBefore),
-                own.freeze(node));
+                own.save(node));
     }
 
     /** Returns the numbers as a list, which is the earlier one if they have not changed. */

@@ -31,7 +31,7 @@ final class Turn {
     private final int id;
     private final List<Integer> peers;
     private final boolean studentSaves;
-    private boolean constructed;
+    private boolean constructing;
     private int calls;
 
     Turn(int id, List<Integer> peers, boolean studentSaves) {
@@ -40,14 +40,15 @@ final class Turn {
         this.studentSaves = studentSaves;
     }
 
-    /** Makes the node whose calls this collects. */
+    /** Makes a node with this number and these peers. */
     RaftNode construct(Supplier<RaftNode> constructor) {
         CONSTRUCTING.set(this);
+        constructing = true;
         try {
             return constructor.get();
         } finally {
             CONSTRUCTING.set(null);
-            constructed = true;
+            constructing = false;
         }
     }
 
@@ -115,7 +116,7 @@ final class Turn {
     }
 
     private void called(String method) {
-        if (!constructed) {
+        if (constructing) {
             throw new IllegalStateException(
                     method + " must be called in a handler, not in a constructor or an initializer;"
                             + " the lab starts the election timer itself when a server boots");

@@ -4,9 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.course.grade.Outcome;
+import dev.drydock.course.grade.examine.Examination;
+import dev.drydock.course.grade.examine.Examiner;
+import dev.drydock.course.grade.submission.Build;
+import dev.drydock.course.grade.submission.StudentClasses;
+import dev.drydock.course.grade.submission.Submission;
 import java.io.IOException;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,38 +33,145 @@ class StudentClassTest {
     @TempDir
     private Path folder;
 
+    private static final String SMALL = """
+            import dev.drydock.course.raft.*;
+            import java.util.*;
+            class Raft extends RaftNode { MEMBERS
+                protected void onTimeout(Timeout timeout) { HANDLER }
+                protected RequestVoteReply onRequestVote(RequestVote request) { return null; }
+                protected AppendEntriesReply onAppendEntries(AppendEntries request) { return null; }
+                protected void onReply(int from, Reply reply) {}
+                protected void onClientRequest(Command command) {}
+            }
+            """;
+
+    private static String small(String members, String inHandler) {
+        return SMALL.replace("MEMBERS", members).replace("HANDLER", inHandler);
+    }
+
+    private Examiner examiner(String source) throws IOException {
+        Files.writeString(folder.resolve("Raft.java"), source);
+        return new Examiner(
+                new Examination.Job(Grading.POINTS, Submission.find(Grading.POINTS, folder), folder.resolve("build")));
+    }
+
     private Outcome with(String members, String inHandler) throws IOException {
-        return new Grading(Grading.edited(MEMBERS, MEMBERS + members, ELECTION, inHandler + ELECTION), folder)
-                .check("Start an election");
+        return new Grading(small(members, inHandler), folder).check("Start an election");
+    }
+
+    /** A server that takes its steps in a row is never restored, so it shows what plain Java does. */
+    @Test
+    void goesOnFromAnyEarlierStateAsPlainJavaWould() throws IOException {
+        Files.copy(Path.of("src/test/resources/fields/Sundries.java"), folder.resolve("Sundries.java"));
+        Files.writeString(
+                folder.resolve("Raft.java"),
+                small("Sundries all = new Sundries(); int[] next = nextIndex;", "")
+                        .replace(
+                                "Reply reply) {",
+                                "Reply reply) { next[1] += from; explain(all.change(from) + nextIndex[1]);"));
+        Outcome built = Build.run(Grading.POINTS, Submission.find(Grading.POINTS, folder), folder.resolve("build"));
+        assertThat(built.isPassed()).as(built.reason()).isTrue();
+        try (URLClassLoader loader = StudentClasses.loader(folder.resolve("build"))) {
+            Student student = Student.in(loader, Surroundings.FIXED);
+            Reply input = new RequestVoteReply(new RequestVote(0, 1, 0, 0), 0, false);
+            Random random = new Random(1);
+            List<Step> steps = new ArrayList<>();
+            for (int boot = 0; boot < 5; boot++) {
+                Server server = student.boot(1, List.of(2, 3), Disk.EMPTY);
+                assertThat(server)
+                        .isEqualTo(steps.isEmpty() ? server : steps.getFirst().before());
+                for (int count = 0; count < 7; count++) {
+                    steps.add(student.step(server, input, random.nextInt(9), false));
+                    server = steps.getLast().after();
+                }
+            }
+            Collections.shuffle(steps, random);
+            for (Step first : steps) {
+                Step other = student.step(first.before(), input, first.from() + 1, false);
+                Step again = student.step(first.before(), input, first.from(), false);
+                assertThat(again.turn().explanations).hasSize(1).isEqualTo(first.turn().explanations);
+                assertThat(again.after().own())
+                        .isEqualTo(first.after().own())
+                        .hasSameHashCodeAs(first.after().own())
+                        .isNotEqualTo(other.after().own());
+            }
+        }
     }
 
     @Test
-    void keepsFieldsOfEveryKindBetweenHandlers() throws IOException {
+    void acceptsWhatIsOnlyPrintedOrMakesNoDifference() throws IOException {
         String members = """
-                static final List<String> WORDS = List.of("a");
-                enum Mood { CALM, BUSY }
-                record Seen(int term, List<Entry> entries) {}
-                int count; transient long quiet; Mood mood = Mood.CALM; String text = ""; Seen seen;
-                final int[][] grid = new int[2][clusterSize + 1];
-                final Map<Integer, List<Integer>> lists = new HashMap<>();
-                Deque<Integer> queue = new ArrayDeque<>();
-                Set<Integer> ordered = new LinkedHashSet<>(List.of(9, 1));
-                final BitSet bits = new BitSet();
-                final List<Integer> shrinking = new ArrayList<>(peers);
+                static boolean debug = true; static int lines; static final Map<Integer, Integer> HALVES = new HashMap<>();
+                static final Comparator<Entry> BY_TERM = Comparator.comparingInt(Entry::term);
+                static final java.io.PrintStream OUT = System.out; static final System.Logger SYSTEM = System.getLogger("raft");
+                final java.util.logging.Logger logger = java.util.logging.Logger.getLogger("student");
+                { logger.addHandler(new java.util.logging.ConsoleHandler()); }
+                final long born = System.nanoTime(); final UUID name = UUID.randomUUID();
                 """;
-        String inHandler = """
-                if (role == Role.CANDIDATE) {
-                    boolean kept = count > 0 && quiet == count && mood == Mood.BUSY && text.length() == count
-                            && seen.term() == currentTerm - 1 && grid[1][id] == count && lists.get(id).size() == count
-                            && queue.getLast() == count && ordered.iterator().next() == 9 && bits.cardinality() == count
-                            && shrinking.isEmpty();
-                    throw new IllegalStateException(kept ? "all are kept" : "one is lost");
-                }
-                count++; quiet++; mood = Mood.BUSY; text += WORDS.get(0); seen = new Seen(currentTerm, log.from(1));
-                grid[1][id]++; lists.computeIfAbsent(id, any -> new ArrayList<>()).add(0); queue.add(count);
-                bits.set(count); shrinking.clear();
+        Logger logger = Logger.getLogger("student");
+        Outcome built = examiner(Grading.edited(
+                        MEMBERS,
+                        MEMBERS + members,
+                        ELECTION,
+                        "if (debug) { logger.fine(++lines + \" \" + name + (System.nanoTime() - born)); }" + ELECTION,
+                        "clusterSize / 2",
+                        "HALVES.computeIfAbsent(clusterSize, size -> size / 2)"))
+                .build();
+        assertThat(built.reason())
+                .contains(
+                        "Warning: The clock that is read at Raft.java:10, Raft.java:20 stands still",
+                        "Warning: Each server has its own copy of the static Raft.debug, Raft.lines, Raft.HALVES, and");
+        assertThat(built.isPassed()).isTrue();
+        assertThat(logger.getHandlers()).hasSize(1);
+    }
+
+    @Test
+    void refusesAStaticFieldThatMattersOnlyAfterACrashWithCommittedEntries() throws IOException {
+        String source = Grading.edited(
+                MEMBERS,
+                MEMBERS + "static int lines; static final int[] DONE = new int[9];",
+                "apply(++lastApplied);",
+                "lines++; if (++lastApplied > DONE[id]) { apply(++DONE[id]); }");
+        assertThat(examiner(source).build().reason()).contains("with Raft.DONE. Remove 'static'");
+    }
+
+    /** Each row has a habit, the refusal, and the code that follows its advice. All mended rows are built as one class. */
+    @Test
+    void refusesHiddenStateWithAdviceThatWorks() throws IOException {
+        String rows = """
+                static Set<Integer> seen = new HashSet<>(); | if (seen.add(id)) currentTerm++; \
+                | with Raft.seen. Remove 'static' \
+                | Set<Integer> seen = new HashSet<>(); | if (seen.add(id)) currentTerm++;
+                enum One { ONLY; int count; } | currentTerm += One.ONLY.count++; \
+                | Raft.One.ONLY. Keep that data in a field of Raft \
+                | int count; | currentTerm += count++;
+                long since = System.currentTimeMillis(); | if (System.currentTimeMillis() - since > 150) currentTerm++; \
+                | clock, but those of onTimeout do. It is read at Raft.java:3, Raft.java:4 \
+                | int calls; | if (++calls > 3) currentTerm++;
+                Random random = new Random(); | if (random.nextBoolean()) resetElectionTimer(); \
+                | Random random = new Random(id) \
+                | Random random = new Random(id); | if (random.nextBoolean()) resetElectionTimer();
+                | new Timer().schedule(new TimerTask() { public void run() { resetElectionTimer(); } }, 150); \
+                | starts a thread (new Timer), at Raft.onTimeout(Raft.java:4) \
+                | | resetElectionTimer();
+                StringJoiner words = new StringJoiner(","); | words.add("a"); \
+                | the StringJoiner in Raft.words. Make it a local variable \
+                | List<String> words = new ArrayList<>(); | words.add("a"); words.forEach(new StringJoiner(",")::add);
                 """;
-        assertThat(with(members, inHandler).reason()).contains("all are kept");
+        StringBuilder members = new StringBuilder("static boolean debug;");
+        StringBuilder inHandler = new StringBuilder();
+        for (String row : rows.lines().toList()) {
+            String[] cells = row.split("\\|", -1);
+            Outcome refused = examiner(small(cells[0], cells[1])).build();
+            assertThat(refused.reason()).contains(cells[2].strip());
+            assertThat(refused.isPassed()).isFalse();
+            members.append(cells[3]);
+            inHandler.append(cells[4]);
+        }
+        Outcome mended =
+                examiner(small(members.toString(), inHandler.toString())).build();
+        assertThat(mended.isPassed()).as(mended.reason()).isTrue();
+        assertThat(mended.reason()).as("the rehearsal has come to its end").contains("Raft.debug");
     }
 
     @ParameterizedTest
@@ -61,16 +179,7 @@ class StudentClassTest {
             delimiter = '|',
             quoteCharacter = '"',
             value = {
-                "static int count; | | Raft.count can change",
-                "static final List<Integer> ALL = new ArrayList<>(); | | Raft.ALL can change",
-                "static class Shared { static int count; } | Shared.count++; | Shared.count can change",
-                "enum One { ONLY; int count; } | One.ONLY.count++; | One.ONLY can change",
                 "int commitIndex; | | hides that of RaftNode",
-                " | new Random().nextInt(); | Raft uses Random",
-                " | System.nanoTime(); | Raft uses System.nanoTime",
-                "static class Peer { int next; } Peer peer; | peer = new Peer(); | cannot copy peer: it holds an object of class",
-                "record Votes(Set<Integer> all) {} Votes mine = new Votes(new HashSet<>()); | | a part that can change",
-                "int[] next = nextIndex; | | cannot copy next: the same int[] is stored in two places",
                 "Raft() { log.append(new Entry(0, Command.NONE)); } | | needs no dummy entry",
                 "Raft() { resetElectionTimer(); } | | must be called in a handler",
                 "Raft(int id) {} | | a constructor without arguments",
@@ -78,7 +187,7 @@ class StudentClassTest {
                 " | while (log.termAt(0) == 0) {} | keeps using the log",
                 " | while (id > 0) { resetElectionTimer(); } | check the condition of its loop"
             })
-    void refusesWhatWouldBeLostOrCannotBeRepeated(String members, String inHandler, String message) throws IOException {
+    void explainsAWrongUseOfTheLab(String members, String inHandler, String message) throws IOException {
         Outcome outcome = with(members == null ? "" : members, inHandler == null ? "" : inHandler);
         assertThat(outcome.isPassed()).isFalse();
         assertThat(outcome.reason()).contains(message);

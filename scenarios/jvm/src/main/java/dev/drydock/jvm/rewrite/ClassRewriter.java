@@ -29,6 +29,7 @@ final class ClassRewriter extends ClassVisitor {
     private record Field(int access, String name, Type type) {}
 
     private final ClassShape.Finder classes;
+    private final boolean isRestorable;
     private final List<Field> perProcess = new ArrayList<>();
     private String name;
     private boolean hasFrames;
@@ -36,12 +37,14 @@ final class ClassRewriter extends ClassVisitor {
     private boolean extendsObject;
     private boolean hasHashCode;
 
-    private ClassRewriter(ClassVisitor next, ClassShape.Finder classes) {
+    private ClassRewriter(ClassVisitor next, ClassShape.Finder classes, boolean isRestorable) {
         super(Opcodes.ASM9, next);
         this.classes = classes;
+        this.isRestorable = isRestorable;
     }
 
-    static byte[] rewrite(byte[] bytes, ClassShape.Finder classes) {
+    /** @param isRestorable for {@link RestorableCode}: hash codes stay 0, and initializers run in the current process */
+    static byte[] rewrite(byte[] bytes, ClassShape.Finder classes, boolean isRestorable) {
         // ThreadLocalRandom is final, so its name is replaced wherever it occurs: in calls, descriptors and frames.
         ClassReader reader = new ClassReader(bytes) {
             @Override
@@ -51,7 +54,7 @@ final class ClassRewriter extends ClassVisitor {
             }
         };
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-        ClassRewriter rewriter = new ClassRewriter(writer, classes);
+        ClassRewriter rewriter = new ClassRewriter(writer, classes, isRestorable);
         reader.accept(
                 new ClassVisitor(Opcodes.ASM9) {
                     @Override
@@ -92,11 +95,11 @@ final class ClassRewriter extends ClassVisitor {
         MethodVisitor out = super.visitMethod(access, method, type, generic, thrown);
         boolean initializes = method.equals("<clinit>");
         return new MethodRewriter(
-                initializes ? new Initializer(out) : out,
+                initializes && !isRestorable ? new Initializer(out) : out,
                 classes,
                 name,
                 initializes,
-                method.equals("<init>") && getsHash());
+                method.equals("<init>") && getsHash() && !isRestorable);
     }
 
     @Override

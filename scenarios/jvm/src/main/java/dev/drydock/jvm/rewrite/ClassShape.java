@@ -32,6 +32,11 @@ record ClassShape(String superName, Map<String, Boolean> statics) {
         }
     }
 
+    /** Returns it without any field that a process has for itself. */
+    ClassShape shared() {
+        return new ClassShape(superName, Map.of());
+    }
+
     static ClassShape of(byte[] bytes) {
         ClassReader reader = new ClassReader(bytes);
         Map<String, Boolean> statics = new LinkedHashMap<>();

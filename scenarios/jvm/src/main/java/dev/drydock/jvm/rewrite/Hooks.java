@@ -18,6 +18,9 @@ import java.util.UUID;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.logging.FileHandler;
+import java.util.logging.Handler;
+import java.util.logging.Logger;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.objectweb.asm.Handle;
@@ -149,6 +152,22 @@ public final class Hooks {
         if (process != null) {
             process.locals.remove(local);
         }
+    }
+
+    /**
+     * Replaces a logger's handler of the same class. Loggers outlive processes, so {@link RestorableCode} that adds one at every
+     * boot would soon print each line thousands of times.
+     */
+    public static void addHandler(Logger logger, Handler handler) {
+        for (Handler old : logger.getHandlers()) {
+            if (old.getClass().getName().equals(handler.getClass().getName())) {
+                logger.removeHandler(old);
+                if (old instanceof FileHandler && !old.equals(handler)) {
+                    old.close();
+                }
+            }
+        }
+        logger.addHandler(handler);
     }
 
     /** Returns the hook for a static method that was found by reflection, as libraries for old JDKs find Instant.now. */

@@ -23,7 +23,8 @@ public final class ProcessRandom extends Random {
         return CURRENT;
     }
 
-    boolean isSeeded() {
+    /** Returns true if it has a state of its own. */
+    public boolean isSeeded() {
         return seeded;
     }
 

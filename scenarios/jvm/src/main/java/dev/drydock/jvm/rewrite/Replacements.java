@@ -38,6 +38,16 @@ final class Replacements {
 
     private Replacements() {}
 
+    /** Returns what a method of {@link Hooks} asks of the process. */
+    static RestorableCode.Use useOf(String hook) {
+        if (hook.matches("nanoTime|currentTimeMillis|now|system(UTC)?|clock|newDate")) {
+            return RestorableCode.Use.CLOCK;
+        }
+        return hook.matches("seed|shuffle|getDefault|random(UUID)?|new\\w*Random")
+                ? RestorableCode.Use.RANDOM
+                : RestorableCode.Use.OTHER;
+    }
+
     private static void function(String owner, String name, String type) {
         add(owner, name, type, name, type);
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 
 /**
  * Loads a library and all that it depends on, so that its code asks the current {@link VirtualProcess} for the time,
@@ -27,6 +28,7 @@ public final class RewritingLoader extends ClassLoader {
 
     private final ClassLoader source;
     private final List<String> adapters;
+    private final BiFunction<byte[], ClassShape.Finder, byte[]> rewriter;
     private final Map<String, Optional<ClassShape>> shapes = new ConcurrentHashMap<>();
     private final Map<String, Optional<byte[]>> forCopies = new ConcurrentHashMap<>();
 
@@ -38,8 +40,17 @@ public final class RewritingLoader extends ClassLoader {
      * @param adapters packages of the parent that refer to the library; they are loaded again, but not rewritten
      */
     public RewritingLoader(ClassLoader source, ClassLoader parent, List<String> adapters) {
+        this(source, parent, adapters, (bytes, classes) -> ClassRewriter.rewrite(bytes, classes, false));
+    }
+
+    RewritingLoader(
+            ClassLoader source,
+            ClassLoader parent,
+            List<String> adapters,
+            BiFunction<byte[], ClassShape.Finder, byte[]> rewriter) {
         super(Protocols.PLUG_INS, parent);
         this.source = source;
+        this.rewriter = rewriter;
         this.adapters = List.copyOf(adapters);
     }
 
@@ -88,7 +99,7 @@ public final class RewritingLoader extends ClassLoader {
 
     private byte[] rewritten(String name, byte[] bytes) {
         try {
-            return ClassRewriter.rewrite(bytes, this::shape);
+            return rewriter.apply(bytes, this::shape);
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new LinkageError("cannot rewrite " + name + ": " + e.getMessage(), e);
         }

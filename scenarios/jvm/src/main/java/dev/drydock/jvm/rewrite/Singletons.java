@@ -47,7 +47,7 @@ public final class Singletons {
         return false;
     }
 
-    private static List<String> mentioned(ClassReader reader) {
+    static List<String> mentioned(ClassReader reader) {
         List<String> types = new ArrayList<>();
         char[] buffer = new char[reader.getMaxStringLength()];
         for (int i = 1; i < reader.getItemCount(); i++) {

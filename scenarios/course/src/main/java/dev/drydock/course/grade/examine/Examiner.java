@@ -1,10 +1,12 @@
 package dev.drydock.course.grade.examine;
 
 import dev.drydock.course.grade.Check;
+import dev.drydock.course.grade.Inspecting;
 import dev.drydock.course.grade.Method;
 import dev.drydock.course.grade.Outcome;
 import dev.drydock.course.grade.submission.Build;
 import dev.drydock.course.grade.submission.StudentClasses;
+import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.scenario.Protocols;
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 
 /** Builds and checks a submission in this JVM. Each check gets the student's classes anew, so none depends on another. */
@@ -48,11 +51,35 @@ public final class Examiner implements Examination {
         if (!built.isPassed()) {
             return built;
         }
+        AtomicReference<Outcome> known = new AtomicReference<>();
         Outcome created = guarded((providers, guard) -> {
             providers.forEach(Examiner::create);
+            // A handler that loops or fills the heap from here on costs only the checks that reach it.
+            if (providers.stream().anyMatch(Inspecting.class::isInstance)) {
+                known.set(built);
+                known.set(inspected(built, providers, guard));
+            }
             return built;
         });
+        if (known.get() != null) {
+            return known.get();
+        }
         return created.isPassed() ? built : Outcome.failed(created.reason()).withPrinted(created.printed());
+    }
+
+    private static Outcome inspected(Outcome built, List<ProtocolProvider<?, ?, ?>> providers, Guard guard) {
+        StringBuilder reason = new StringBuilder(built.reason());
+        try {
+            for (ProtocolProvider<?, ?, ?> provider : providers) {
+                if (provider instanceof Inspecting lab) {
+                    lab.inspect(guard::alive)
+                            .forEach(each -> reason.append("\nWarning: ").append(each));
+                }
+            }
+        } catch (InputException refused) {
+            return Outcome.failed(Guard.sentence(refused));
+        }
+        return built.withReason(reason.toString());
     }
 
     private static <O extends Record> void create(ProtocolProvider<?, ?, O> provider) {

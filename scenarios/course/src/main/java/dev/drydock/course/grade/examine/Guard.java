@@ -184,7 +184,7 @@ final class Guard {
     }
 
     /** The name of a file keeps its spelling. */
-    private static String sentence(Throwable thrown) {
+    static String sentence(Throwable thrown) {
         String words = Scripts.sentence(String.valueOf(thrown.getMessage()));
         return words.matches("(?s)\\S*\\.\\w.*") ? words : RunOutcome.capital(words);
     }
