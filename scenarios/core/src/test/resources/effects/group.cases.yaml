@@ -170,6 +170,7 @@
     - batch: { rate: 9/s -> 5/s, size: { min: 1 -> 3, max: 4 -> 9 } }
     - batch: { rate: 9/s, size: { geometric: 2 -> 5 } }
     - closed: { clients: 2 -> 3, think: 100ms -> 50ms }
+    - paced: { clients: 1 -> 3, rate: 20/s -> 30/s }
     - { trace: { file: table.csv -> other.csv, time: a -> b, unit: 1s -> 2s }, scale: -> 0.5 }
     - trace: { file: commas.csv, time: a, unit: 100us, decimal: comma -> point }
     - trace: { file: k6.csv, series: -> grpc_req_duration, spread: even -> none }
@@ -189,6 +190,7 @@
     - [{ at: 0s, fullDisk: n1 -> n2 }]
     - [{ at: 500ms, partition: [[n1 -> n2]] }]
     - [{ at: 500ms, topology: chain -> one-way-ring }]
+    - [{ at: 500ms, split: [one -> majorities-ring] }]
     - [{ at: 0s, oneWay: { from: n1 -> n3, to: n2 -> n3 } }]
     - [{ at: 500ms, network: { loss: 5% -> 30%, duplicate: -> 30%, reorder: -> 30%, slower: -> 3 } }]
     - [{ at: 0s, clock: all -> n1, drift: 500000ppm -> 900000ppm }]

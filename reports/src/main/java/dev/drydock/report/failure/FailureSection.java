@@ -9,7 +9,6 @@ import static j2html.TagCreator.pre;
 import static j2html.TagCreator.summary;
 import static j2html.TagCreator.text;
 
-import dev.drydock.record.Circumstance;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShortStory;
 import dev.drydock.record.TrialRecord;
@@ -31,7 +30,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** First section of the page of a failed run: what failed, a drawing of it, and the command that repeats it. */
@@ -117,7 +115,7 @@ public final class FailureSection {
         return div(
                 each(
                         IntStream.range(0, drawn.size()).boxed().toList(),
-                        i -> p(causeSentence(drawn.get(i)))
+                        i -> p(drawn.get(i).causeSentence())
                                 .attr("data-key", Integer.toString(i))
                                 .withCondHidden(i > 0)),
                 figure.html(),
@@ -155,21 +153,8 @@ public final class FailureSection {
                         p(
                                 b(AnomalyWords.title(anomaly)),
                                 text(", which " + anomaly.level().word() + " forbids:")),
-                        new AnomalyFigure(anomaly).html(),
-                        Circumstance.NODE_ZERO
-                                .of(run)
-                                .<DomContent>map(node -> p("Your program knows " + node + " as n0.")
-                                        .withClass("note"))
-                                .orElse(PageFrame.nothing())))
-                .orElseGet(() -> p(causeSentence(failure)));
-    }
-
-    /** Gives the node that a program knows as n0 both names, as the story does. */
-    private String causeSentence(Failure failure) {
-        return Circumstance.NODE_ZERO
-                .of(run)
-                .map(node -> failure.causeSentence().replaceFirst("\\b" + Pattern.quote(node) + "\\b", "$0 (your n0)"))
-                .orElse(failure.causeSentence());
+                        new AnomalyFigure(anomaly).html()))
+                .orElseGet(() -> p(failure.causeSentence()));
     }
 
     private static DomContent events(List<FailureEvents.Event> events) {

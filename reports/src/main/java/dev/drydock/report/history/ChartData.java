@@ -8,6 +8,7 @@ import dev.drydock.record.FaultBand;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.edn.OperationLines;
+import dev.drydock.record.edn.PlaceUnit;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.report.text.JsonText;
 import java.util.ArrayList;
@@ -182,7 +183,7 @@ record ChartData(boolean timed, String client, double startSeconds, List<KeyData
                     mark,
                     operation.process(),
                     cut(OperationText.of(operation)),
-                    origin.invokedLine(),
+                    origin.unit() == PlaceUnit.LINE ? origin.invokedLine() : 0,
                     origin.completedLine().orElse(0),
                     cut(origin.error().orElse("")),
                     effects.containsKey(operation) ? effects.get(operation) - start : -1));

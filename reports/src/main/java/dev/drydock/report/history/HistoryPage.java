@@ -33,6 +33,7 @@ import dev.drydock.record.Call;
 import dev.drydock.record.ClientOperation;
 import dev.drydock.record.edn.OperationLines;
 import dev.drydock.report.page.PageFrame;
+import dev.drydock.report.wording.RunOutcome;
 import j2html.tags.DomContent;
 import java.util.List;
 import java.util.Locale;
@@ -160,7 +161,10 @@ public final class HistoryPage {
                                 thead(tr(
                                         th("Operation"),
                                         th("Process"),
-                                        th("Lines"),
+                                        th(RunOutcome.capital(history.origin()
+                                                .apply(key.culprit().get())
+                                                .unit()
+                                                .plural())),
                                         th(history.timed() ? "Began" : "Event"),
                                         th(history.timed() ? "Ended" : "to"))),
                                 tbody(each(
@@ -174,10 +178,7 @@ public final class HistoryPage {
 
     private static DomContent row(CheckedHistory history, ClientOperation operation, ClientOperation culprit) {
         OperationLines origin = history.origin().apply(operation);
-        String lines = origin.invokedLine()
-                + (origin.completedLine().isPresent()
-                        ? "–" + origin.completedLine().getAsInt()
-                        : "");
+        String lines = origin.invokedAt() + (origin.completedLine().isPresent() ? "–" + origin.endedAt() : "");
         return tr(
                         th(
                                 text(shown(OperationText.of(operation))),

@@ -45,7 +45,9 @@ public record OperationDiagram(
     public String text() {
         List<ClientOperation> shown = operations.size() <= MAX_ROWS ? List.copyOf(operations) : rows();
         List<Long> times = times(shown);
-        String lineTitle = shown.stream().allMatch(operation -> line(operation).isEmpty()) ? "" : "line";
+        String lineTitle = shown.stream().allMatch(operation -> line(operation).isEmpty())
+                ? ""
+                : places.unit().word();
         int line = widest(shown.stream().map(this::line), lineTitle);
         int process = widest(shown.stream().map(places::clientOf), places.client());
         int room = width - BETWEEN - line - process;

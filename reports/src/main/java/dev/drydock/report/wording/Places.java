@@ -1,6 +1,8 @@
 package dev.drydock.report.wording;
 
+import dev.drydock.record.Circumstance;
 import dev.drydock.record.FaultBand;
+import dev.drydock.record.NodeNaming;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.RunSetup;
 import java.util.List;
@@ -30,6 +32,9 @@ public final class Places {
             if (names.stream().distinct().count() > 1) {
                 for (int i = 0; i < names.size(); i++) {
                     places.put("n" + (i + 1), names.get(i));
+                }
+                if (setup.circumstances().containsKey(Circumstance.NODE_ZERO)) {
+                    places.put(NodeNaming.N0, names.getLast());
                 }
             }
         }

@@ -20,6 +20,7 @@ public final class EveryFault {
             "restart: n2, at: 500ms",
             "rollingRestart: all, from: 500ms, every: 50ms, for: 30ms",
             "partition: [[n2]], at: 500ms, for: 100ms",
+            "split: [majority], at: 500ms, for: 100ms",
             "isolate: n2, at: 500ms, for: 100ms",
             "oneWay: { from: n2, to: others }, at: 500ms, for: 100ms",
             "topology: isolated-leader, at: 500ms, for: 100ms",

@@ -10,8 +10,8 @@ import dev.drydock.player.story.Chapter;
 import dev.drydock.player.story.Lesson;
 import dev.drydock.player.tape.Messages;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.NodeNaming;
 import dev.drydock.scenario.Protocols;
-import dev.drydock.scenario.program.SecondName;
 import dev.drydock.scenario.text.ScenarioText;
 import java.nio.file.Path;
 import java.util.List;
@@ -155,7 +155,8 @@ public final class Player {
         return IntStream.range(0, messages.count())
                 .filter(row -> messages.fate(row) == Messages.Fate.LOST && messages.endedIn(row) + 1 == position)
                 .mapToObj(row -> messages.kinds().get(messages.kind(row)) + " from "
-                        + Aftermath.name(messages.from(row)) + " to " + Aftermath.name(messages.to(row)))
+                        + course().tape().name(messages.from(row)) + " to "
+                        + course().tape().name(messages.to(row)))
                 .toList();
     }
 
@@ -169,9 +170,9 @@ public final class Player {
         return play() instanceof TrialPlay trial ? trial.faultsAt(position) : List.of();
     }
 
-    /** Returns the node that a program knows as n0, if there is one. */
-    public SecondName secondName() {
-        return play() instanceof TrialPlay trial ? trial.secondName() : SecondName.NONE;
+    /** Returns the names of the nodes. */
+    public NodeNaming naming() {
+        return course().tape().naming();
     }
 
     /** Returns the position at a time in nanoseconds. */

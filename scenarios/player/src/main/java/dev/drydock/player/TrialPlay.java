@@ -31,8 +31,6 @@ import dev.drydock.scenario.TrialStart;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
-import dev.drydock.scenario.program.SecondName;
-import dev.drydock.scenario.run.RunPrograms;
 import dev.drydock.scenario.run.TrialSeeds;
 import dev.drydock.scenario.text.Setting;
 import dev.drydock.sim.cluster.ClusterRun;
@@ -141,7 +139,9 @@ final class TrialPlay implements Play {
             run.close();
         }
         recordedFrom = nanos;
-        course = group == null ? Course.withoutNodes() : course(new Tape(group.count()), group.protocol());
+        course = group == null
+                ? Course.withoutNodes()
+                : course(new Tape(group.count(), group.naming()), group.protocol());
         stretch = new Stretch(course.tape(), nanos, MOST_STEPS);
         services = spec.services().isEmpty() ? null : new ServiceTape(nanos, atNanos(), ServiceTape.MOST_REQUESTS);
         messages = messages.again();
@@ -280,7 +280,7 @@ final class TrialPlay implements Play {
                 .whyNotRepeatable()
                 .ifPresent(why -> notes.add("This is a new trial, not the one of any report: a seed does not repeat it,"
                         + " because " + why + "."));
-        secondName().note().ifPresent(notes::add);
+
         brokenShard
                 .filter(other -> other != shard)
                 .ifPresent(other -> notes.add("A check failed in shard " + other + "."));
@@ -333,7 +333,10 @@ final class TrialPlay implements Play {
         List<Object> nodes = new ArrayList<>();
         for (int i = 0; i < group.count(); i++) {
             Map<String, Object> node = JsonMap.of(
-                    "name", "n" + (i + 1), "place", apart ? named(group.places().get(i)) : "");
+                    "name",
+                    group.naming().of(i + 1),
+                    "place",
+                    apart ? named(group.places().get(i)) : "");
             if (!machines.isEmpty()) {
                 node.put("machine", machines.get(i));
                 node.put("place", machines.get(i));
@@ -386,10 +389,6 @@ final class TrialPlay implements Play {
                         && !band.disruption().stopsNodes())
                 .map(FaultBand::what)
                 .toList();
-    }
-
-    SecondName secondName() {
-        return RunPrograms.secondName(variant.scenario());
     }
 
     private List<Object> bands() {

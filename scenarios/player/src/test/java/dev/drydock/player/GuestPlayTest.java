@@ -200,9 +200,8 @@ class GuestPlayTest {
         failsAt = 400 * MILLI;
         open("");
         assertThat(player.overview().get("notes"))
-                .isEqualTo(List.of(
-                        "Your program knows n2 as n0, and the other nodes by their names here.",
-                        "The trial ends early, at 0.400 s: n2 exited with status 2."));
+                .isEqualTo(List.of("The trial ends early, at 0.400 s: n2 exited with status 2."));
+
         JsonNode last = scene(player.find("broken", 0, true)).get("last");
         assertThat(last.at("/stderr/0").asString()).isEqualTo("panic");
         assertThat(last.at("/broken/0").asString()).isEqualTo("The node is broken: n2 exited with status 2.");

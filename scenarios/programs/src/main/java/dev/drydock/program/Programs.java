@@ -3,6 +3,7 @@ package dev.drydock.program;
 import dev.drydock.program.child.Child;
 import dev.drydock.program.child.Launch;
 import dev.drydock.program.node.Envelope;
+import dev.drydock.program.node.MessageIds;
 import dev.drydock.program.node.NodeNames;
 import dev.drydock.program.node.ProgramGuest;
 import dev.drydock.program.real.RealChild;
@@ -22,7 +23,8 @@ import java.util.function.Supplier;
 public final class Programs implements ProgramStarter {
     private final Function<Launch, Child> virtual;
     private final Supplier<Optional<String>> whyNotVirtual;
-    private final Map<ProgramOptions, ProgramFiles> hashed = new ConcurrentHashMap<>();
+    private final Map<ProgramOptions, ProgramFiles> hashed;
+    private final MessageIds messageIds = new MessageIds();
 
     /** Creates the starter for this machine. */
     public Programs() {
@@ -36,8 +38,21 @@ public final class Programs implements ProgramStarter {
 
     /** Creates a starter for a machine on which virtual time may be unavailable. */
     public Programs(Function<Launch, Child> virtual, Supplier<Optional<String>> whyNotVirtual) {
+        this(virtual, whyNotVirtual, new ConcurrentHashMap<>());
+    }
+
+    private Programs(
+            Function<Launch, Child> virtual,
+            Supplier<Optional<String>> whyNotVirtual,
+            Map<ProgramOptions, ProgramFiles> hashed) {
         this.virtual = virtual;
         this.whyNotVirtual = whyNotVirtual;
+        this.hashed = hashed;
+    }
+
+    @Override
+    public ProgramStarter forTrial() {
+        return new Programs(virtual, whyNotVirtual, hashed);
     }
 
     @Override
@@ -47,7 +62,13 @@ public final class Programs implements ProgramStarter {
         }
         Launch launch = new Launch(Executable.command(options), options.directory(), host.seed());
         Child child = isRepeatable(options) ? virtual.apply(launch) : RealChild.start(launch);
-        return new ProgramGuest(start.self(), new NodeNames(start.members().size(), options.firstId()), child, host);
+        return new ProgramGuest(
+                start.self(),
+                new NodeNames(
+                        start.members().size(), options.naming(start.members().size())),
+                messageIds,
+                child,
+                host);
     }
 
     @Override

@@ -45,11 +45,13 @@ final class FakePrograms {
         Optional<Turn.End> end = Optional.empty();
         String id;
         long now;
+        long wall;
         boolean closed;
 
         @Override
         public Turn advance(long sinceBoot, long wallClock, Optional<String> line) {
             now = sinceBoot;
+            wall = wallClock;
             JsonNode message = line.map(JSON::readTree).orElse(JSON.missingNode());
             line.ifPresent(any -> heard.add(message));
             id = heard.getFirst().at("/body/node_id").asString();
@@ -85,6 +87,11 @@ final class FakePrograms {
                 behaviour.accept(node, message);
             }
         });
+    }
+
+    /** Returns the first process of a node. */
+    Node node(String id) {
+        return booted.stream().filter(node -> id.equals(node.id)).findFirst().orElseThrow();
     }
 
     static String type(JsonNode message) {

@@ -11,6 +11,7 @@ import dev.drydock.protocol.guest.GuestFailure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.scenario.run.ScenarioRun;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,25 +82,37 @@ class ProgramsTest {
         FakePrograms programs = FakePrograms.initialised(this::forwardToN0);
         programs.run();
 
-        assertThat(programs.booted.get(2).heard.stream().skip(1).map(message -> message.get("body")))
+        assertThat(programs.node("n0").heard.stream().skip(1).map(message -> message.get("body")))
                 .anyMatch(body -> body.has("from"))
+                .anyMatch(body -> body.path("value").asInt(-1) == 0)
                 .noneMatch(body -> body.has("from") && body.get("from").longValue() < 0)
                 .allSatisfy(body -> assertThat(body.properties())
                         .filteredOn(field -> !field.getKey().equals("type"))
                         .allMatch(field -> field.getValue().isInt()));
     }
 
-    @Test
-    void theLastNodeIsN0AndItsLinksAreCutWhateverTheSourceSays() {
+    @ParameterizedTest
+    @CsvSource({"n0", "n3"})
+    void theLastNodeIsN0AndItsLinksAreCutWhateverTheSourceSays(String name) {
         FakePrograms programs = FakePrograms.initialised(this::forwardToN0);
-        programs.run("faults=[{ at: 0s, isolate: n3 }]", "workload.timeout=100ms");
+        RunRecord run = programs.run("faults=[{ at: 0s, isolate: " + name + " }]", "workload.timeout=100ms");
+        assertThat(run.variants()
+                        .getFirst()
+                        .trials()
+                        .getFirst()
+                        .faults()
+                        .getFirst()
+                        .what())
+                .isEqualTo("isolate n0");
 
-        assertThat(programs.booted.subList(0, 3)).extracting(node -> node.id).containsExactly("n1", "n2", "n0");
+        assertThat(programs.booted.subList(0, 3))
+                .extracting(node -> node.id)
+                .containsExactlyInAnyOrder("n1", "n2", "n0");
         assertThat(programs.booted.getFirst().heard.getFirst().at("/body/node_ids"))
                 .hasToString("[\"n0\",\"n1\",\"n2\"]");
-        List<String> askedN1 = calls(programs.booted.getFirst());
+        List<String> askedN1 = calls(programs.node("n1"));
         assertThat(askedN1).isNotEmpty();
-        assertThat(calls(programs.booted.get(2))).isNotEmpty().doesNotContainAnyElementsOf(askedN1);
+        assertThat(calls(programs.node("n0"))).isNotEmpty().doesNotContainAnyElementsOf(askedN1);
     }
 
     private static List<String> calls(Node node) {
@@ -115,7 +128,9 @@ class ProgramsTest {
                 FakePrograms.initialised((node, request) -> node.answer(request, "'type':'error','code':11"));
         programs.run("nodes.program.firstId=n1", "faults=[{ at: 200ms, crash: n3, for: 100ms }]");
 
-        assertThat(programs.booted.subList(0, 4)).extracting(node -> node.id).containsExactly("n1", "n2", "n3", "n3");
+        assertThat(programs.booted.subList(0, 4))
+                .extracting(node -> node.id)
+                .containsExactlyInAnyOrder("n1", "n2", "n3", "n3");
         assertThat(programs.booted).allMatch(node -> node.closed);
     }
 
@@ -141,11 +156,15 @@ class ProgramsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         got a request                                         | printed a line that is not JSON
         {'src':'n1'} {'src':'n1'}                             | printed a line that is not JSON
+        {'src':'','dest':'n2','body':{}}                      | sent a message from "", which does not exist
+        {'src':'n1','dest':'n2','body':{},'type':'a'}         | it has the field type outside its body
+        {'src':'n1','dest':'n2','body':{},'id':null}          | it has an id that is not an integer
+        {'src':'n1','dest':'c9999','body':{}}                 | sent a message to "c9999", which does not exist
         [1, 2]                                                | printed JSON that is not a message: it has no string src
         {'src':'n1','dest':'n2','body':3}                     | printed JSON that is not a message: it has no object body
         {'src':'n1','dest':'n3','body':{}}                    | sent a message to "n3", which does not exist; dest must be a node of node_ids (n0 to n2)
         {'src':'n1','dest':'c0','body':{'type':'write_ok'}}   | sent write_ok to c0 without in_reply_to
-        {'src':'n1','dest':'c0','body':{'type':'write_ok','in_reply_to':2}} | sent write_ok to c0 with an in_reply_to that fits no request
+        {'src':'n1','dest':'c0','body':{'type':'write_ok','in_reply_to':0}} | sent write_ok to c0 with an in_reply_to that fits no request
         """)
     void aWrongLineIsQuoted(String line, String message) {
         FakePrograms programs = FakePrograms.initialised((node, request) -> node.print(line));
@@ -156,6 +175,7 @@ class ProgramsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         'type':'write_ok'                  | answered read with the type "write_ok"; it must be read_ok or error
+        'type':'read_ok','value':1,'msg_id':null | answered read with msg_id null
         'value':1                          | answered read with no type
         'type':'read_ok'                   | answered read with no field value
         'type':'read_ok','value':1,'key':0 | answered read with the field key
@@ -172,12 +192,43 @@ class ProgramsTest {
     }
 
     @Test
-    void anAnswerToAClientThatDoesNotExistIsNoInternalError() {
-        fails(
-                FakePrograms.initialised((node, request) ->
-                        node.print("{'src':'n1','dest':'c9999','body':{'type':'error','in_reply_to':202}}")),
-                "answered c9999",
-                "");
+    void eachClientCountsItsMessagesAndSlowOnesDoNotLowerThePace() {
+        FakePrograms programs = FakePrograms.initialised(this::serve);
+        programs.run(
+                "nodes.group.count=1",
+                "network.latency=25ms",
+                "workload.arrivals={ paced: { clients: 10, rate: 100/s } }");
+        List<Integer> ids = programs.node("n0").heard.stream()
+                .filter(message -> message.get("src").asString().equals("c1"))
+                .map(message -> message.at("/body/msg_id").intValue())
+                .toList();
+        assertThat(ids).startsWith(1, 2, 3);
+        assertThat(programs.node("n0").heard).hasSizeBetween(85, 115);
+    }
+
+    @Test
+    void nodesBootApartAndEachStageOfTheSetUpWaitsForAll() {
+        List<String> stages = new ArrayList<>();
+        List<Long> boots = new ArrayList<>();
+        new FakePrograms((node, message) -> {
+                    JsonNode request = node.heard.getLast();
+                    String type = type(request);
+                    stages.add(type.matches("init|topology") ? type : "load");
+                    if (type(message).equals("init")) {
+                        boots.add(node.wall / MILLI);
+                    }
+                    boolean waits = node.id.equals("n1") && type(message).matches("init|topology");
+                    node.deadline = waits ? OptionalLong.of(node.now + 1500 * MILLI) : OptionalLong.empty();
+                    if (!waits) {
+                        node.answer(
+                                request, "'type':'" + type + "_ok'" + (type.equals("read") ? ",'messages':[]" : ""));
+                    }
+                })
+                .run("workload={ kind: broadcast }", "measure.start=running", "nodes.program.runTwice=false");
+
+        assertThat(boots).hasSize(3).doesNotHaveDuplicates();
+        assertThat(stages.lastIndexOf("init")).isLessThan(stages.indexOf("topology"));
+        assertThat(stages.lastIndexOf("topology")).isLessThan(stages.indexOf("load"));
     }
 
     @Test
@@ -225,7 +276,7 @@ class ProgramsTest {
 
         assertThatThrownBy(programs::run)
                 .isInstanceOf(InputException.class)
-                .hasMessageContaining("n1 opened a socket")
+                .hasMessageContaining(" opened a socket")
                 .matches(thrown -> GuestFailure.in(thrown).isEmpty());
     }
 

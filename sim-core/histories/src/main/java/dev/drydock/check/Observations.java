@@ -61,12 +61,12 @@ public final class Observations {
                         .map(each -> replaced.getOrDefault(each, each))
                         .toList();
         if (!reads.isEmpty()) {
-            notes.add("An operation whose key did not exist, as in line "
-                    + line(reads.keySet().iterator().next()) + ", counts as a read of nil.");
+            notes.add("An operation whose key did not exist, as in "
+                    + where(reads.keySet().iterator().next()) + ", counts as a read of nil.");
         }
         if (!early.isEmpty()) {
-            notes.add("This ignores that a key did not exist before its first write, as in line "
-                    + line(early.getFirst()) + ": the store may keep no key for the initial value.");
+            notes.add("This ignores that a key did not exist before its first write, as in " + where(early.getFirst())
+                    + ": the store may keep no key for the initial value.");
         }
     }
 
@@ -93,8 +93,8 @@ public final class Observations {
                 outcome);
     }
 
-    private int line(Operation operation) {
-        return recorded.origin(operation).completedLine().orElseThrow();
+    private String where(Operation operation) {
+        return recorded.origin(operation).where();
     }
 
     /** Returns the operations of the history, with reads in place of those that found no key. */

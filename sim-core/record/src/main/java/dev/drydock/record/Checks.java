@@ -43,6 +43,9 @@ public final class Checks {
     /** Of guests: the first trial ran twice with the same events. It is never broken, only undecided. */
     public static final String REPEATABLE = "repeatable";
 
+    /** Of programs: each kind of request succeeded at least once. It is never broken, only undecided. */
+    public static final String SERVED = "served";
+
     /** The law of guests that all running nodes reach the same state; it counts as an invariant. */
     public static final String CATCHES_UP = "Catches Up";
 
@@ -63,6 +66,7 @@ public final class Checks {
             ACCOUNTED,
             CAPACITY,
             DURABLE,
+            SERVED,
             REPEATABLE);
 
     private Checks() {}

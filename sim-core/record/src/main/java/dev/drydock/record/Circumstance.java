@@ -12,7 +12,7 @@ public enum Circumstance {
     REGISTRY,
     /** No seed repeats the trials, as in real time. The value is empty. */
     UNREPEATABLE,
-    /** The user's program knows a node, such as {@code n5}, as n0. */
+    /** The last node, such as {@code n5}, is called n0. Only runs of 0.4.0 use its number, and have a note. */
     NODE_ZERO;
 
     /** Returns its value in a run; empty if the run does not have it. */

@@ -162,7 +162,9 @@ final class CheckedCalls<S> implements Checked {
                     undecided("the memory ran out; " + TooLittleMemory.setting() + " gives more");
                 case CallException wrong ->
                     throw new InputException(
-                            file + ": line " + source().origin(wrong.call()).invokedLine() + ": " + wrong.getMessage(),
+                            file + ": "
+                                    + source().unit()
+                                            .of(source().origin(wrong.call()).invokedAt()) + ": " + wrong.getMessage(),
                             wrong);
                 case RuntimeException other -> throw other;
                 default -> throw new IllegalStateException(e.getCause());
@@ -206,7 +208,7 @@ final class CheckedCalls<S> implements Checked {
 
     private String name(Call call) {
         FilePlaces places = new FilePlaces(source());
-        return ShortText.of(OperationText.of(call), LONGEST_CALL) + " (process " + places.clientOf(call) + ", line "
-                + places.line(call).orElseThrow() + ")";
+        return ShortText.of(OperationText.of(call), LONGEST_CALL) + " (process " + places.clientOf(call) + ", "
+                + places.where(call).orElseThrow() + ")";
     }
 }

@@ -4,7 +4,7 @@ import dev.drydock.check.cause.Places;
 import dev.drydock.record.ClientOperation;
 import dev.drydock.record.Operation;
 import dev.drydock.record.edn.HistorySource;
-import dev.drydock.record.edn.OperationLines;
+import dev.drydock.record.edn.PlaceUnit;
 import dev.drydock.scenario.text.Visible;
 import java.util.List;
 import java.util.Optional;
@@ -27,8 +27,12 @@ record FilePlaces(HistorySource source, List<Operation> withoutKey) implements P
 
     @Override
     public OptionalInt line(ClientOperation operation) {
-        OperationLines origin = source.origin(operation);
-        return origin.completedLine().isPresent() ? origin.completedLine() : OptionalInt.of(origin.invokedLine());
+        return OptionalInt.of(source.origin(operation).endedAt());
+    }
+
+    @Override
+    public PlaceUnit unit() {
+        return source.unit();
     }
 
     @Override

@@ -75,8 +75,8 @@ record TransactionDecision(
                     int second = anomaly.transactions().get(edge.to()).number();
                     return file.source().givenTime(file.ended(first))
                                     == file.source().givenTime(file.began(second))
-                            ? Stream.of("A tie may have decided: the transaction of line " + file.line(first)
-                                    + " ended at the same time as that of line " + file.line(second)
+                            ? Stream.of("A tie may have decided: the transaction of " + file.where(first)
+                                    + " ended at the same time as that of " + file.where(second)
                                     + " began, and they were taken in the order of their lines.")
                             : Stream.empty();
                 })
@@ -88,7 +88,7 @@ record TransactionDecision(
         return anomaly.transactions().stream()
                 .filter(each -> each.outcome() == Outcome.FAIL)
                 .findFirst()
-                .map(failed -> "The transaction of line " + file.line(failed.number())
+                .map(failed -> "The transaction of " + file.where(failed.number())
                         + file.source().inNotation(" is recorded as :fail")
                         + file.error(failed.number())
                                 .map(error -> " with " + ShortText.of(error, LONGEST_QUOTE))

@@ -82,12 +82,12 @@ final class TestScenario {
             line("  topology: " + test.topology.name().toLowerCase(Locale.ROOT));
         }
         line("  clients: { latency: 100us, stay: true }");
-        line("  # " + TestOptions.plain(test.rate) + " requests per second in all, while answers come at once.");
-        line("  arrivals: { closed: { clients: " + test.clients() + ", think: { exponential: "
-                + time(test.clients() / test.rate) + " } } }");
+        line("  arrivals: { paced: { clients: " + test.clients() + ", rate: " + TestOptions.plain(test.rate)
+                + "/s } }");
         if (keyed) {
-            line("  operations: { read: 50%, write: 25%, cas: 25% }");
-            line("  keys: { uniform: " + test.keyCount() + " }");
+            line("  operations: { read: 50%, write: 17%, cas: 33% }");
+            // Maelstrom's clients all use one key at a time, so most requests go to the first.
+            line("  keys: { zipf: { count: " + test.keyCount() + ", exponent: 2 } }");
         } else if (test.kind().replacesKeys()) {
             line("  activeKeys: " + test.keyCount());
             line("  writesPerKey: " + test.writesPerKey);
@@ -132,18 +132,30 @@ final class TestScenario {
             line("faults:");
         }
         for (Nemesis kind : kinds) {
-            String single = switch (kind) {
-                case PARTITION -> "isolate";
-                case KILL -> "crash";
-                case PAUSE -> "pause";
-            };
+            if (kind == Nemesis.PARTITION) {
+                partitions(first);
+                continue;
+            }
+            String single = kind == Nemesis.KILL ? "crash" : "pause";
             line("  - { at: " + range(first / 10, first / 2) + ", " + single + ": any, for: " + range(first / 2, first)
                     + " }");
             if (1.5 * interval < limit) {
-                line("  - { random: [" + (kind == Nemesis.PARTITION ? "partition" : single) + "], every: "
+                line("  - { random: [" + single + "], every: "
                         + range(1.5 * interval, 2.5 * interval) + ", lasting: " + range(interval / 2, 1.5 * interval)
                         + ", until: " + time(limit) + " }");
             }
+        }
+    }
+
+    /** Partitions last up to two intervals, as in Jepsen, and never overlap. Below seven nodes, a minority third is one node. */
+    private void partitions(double interval) {
+        String split = "split: [one, " + (test.count() < 7 ? "" : "minority-third, ") + "majority, majorities-ring]";
+        double limit = test.timeLimit;
+        line("  - { at: " + range(0, interval / 2) + ", " + split + ", for: "
+                + range(interval / 2, Math.min(2 * interval, limit - interval / 2)) + " }");
+        if (2.5 * interval < limit) {
+            line("  - { from: " + time(2.5 * interval) + ", every: " + range(2 * interval, 2.5 * interval) + ", until: "
+                    + time(limit) + ", " + split + ", for: " + range(0, 2 * interval) + " }");
         }
     }
 

@@ -25,7 +25,8 @@ import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.LimitNotes;
 import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.report.wording.Words;
-import dev.drydock.scenario.program.SecondName;
+import dev.drydock.scenario.failure.LostRequest;
+import dev.drydock.scenario.failure.Strictness;
 import dev.drydock.verdict.Blame;
 import dev.drydock.verdict.Bound;
 import dev.drydock.verdict.LeftOut;
@@ -52,9 +53,16 @@ record TestText(TestOptions test, RunRecord run, TextStyle style) {
         if (RunVerdict.status(run) == Verdict.Status.BROKEN) {
             return Verdict.Status.BROKEN;
         }
-        return RunVerdict.isAsExpected(run) && !RunVerdict.expectations(run).isEmpty()
+        return RunVerdict.isAsExpected(run)
+                        && unserved(run).isEmpty()
+                        && !RunVerdict.expectations(run).isEmpty()
                 ? Verdict.Status.HELD
                 : Verdict.Status.UNDECIDED;
+    }
+
+    private static Optional<Verdict> unserved(RunRecord run) {
+        return Variants.verdict(run.variants().getFirst(), Checks.SERVED)
+                .filter(each -> each.status() != Verdict.Status.HELD);
     }
 
     /** @param idle a sentence for each option that had no effect */
@@ -71,6 +79,7 @@ record TestText(TestOptions test, RunRecord run, TextStyle style) {
                 .findFirst()
                 .filter(failure -> failure.first().isPresent());
         screen.add(Need.MAIN, wrong.flatMap(this::diagram).orElse(""));
+        screen.add(Need.ESSENTIAL, lines(wrong.flatMap(failure -> Strictness.of(failure, test.kind())).stream()));
         screen.add(Need.ESSENTIAL, wrong.isPresent() || !isChecked() ? "" : numbers());
         screen.add(Need.ESSENTIAL, lines(Stream.concat(remarks(), idle.stream())));
         ShortStory.of(run).ifPresent(story -> add(screen, story, folder));
@@ -101,18 +110,22 @@ record TestText(TestOptions test, RunRecord run, TextStyle style) {
                     && (mostAreLost()
                             || failures.stream().anyMatch(each -> each.what().equals(Checks.PROGRESS)));
             return Stream.concat(
-                    failures.stream().map(this::sentence).map(names()::in),
+                    failures.stream().map(this::sentence),
                     losses().filter(any -> lacksCause).map(Words::sentence).stream());
         } else if (test.rate == 0) {
             return Stream.of("With --rate 0 there are no requests, so no answer was checked.");
         }
         String own = WorkloadCheck.nameFor(test.kind());
         return Stream.of(
-                        Variants.verdict(only(), own).map(this::finding).stream(),
+                        unserved(run)
+                                .map(each -> each.detail()
+                                        + ". Maelstrom fails a test unless each kind of request succeeds at least once")
+                                .or(() -> Variants.verdict(only(), own).map(this::finding))
+                                .stream(),
                         only().verdicts().stream()
                                 .filter(each -> each.status() != Verdict.Status.HELD)
-                                .filter(each ->
-                                        !each.name().equals(own) && !each.name().equals(Checks.REPEATABLE))
+                                .filter(each -> !List.of(own, Checks.REPEATABLE, Checks.SERVED)
+                                        .contains(each.name()))
                                 .map(each -> "the check " + each.name() + " is undecided: "
                                         + each.detail().replaceFirst("^not checked: ", "")),
                         only().expectations().stream()
@@ -161,8 +174,7 @@ record TestText(TestOptions test, RunRecord run, TextStyle style) {
         return only().trials().stream()
                 .filter(trial -> trial.number() == 1 && Failure.of(run).stream().anyMatch(this::isOfSuccesses))
                 .findFirst()
-                .flatMap(trial -> LostRequest.of(folder, trial.faults()))
-                .map(names()::in);
+                .flatMap(trial -> LostRequest.of(folder, trial.faults()));
     }
 
     /** Returns the usual reasons for silence, if that has cost most of the operations. */
@@ -183,17 +195,12 @@ record TestText(TestOptions test, RunRecord run, TextStyle style) {
                 .isPresent();
     }
 
-    private SecondName names() {
-        return test.firstNumber() == 0 ? new SecondName(test.count()) : SecondName.NONE;
-    }
-
-    /** Leaves out the note on the node with two names: a failure gives both where it mentions that node. */
     private Stream<String> remarks() {
         Optional<Verdict> repeated = Variants.verdict(only(), Checks.REPEATABLE);
         return Stream.of(
                         run.limits().stream().map(LimitNotes::sentence),
                         run.warnings().stream(),
-                        run.notes().stream().filter(note -> !names().note().equals(Optional.of(note))),
+                        run.notes().stream(),
                         repeated.map(each -> Words.sentence(each.detail())).stream())
                 .flatMap(each -> each)
                 .distinct();

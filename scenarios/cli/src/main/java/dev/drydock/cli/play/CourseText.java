@@ -88,10 +88,7 @@ final class CourseText {
         int shown = whole || events.size() <= MOST_EVENTS + 1 ? events.size() : MOST_EVENTS;
         StringBuilder lines = new StringBuilder();
         for (Aftermath.Event event : events.subList(0, shown)) {
-            lines.append(screen.wrapped(
-                    "  ! ",
-                    SceneText.seconds(event.nanos()) + ": "
-                            + player.secondName().in(event.text())));
+            lines.append(screen.wrapped("  ! ", SceneText.seconds(event.nanos()) + ": " + event.text()));
         }
         return lines
                 + (shown < events.size() ? note("  ! ... " + (events.size() - shown) + " more; 'why' lists all") : "");
@@ -105,9 +102,7 @@ final class CourseText {
     /** Returns a line with the faults of a simulated trial that are in effect at a position; empty if there are none. */
     String faults(int position) {
         List<String> faults = player.faultsAt(position);
-        return faults.isEmpty()
-                ? ""
-                : screen.wrapped("  faults: ", player.secondName().in(String.join("; ", faults)));
+        return faults.isEmpty() ? "" : screen.wrapped("  faults: ", String.join("; ", faults));
     }
 
     /** Returns what a person should know after taking a trial over. */

@@ -3,7 +3,6 @@ package dev.drydock.cli.play;
 import dev.drydock.protocol.text.ShortText;
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.report.text.TextStyle;
-import dev.drydock.scenario.program.SecondName;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -11,7 +10,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Lays out what a guest has logged, sent or shown. */
-record GuestLines(TextStyle style, SecondName names) {
+record GuestLines(TextStyle style) {
     private static final int MOST = 4;
     private static final int MOST_ROWS = 3;
     private static final int MICROS = 6;
@@ -94,6 +93,6 @@ record GuestLines(TextStyle style, SecondName names) {
 
     private String wrapped(String text) {
         String indent = INDENT + "  ";
-        return TextStyle.wrap(style.shown(names.in(text)), style.width() - indent.length(), indent);
+        return TextStyle.wrap(style.shown(text), style.width() - indent.length(), indent);
     }
 }

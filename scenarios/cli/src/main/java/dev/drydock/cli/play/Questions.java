@@ -79,7 +79,8 @@ final class Questions {
                 .filter(node -> line.size() < 2 || line.word(1).equals(((Map<?, ?>) node).get("name")))
                 .toList();
         if (shown.isEmpty()) {
-            throw new InputException("there is no " + line.word(1) + "; the nodes are n1 to n" + nodes.size());
+            throw new InputException("there is no " + line.word(1) + "; the nodes are "
+                    + player.naming().range(nodes.size()));
         }
         shown.forEach(node -> out.print(text.facts((Map<?, ?>) node)));
     }

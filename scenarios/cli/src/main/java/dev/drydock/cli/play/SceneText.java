@@ -3,7 +3,6 @@ package dev.drydock.cli.play;
 import dev.drydock.player.services.Figures;
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.report.text.TextStyle;
-import dev.drydock.scenario.program.SecondName;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -24,12 +23,10 @@ final class SceneText {
     private final TextStyle style;
     private final GuestLines guest;
 
-    private final SecondName names;
-
-    SceneText(TextStyle style, SecondName names) {
+    SceneText(TextStyle style) {
         this.style = style;
-        this.names = names;
-        this.guest = new GuestLines(style, names);
+
+        this.guest = new GuestLines(style);
     }
 
     /** Returns what happened last, why, what clients were answered, and with {@code more} all that the node did. */
@@ -37,7 +34,7 @@ final class SceneText {
         if (!(scene.get("last") instanceof Map<?, ?> last)) {
             return "Nothing has happened yet.\n";
         }
-        String title = names.in((String) last.get("title"));
+        String title = (String) last.get("title");
         StringBuilder text =
                 new StringBuilder(line(INDENT, more ? title : Abridged.text(title, 2 * style.width() - LONGEST_ROLE)));
         for (Object why : (List<?>) last.get("why")) {
@@ -59,8 +56,7 @@ final class SceneText {
             }
         }
         for (Object broken : (List<?>) last.get("broken")) {
-            text.append(style.bold(
-                            line(INDENT + INDENT, names.in((String) broken)).stripTrailing()))
+            text.append(style.bold(line(INDENT + INDENT, (String) broken).stripTrailing()))
                     .append('\n');
         }
         return text.toString();
@@ -249,7 +245,7 @@ final class SceneText {
     }
 
     private String text(Object choice) {
-        return style.shown(names.in((String) ((Map<?, ?>) choice).get("text")));
+        return style.shown((String) ((Map<?, ?>) choice).get("text"));
     }
 
     private static String before(Map<?, ?> fact) {

@@ -51,7 +51,7 @@ final class Session implements ChapterDialogue {
         this.screen = screen;
         this.style = screen.style();
         this.out = screen.out();
-        this.text = new SceneText(style, player.secondName());
+        this.text = new SceneText(style);
         this.questions = new Questions(player, text, out);
         this.course = new CourseText(player, text, screen);
         this.goal = new GoalText(screen);
@@ -437,9 +437,7 @@ final class Session implements ChapterDialogue {
         } else if (toldBefore) {
             go(forward ? nextLoss(line, found) : found - 1);
         } else {
-            player.lostAt(found)
-                    .forEach(each -> out.print(
-                            screen.wrapped("  lost: ", player.secondName().in(each))));
+            player.lostAt(found).forEach(each -> out.print(screen.wrapped("  lost: ", each)));
             go(found);
         }
     }

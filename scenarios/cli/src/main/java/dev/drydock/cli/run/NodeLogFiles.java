@@ -1,7 +1,5 @@
 package dev.drydock.cli.run;
 
-import dev.drydock.program.node.NodeNames;
-import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.TraceEvent;
 import dev.drydock.record.files.NodeLogFolder;
@@ -42,7 +40,7 @@ record NodeLogFiles(NodeLogs logs, List<Variant> variants) {
                 text.append("# ").append(gap(log)).append('\n');
             }
             log.tail().forEach(line -> text.append(stamped(line, "")).append('\n'));
-            folder.write("n" + node, described(node) + " in " + trial() + ", with simulated time", text.toString());
+            folder.write(nodeName(node), nodeName(node) + " in " + trial() + ", with simulated time", text.toString());
         });
     }
 
@@ -53,11 +51,9 @@ record NodeLogFiles(NodeLogs logs, List<Variant> variants) {
         logs.byNode().forEach((node, log) -> {
             lines.addAll(log.head());
             lines.addAll(log.tail());
-            if (!described(node).equals("n" + node)) {
-                out.println("The last node is " + described(node) + ".");
-            }
+
             if (log.omitted() > 0) {
-                out.println("n" + node + ": " + gap(log));
+                out.println(nodeName(node) + ": " + gap(log));
             }
         });
         lines.sort(Comparator.comparingLong(TraceEvent::timeNanos));
@@ -69,11 +65,8 @@ record NodeLogFiles(NodeLogs logs, List<Variant> variants) {
         return "trial " + logs.trial() + (variants.size() == 1 ? "" : " of variant " + (logs.variant() + 1));
     }
 
-    private String described(int node) {
-        int count = logs.byNode().size();
-        return RunPrograms.of(variants.get(logs.variant()).scenario())
-                .map(program -> new NodeNames(count, program.firstId()).described(new NodeId(node)))
-                .orElse("n" + node);
+    private String nodeName(int node) {
+        return RunPrograms.naming(variants.get(logs.variant()).scenario()).of(node);
     }
 
     private static String gap(NodeLogs.Log log) {

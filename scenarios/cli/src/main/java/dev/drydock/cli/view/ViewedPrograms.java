@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Limits the user's consent to the programs of what the command line names. A page can send any scenario or script, such as
@@ -19,13 +20,24 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class ViewedPrograms implements ProgramStarter {
     private final ProgramStarter starter;
-    private final Set<Command> allowed = ConcurrentHashMap.newKeySet();
-    private volatile boolean serving;
+    private final Set<Command> allowed;
+    private final AtomicBoolean serving;
 
     private record Command(List<String> words, Path folder) {}
 
     ViewedPrograms(ProgramStarter starter) {
+        this(starter, ConcurrentHashMap.newKeySet(), new AtomicBoolean());
+    }
+
+    private ViewedPrograms(ProgramStarter starter, Set<Command> allowed, AtomicBoolean serving) {
         this.starter = starter;
+        this.allowed = allowed;
+        this.serving = serving;
+    }
+
+    @Override
+    public ProgramStarter forTrial() {
+        return new ViewedPrograms(starter.forTrial(), allowed, serving);
     }
 
     /**
@@ -35,7 +47,7 @@ final class ViewedPrograms implements ProgramStarter {
      */
     void admit(ProgramOptions options) {
         Command command = new Command(options.run().words(), options.directory());
-        if (!serving) {
+        if (!serving.get()) {
             allowed.add(command);
         } else if (!allowed.contains(command)) {
             throw new InputException("a page cannot start a program of its choice, and "
@@ -46,7 +58,7 @@ final class ViewedPrograms implements ProgramStarter {
 
     /** Admits no further programs. */
     void beginServing() {
-        serving = true;
+        serving.set(true);
     }
 
     @Override

@@ -160,4 +160,19 @@ class HistoryFormsTest {
                         .out())
                 .contains("Missed write", "An operation whose key did not exist, as in line 4");
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    0 write 1 > ok 1; 0 write 2 > ok 2; 1 read nil > ok 1 | false | read 1 (entry 6)
+    0 write 1 > ok 1; 0 write 2 > ok 2; 1 read nil > ok 1 | true  | read 1 (index 15)
+    0 txn [[:r 1 nil]] > ok [[:r 1 [7]]]                  | true  | index 11
+    """)
+    void recordsThatShareALineAreNamedByTheirPlaces(String operations, boolean indexed, String place) {
+        StringBuilder line = new StringBuilder();
+        int index = 10;
+        for (String event : Checking.sequence(operations).lines().toList()) {
+            line.append(indexed ? event.replace("{", "{:index " + index++ + " ") : event);
+        }
+        assertThat(check("[" + line + "]").out()).contains(place).doesNotContain("line 1");
+    }
 }

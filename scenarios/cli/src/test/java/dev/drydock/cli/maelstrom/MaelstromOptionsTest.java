@@ -76,12 +76,12 @@ final class MaelstromOptionsTest {
     void theDefaultsAreMaelstroms() {
         assertThat(Typed.of("-w broadcast").scenario())
                 .contains("duration: 60s", "count: 5", "firstId: n1", "topology: grid", "timeout: 5s")
-                .contains("clients: 5, think: { exponential: 1s }")
+                .contains("clients: 5, rate: 5/s")
                 .doesNotContain("faults", "successShare");
         assertThat(Typed.of("--node-count 3 --concurrency 4n --rate 30 --latency 200 --availability total")
                         .scenario())
                 .contains("kind: lin-kv", "firstId: n0", "latency: 200ms", "timeout: 2s", "successShare >= 100%")
-                .contains("clients: 12, think: { exponential: 400ms }");
+                .contains("clients: 12, rate: 30/s");
     }
 
     @Test

@@ -135,8 +135,12 @@ final class MaelstromRunsTest {
 
         assertThat(done.status()).as(done.out()).isEqualTo(1);
         assertThat(done.out())
-                .contains("Failed: broadcast on 2 nodes", "is missing in the final read", "n2 (your n0)")
-                .doesNotContain("stable-latencies");
+                .contains(
+                        "Failed: broadcast on 2 nodes",
+                        "is missing in the final read",
+                        "n0",
+                        "only if the very last read")
+                .doesNotContain("stable-latencies", "n2");
         assertThat(done.err() + done.out()).containsOnlyOnce("Failed:");
     }
 

@@ -127,6 +127,24 @@ final class TestTextTest {
     }
 
     @Test
+    void aKindOfRequestThatNeverSucceedsIsNoPass() {
+        assertThat(test(
+                        "--node-count 1 --rate 20",
+                        (store, body) -> body.has("from") ? "'type':'error','code':10" : serve(store, body)))
+                .startsWith("Undecided:")
+                .contains("No cas (of ", "Maelstrom fails a test unless");
+    }
+
+    @Test
+    void aStricterCheckSaysSoAndHowToMendIt() {
+        assertThat(test(
+                        "--node-count 1 -w txn-rw-register --consistency-models read-uncommitted",
+                        (store, body) -> "'type':'txn_ok','txn':"
+                                + body.get("txn").toString().replace("null", "0")))
+                .contains("Failed:", "Maelstrom lets such a read pass", "must read as null");
+    }
+
+    @Test
     void aPassSaysWhatHeld() {
         assertThat(test("--node-count 1", TestTextTest::serve)).contains("are linearizable.");
         assertThat(test("--node-count 1 --test-count 2", TestTextTest::serve))
@@ -156,7 +174,7 @@ final class TestTextTest {
 
         assertThat(text)
                 .startsWith("Failed: trial 1 stopped at 0.")
-                .contains("n1 (your n0) exited with status 2", "\n    panic\n")
+                .contains("n0 exited with status 2", "\n    panic\n")
                 .endsWith("\nRepeat: drydock run test.yaml --trial 1\n");
         assertThat(text.lines().filter(row -> !row.startsWith("    "))).allMatch(row -> row.length() <= 80);
     }

@@ -3,14 +3,13 @@ package dev.drydock.cli.play;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.report.text.TextStyle;
-import dev.drydock.scenario.program.SecondName;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class GuestLinesTest {
     private static List<String> rows(String logged) {
-        return new GuestLines(new TextStyle(false, true, 80), SecondName.NONE)
+        return new GuestLines(new TextStyle(false, true, 80))
                 .step(Map.of("stderr", List.of(logged), "does", List.of()), false)
                 .lines()
                 .toList();

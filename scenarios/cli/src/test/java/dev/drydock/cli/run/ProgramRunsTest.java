@@ -101,7 +101,7 @@ class ProgramRunsTest {
         Done again = run(out);
 
         assertThat(again.status()).as(again.err()).isZero();
-        assertThat(again.out()).contains("linearizable", "Your program knows n1 as n0.");
+        assertThat(again.out()).contains("linearizable");
         assertThat(again.err()).contains("A run in real time cannot be repeated");
     }
 
@@ -113,10 +113,7 @@ class ProgramRunsTest {
         assertThat(done.status()).isEqualTo(1);
         assertThat(done.err().replaceAll("\\s+", " "))
                 .containsSubsequence("Failed: trial 1 stopped at", "Standard error of the nodes:", "Repeat:")
-                .contains(
-                        CONSENT,
-                        "n1 (your n0) exited with status 7 before it answered init",
-                        "standard error: no luck");
+                .contains(CONSENT, "n0 exited with status 7 before it answered init", "standard error: no luck");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.drydock.scenario.failure;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Checks;
+import dev.drydock.record.NodeNaming;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShortStory;
 import dev.drydock.record.TrialRecord;
@@ -15,7 +16,6 @@ import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.failure.Shortening.Failing;
 import dev.drydock.scenario.program.ProgramOptions;
-import dev.drydock.scenario.program.SecondName;
 import dev.drydock.scenario.run.RunPrograms;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.Mistakes;
@@ -117,17 +117,14 @@ public record GuestStory(Scenario scenario, Protocols protocols, TrialRecord tri
                 trial.conflict().operations().get(trial.conflict().culprit()).invokedNanos();
         List<String> nodes = again.requests.stream()
                 .filter(request -> request.at() == began)
-                .map(request -> request.to().toString())
+                .map(request -> RunPrograms.naming(scenario).of(request.to()))
                 .distinct()
                 .toList();
         return nodes.size() == 1 ? nodes.getFirst() : "";
     }
 
     private String naming(String asked) {
-        return asked.isEmpty()
-                ? ""
-                : " In " + name + ", the client with the wrong answer had asked "
-                        + RunPrograms.secondName(scenario).in(asked) + ".";
+        return asked.isEmpty() ? "" : " In " + name + ", the client with the wrong answer had asked " + asked + ".";
     }
 
     private Suspects suspects(WatchedTrial again) {
@@ -139,15 +136,15 @@ public record GuestStory(Scenario scenario, Protocols protocols, TrialRecord tri
         if (check.equals(Checks.CONVERGED) || check.equals(Checks.CATCHES_UP)) {
             return Optional.empty();
         }
-        SecondName names = RunPrograms.secondName(scenario);
+
         return ofTrial().stream()
                 .flatMap(verdict -> Moment.of(trial, verdict).stream()
                         .mapToObj(wrong -> new ShortStory(
                                 "This story is " + name
                                         + " as it was recorded, with only its faults and what the check points to."
                                         + naming(asked),
-                                StoryWords.steps(trial, wrong, names),
-                                names.in(violation(verdict)),
+                                StoryWords.steps(trial, wrong),
+                                violation(verdict),
                                 false,
                                 "It is not reduced: its file runs the whole trial, and the failure may need other requests too.",
                                 script(trial.number(), wrong, file.unchanged(trial.number())),
@@ -201,7 +198,7 @@ public record GuestStory(Scenario scenario, Protocols protocols, TrialRecord tri
         List<String> kept = file.settings().stream()
                 .filter(key -> !plot.plain().contains(key))
                 .toList();
-        SecondName names = RunPrograms.secondName(scenario, plot.nodes());
+        NodeNaming names = RunPrograms.naming(scenario, plot.nodes());
         String summary =
                 "Reduced from " + name + " in " + CountText.grouped(shortening.runs(), "run") + ", this story has "
                         + CountText.of(plot.nodes(), "node") + ", "
@@ -219,7 +216,7 @@ public record GuestStory(Scenario scenario, Protocols protocols, TrialRecord tri
         return new ShortStory(
                 summary,
                 StoryWords.steps(best, names),
-                names.in(violation(best.verdict())),
+                violation(best.verdict()),
                 minimal,
                 (minimal
                                 ? "Without any one of its requests or faults, the check does not fail"

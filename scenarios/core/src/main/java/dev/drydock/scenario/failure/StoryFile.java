@@ -2,6 +2,7 @@ package dev.drydock.scenario.failure;
 
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.Checks;
+import dev.drydock.record.NodeNaming;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.scenario.Drawn;
 import dev.drydock.scenario.Protocols;
@@ -134,9 +135,12 @@ final class StoryFile {
         Map<String, Object> workload = under(tree, "workload");
         tree.remove("workload");
         workload.remove("clients", Map.of());
-        workload.put("requests", plot.requests().stream().map(StoryFile::entry).toList());
+        NodeNaming names = RunPrograms.naming(failed, plot.nodes());
+        workload.put(
+                "requests",
+                plot.requests().stream().map(request -> entry(request, names)).toList());
         tree.put("workload", workload);
-        tree.put("faults", entries(plot.faults()));
+        tree.put("faults", entries(plot.faults(), names));
         return finished(tree, plot.trial());
     }
 
@@ -175,18 +179,18 @@ final class StoryFile {
         return new ScenarioText(RunFolder.FAILURE_SCENARIO, text);
     }
 
-    private static Map<String, Object> entry(PlotRequest request) {
+    private static Map<String, Object> entry(PlotRequest request, NodeNaming names) {
         Map<String, Object> entry = new LinkedHashMap<>();
         entry.put("at", time(request.at()));
-        entry.put("to", request.to().toString());
+        entry.put("to", names.of(request.to()));
         entry.put("send", ListedRequest.words(request.command()));
         return entry;
     }
 
-    private List<Map<String, Object>> entries(List<PlotFault> faults) {
+    private List<Map<String, Object>> entries(List<PlotFault> faults, NodeNaming names) {
         List<FaultSpec> specs = faults.stream()
                 .<FaultSpec>map(fault ->
-                        new FaultSpec.Once(new Drawn(new TimeShape.Constant(0)), Optional.empty(), fault.named()))
+                        new FaultSpec.Once(new Drawn(new TimeShape.Constant(0)), Optional.empty(), fault.named(names)))
                 .toList();
         List<?> printed = (List<?>) copy(form.print(withFaults(specs))).get("faults");
         List<Map<String, Object>> entries = new ArrayList<>();

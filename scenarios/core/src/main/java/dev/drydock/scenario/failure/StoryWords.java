@@ -10,6 +10,7 @@ import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.Action;
 import dev.drydock.record.Exchange;
 import dev.drydock.record.FaultBand;
+import dev.drydock.record.NodeNaming;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.ShortStory;
@@ -19,7 +20,6 @@ import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.failure.Shortening.Failing;
 import dev.drydock.scenario.program.ProgramMessage;
 import dev.drydock.scenario.program.ProgramMessage.ServiceCall;
-import dev.drydock.scenario.program.SecondName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -64,12 +64,12 @@ final class StoryWords {
     }
 
     /** Returns the steps of a plot's trial. */
-    static List<ShortStory.Step> steps(Failing failing, SecondName names) {
+    static List<ShortStory.Step> steps(Failing failing, NodeNaming names) {
         StoryWords words = new StoryWords(failing.record(), failing.suspects().settled());
         List<PlotRequest> requests = failing.plot().requests();
         List<Operation> operations = failing.trial().history().operations();
         for (int i = 0; i < operations.size(); i++) {
-            words.operation(requests.get(i).to().toString(), requests.get(i).command(), operations.get(i));
+            words.operation(names.of(requests.get(i).to()), requests.get(i).command(), operations.get(i));
         }
         if (operations.isEmpty()) {
             words.exchanges(failing.trial().history().exchanges(), requests.size());
@@ -78,9 +78,9 @@ final class StoryWords {
             words.lines.removeIf(
                     line -> line.ofRequest() && !failing.suspects().times().contains(line.at()));
         }
-        words.losses(failing.trial());
-        words.services(failing.trial());
-        return words.steps(names);
+        words.losses(failing.trial(), names);
+        words.services(failing.trial(), names);
+        return words.steps();
     }
 
     /** Returns true if the steps of a plot's trial leave out requests. */
@@ -92,15 +92,15 @@ final class StoryWords {
     }
 
     /** Returns the steps that a record knows without another run, up to the time of its wrong answer. */
-    static List<ShortStory.Step> steps(TrialRecord record, long wrong, SecondName names) {
+    static List<ShortStory.Step> steps(TrialRecord record, long wrong) {
         if (record.conflict() == null) {
             StoryWords words = new StoryWords(record, wrong);
             words.lines.add(new Line(wrong, "A client gets a wrong answer."));
-            return words.steps(names);
+            return words.steps();
         }
         StoryWords words = new StoryWords(record, Suspects.of(record.conflict()).settled());
         record.conflict().operations().forEach(each -> words.operation("a node", command(each.action()), each));
-        return words.steps(names);
+        return words.steps();
     }
 
     private static Command command(Action action) {
@@ -111,12 +111,11 @@ final class StoryWords {
         };
     }
 
-    private List<ShortStory.Step> steps(SecondName names) {
+    private List<ShortStory.Step> steps() {
         return lines.stream()
                 .filter(line -> line.at() <= settled)
                 .sorted(Comparator.comparingLong(Line::at))
-                .map(line ->
-                        new ShortStory.Step("at " + time(line.at()), time(line.at()) + ": " + names.in(line.text())))
+                .map(line -> new ShortStory.Step("at " + time(line.at()), time(line.at()) + ": " + line.text()))
                 .toList();
     }
 
@@ -220,7 +219,7 @@ final class StoryWords {
         };
     }
 
-    private void services(WatchedTrial trial) {
+    private void services(WatchedTrial trial, NodeNaming names) {
         List<WatchedTrial.ServiceReply> all = trial.serviceReplies.stream()
                 .filter(reply -> reply.at() <= settled)
                 .toList();
@@ -228,15 +227,16 @@ final class StoryWords {
                 ? all
                 : all.stream().filter(reply -> !remark(reply).isEmpty()).toList();
         if (told.size() <= MOST_REPLIES) {
-            told.forEach(reply -> lines.add(new Line(reply.at(), call(trial, reply))));
+            told.forEach(reply -> lines.add(new Line(reply.at(), call(trial, names, reply))));
         }
     }
 
-    private static String call(WatchedTrial trial, WatchedTrial.ServiceReply reply) {
+    private static String call(WatchedTrial trial, NodeNaming names, WatchedTrial.ServiceReply reply) {
         return ofProgram(reply)
-                .map(call -> reply.to() + " asks " + call.service() + " \"" + call.request() + "\" and gets \""
-                        + call.reply() + "\"" + (call.remark().isEmpty() ? "." : "; " + call.remark() + "."))
-                .orElseGet(() -> reply.to() + " receives "
+                .map(call ->
+                        names.of(reply.to()) + " asks " + call.service() + " \"" + call.request() + "\" and gets \""
+                                + call.reply() + "\"" + (call.remark().isEmpty() ? "." : "; " + call.remark() + "."))
+                .orElseGet(() -> names.of(reply.to()) + " receives "
                         + ShortText.start(trial.describe(reply.message()), LONGEST_MESSAGE) + ".");
     }
 
@@ -250,7 +250,7 @@ final class StoryWords {
                 : Optional.empty();
     }
 
-    private void losses(WatchedTrial trial) {
+    private void losses(WatchedTrial trial, NodeNaming names) {
         List<WatchedTrial.Loss> all = trial.losses;
         List<WatchedTrial.Loss> losses =
                 all.stream().filter(loss -> loss.at() <= settled).toList();
@@ -263,8 +263,7 @@ final class StoryWords {
                             : " " + CountText.grouped(losses.size() - named) + " more are lost after it.";
             for (WatchedTrial.Loss loss : losses.subList(0, named)) {
                 String message = ShortText.start(trial.describe(loss.message()), LONGEST_MESSAGE);
-                String text = loss.why()
-                        .sentence(message, loss.from().toString(), loss.to().toString());
+                String text = loss.why().sentence(message, names.of(loss.from()), names.of(loss.to()));
                 lines.add(new Line(loss.at(), text + "." + more));
             }
         }

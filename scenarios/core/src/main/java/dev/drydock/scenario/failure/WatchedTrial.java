@@ -91,7 +91,7 @@ public final class WatchedTrial implements Witness {
         try {
             for (Object part : run.parts()) {
                 if (part instanceof ClusterRun<?, ?> cluster) {
-                    cluster.watchFaults(fault -> PlotFault.of(fault).ifPresent(faults::add));
+                    cluster.watchFaults(fault -> faults.addAll(PlotFault.of(fault)));
                     answers = cluster.workloadCheck();
                 }
             }

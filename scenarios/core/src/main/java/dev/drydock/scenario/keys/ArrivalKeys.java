@@ -70,7 +70,8 @@ final class ArrivalKeys {
                             OptionForms.namedRecord(ArrivalSpec.Mmpp.class),
                             OptionForms.namedRecord(ArrivalSpec.Batch.class),
                             Alternative.of("trace", ArrivalSpec.Trace.class, trace()),
-                            OptionForms.namedRecord(ArrivalSpec.Closed.class))));
+                            OptionForms.namedRecord(ArrivalSpec.Closed.class),
+                            OptionForms.namedRecord(ArrivalSpec.Paced.class))));
 
     private static Form<ArrivalSpec.Profile> spike() {
         return OptionForms.<Spike>namedRecord(Spike.class).form().as(Spike::profile, profile -> {

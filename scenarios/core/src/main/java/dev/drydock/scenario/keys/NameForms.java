@@ -1,6 +1,7 @@
 package dev.drydock.scenario.keys;
 
 import dev.drydock.protocol.NodeId;
+import dev.drydock.record.NodeNaming;
 import dev.drydock.scenario.form.Form;
 import dev.drydock.scenario.form.ListForm;
 import dev.drydock.scenario.form.NamedForm;
@@ -29,9 +30,18 @@ final class NameForms {
     private record Referring<T>(Form<T> form, Reference.Kind kind, Function<T, String> name) implements Form<T> {
         @Override
         public Optional<T> read(YamlValue value) {
-            Optional<T> read = form.read(value);
+            Optional<T> read = form.read(numbered(value));
             read.ifPresent(one -> value.refersTo(kind, name.apply(one)));
             return read;
+        }
+
+        /** Only selectors are resolved by the group, which knows n0. Other keys need its number. */
+        private YamlValue numbered(YamlValue value) {
+            boolean needsNumber = (kind == Reference.Kind.NODE || kind == Reference.Kind.NODE_OR_PLACE)
+                    && value.text().filter(NodeNaming.N0::equals).isPresent();
+            return needsNumber
+                    ? value.replacedBy("n" + WrittenGroup.naming(value.root()).zero())
+                    : value;
         }
 
         @Override
@@ -56,7 +66,7 @@ final class NameForms {
             Place::toString);
 
     static final Form<NodeId> NODE = new Referring<>(
-            new ScalarForm<>("a node such as n3", "string", "^n[1-9][0-9]*$", NameForms::node, NodeId::toString),
+            new ScalarForm<>("a node such as n3", "string", "^n(0|[1-9][0-9]*)$", NameForms::node, NodeId::toString),
             Reference.Kind.NODE,
             NodeId::toString);
 

@@ -1,6 +1,8 @@
 package dev.drydock.scenario.load;
 
+import dev.drydock.record.NodeNaming;
 import dev.drydock.scenario.keys.ShardKeys;
+import dev.drydock.scenario.keys.WrittenGroup;
 import dev.drydock.scenario.text.Document;
 import dev.drydock.scenario.text.Nearest;
 import dev.drydock.scenario.text.Reference;
@@ -21,7 +23,6 @@ import java.util.TreeSet;
  */
 final class References {
     private static final List<String> ROLES = List.of("leader", "follower", "any", "spare", "all", "others");
-    private static final int USUAL_COUNT = 3;
 
     private final Document document;
     private final List<String> nodes;
@@ -36,11 +37,10 @@ final class References {
                 .map(References::texts)
                 .orElse(List.of());
         places = withSurroundings(stand);
-        nodes = names(group.flatMap(value -> value.under("count"))
-                .flatMap(YamlValue::text)
-                .filter(text -> text.matches("[1-9][0-9]{0,2}"))
-                .map(Integer::parseInt)
-                .orElse(stand.isEmpty() ? USUAL_COUNT : stand.size()));
+        nodes = names(WrittenGroup.count(document.root()));
+        if (WrittenGroup.naming(document.root()).zero() > 0) {
+            nodes.add(NodeNaming.N0);
+        }
         regions = regions(document.root().under("network"));
         nodesAreClear =
                 group.isPresent()
@@ -140,7 +140,7 @@ final class References {
     }
 
     private String range() {
-        return nodes.size() == 1 ? "n1" : "n1 to n" + nodes.size();
+        return WrittenGroup.naming(document.root()).range(WrittenGroup.count(document.root()));
     }
 
     private static List<String> names(int count) {

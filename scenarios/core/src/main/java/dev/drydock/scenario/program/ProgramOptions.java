@@ -1,6 +1,8 @@
 package dev.drydock.scenario.program;
 
+import dev.drydock.engine.node.guest.ProgramSettings;
 import dev.drydock.protocol.About;
+import dev.drydock.record.NodeNaming;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -20,13 +22,12 @@ public record ProgramOptions(
                 "All files and folders that the program consists of. Without them, trials are neither stored nor reused.")
         List<String> files,
 
-        @About(
-                "The first node id that the program gets. With n0, as in Maelstrom, it knows the last node as n0, and all"
-                        + " others by their names in reports.")
+        @About("The name of the first node, for the program and in results. Maelstrom counts from n0.")
         FirstId firstId,
 
         @About("Whether the first trial runs twice, to check that a seed repeats it.")
-        boolean runTwice) {
+        boolean runTwice)
+        implements ProgramSettings {
 
     public static final ProgramOptions DEFAULTS = new ProgramOptions(
             new ProgramCommand(List.of(), Path.of("")), ".", Time.VIRTUAL, List.of(), FirstId.N0, true);
@@ -52,5 +53,10 @@ public record ProgramOptions(
     /** Returns the working directory, against which the command and {@link #files} are resolved. */
     public Path directory() {
         return run.base().resolve(folder).toAbsolutePath().normalize();
+    }
+
+    @Override
+    public NodeNaming naming(int count) {
+        return firstId == FirstId.N0 ? new NodeNaming(count) : NodeNaming.FROM_ONE;
     }
 }

@@ -1,5 +1,6 @@
 package dev.drydock.scenario.program;
 
+import dev.drydock.engine.node.guest.PerTrial;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.Start;
 import dev.drydock.protocol.guest.Guest;
@@ -13,7 +14,7 @@ import java.util.Optional;
  *
  * @param starter empty without the user's consent; scenarios can then be read, but no node boots
  */
-public record ProgramProvider(Optional<ProgramStarter> starter) implements GuestProvider<ProgramOptions> {
+public record ProgramProvider(Optional<ProgramStarter> starter) implements PerTrial<ProgramOptions> {
     public static final String NAME = "program";
 
     /** The option with which the user consents. */
@@ -55,6 +56,11 @@ public record ProgramProvider(Optional<ProgramStarter> starter) implements Guest
                 + options.run().text()
                 + "\n\nIt would run with all your rights. If you trust it, run the scenario on the command line with "
                 + CONSENT + "."));
+    }
+
+    @Override
+    public GuestProvider<ProgramOptions> forTrial() {
+        return new ProgramProvider(starter.map(ProgramStarter::forTrial));
     }
 
     @Override

@@ -11,6 +11,11 @@ public interface ProgramStarter {
     /** Starts the program of one node. */
     Guest boot(ProgramOptions options, Start start, Host host);
 
+    /** Returns the starter for the nodes of one trial, which may share some state. */
+    default ProgramStarter forTrial() {
+        return this;
+    }
+
     /** Returns why programs can only run in real time on this machine, as a clause; empty if there is virtual time. */
     Optional<String> whyOnlyRealTime();
 

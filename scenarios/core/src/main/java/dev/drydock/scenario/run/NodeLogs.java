@@ -1,6 +1,7 @@
 package dev.drydock.scenario.run;
 
 import dev.drydock.protocol.text.ShortText;
+import dev.drydock.record.NodeNaming;
 import dev.drydock.record.TraceEvent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -77,7 +78,10 @@ public final class NodeLogs {
 
     void add(TraceEvent line) {
         String text = ShortText.of(line.detail(), LONGEST_LINE);
-        logs.get(Integer.parseInt(line.node().substring(1)))
+        logs.get(
+                        line.node().equals(NodeNaming.N0)
+                                ? logs.size()
+                                : Integer.parseInt(line.node().substring(1)))
                 .add(new TraceEvent(line.timeNanos(), line.node(), line.what(), line.peer(), text));
     }
 

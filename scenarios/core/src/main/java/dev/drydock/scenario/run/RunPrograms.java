@@ -1,6 +1,7 @@
 package dev.drydock.scenario.run;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.NodeNaming;
 import dev.drydock.scenario.Nodes;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
@@ -8,7 +9,6 @@ import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.program.ProgramOptions;
 import dev.drydock.scenario.program.ProgramProvider;
 import dev.drydock.scenario.program.ProgramStarter;
-import dev.drydock.scenario.program.SecondName;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,31 +36,17 @@ public final class RunPrograms {
                 .toList();
     }
 
-    /** Returns the node that has two names in a scenario without a sweep. */
-    public static SecondName secondName(Scenario scenario) {
+    /** Returns the names of the nodes in a scenario without a sweep. */
+    public static NodeNaming naming(Scenario scenario) {
         return scenario.nodes()
                 .flatMap(Nodes::group)
-                .map(group -> secondName(scenario, group.count()))
-                .orElse(SecondName.NONE);
+                .map(group -> naming(scenario, group.count()))
+                .orElse(NodeNaming.FROM_ONE);
     }
 
-    /** Returns the node that would have two names if the group had this many nodes. */
-    public static SecondName secondName(Scenario scenario, int count) {
-        return of(scenario)
-                .map(options -> SecondName.of(options.firstId(), count))
-                .orElse(SecondName.NONE);
-    }
-
-    /** Returns the note on the node that has two names, if there is one. */
-    static Optional<String> note(List<Variant> variants) {
-        List<SecondName> names = variants.stream()
-                .map(variant -> secondName(variant.scenario()))
-                .filter(name -> !name.equals(SecondName.NONE))
-                .distinct()
-                .toList();
-        return names.size() > 1
-                ? Optional.of(SecondName.note("the last node", true))
-                : names.stream().findFirst().flatMap(SecondName::note);
+    /** Returns the names that they would have if the group had this many nodes. */
+    public static NodeNaming naming(Scenario scenario, int count) {
+        return of(scenario).map(options -> options.naming(count)).orElse(NodeNaming.FROM_ONE);
     }
 
     /** Returns false if one of these variants has a program that runs in real time. */

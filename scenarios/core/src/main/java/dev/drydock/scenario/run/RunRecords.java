@@ -78,7 +78,7 @@ final class RunRecords {
             circumstances.put(Circumstance.UNREPEATABLE, "");
         }
         List<Integer> zeros = scenarios.stream()
-                .map(each -> RunPrograms.secondName(each).node())
+                .map(each -> RunPrograms.naming(each).zero())
                 .filter(node -> node > 0)
                 .distinct()
                 .toList();
@@ -93,7 +93,6 @@ final class RunRecords {
                         warnings().stream(),
                         assumed().stream(),
                         asked.addedReferences().note(loaded.variants()).stream(),
-                        RunPrograms.note(loaded.variants()).stream(),
                         StartNotes.of(loaded.variants(), variants),
                         RepeatedTrial.notes(loaded.variants(), asked.protocols()),
                         run.notes().stream())

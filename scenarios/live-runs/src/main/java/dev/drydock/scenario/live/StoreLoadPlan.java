@@ -17,6 +17,7 @@ import dev.drydock.protocol.NodeId;
 import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.network.Endpoints;
 import dev.drydock.sim.network.Place;
+import dev.drydock.sim.workload.ArrivalSpec;
 import dev.drydock.sim.workload.ClientSpec;
 import dev.drydock.sim.workload.Contact;
 import dev.drydock.sim.workload.LoadScript;
@@ -50,6 +51,7 @@ final class StoreLoadPlan {
         this.seed = seed;
         this.limits = limits;
         refuse(workload.isKeyless(), "workload.kind " + workload.kindOrDefault().word());
+        refuse(workload.arrivals() instanceof ArrivalSpec.Paced, "workload.arrivals.paced");
         refuse(workload.requests().isPresent(), "workload.requests");
         refuse(!workload.resend().orElse(true), "workload.resend");
         refuse(workload.clients().stays(), "workload.clients.stay");

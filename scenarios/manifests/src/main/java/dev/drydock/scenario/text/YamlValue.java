@@ -223,6 +223,11 @@ public final class YamlValue {
                 path);
     }
 
+    /** Returns the whole document to which it belongs. */
+    public YamlValue root() {
+        return document.root();
+    }
+
     /** A setting that assigns this value to another key. */
     public Setting settingOf(String key) {
         return new Setting(key, this, inline());

@@ -33,15 +33,11 @@ public final class Aftermath {
         Messages messages = tape.messages();
         for (Messages.Loss loss : messages.losses(from, until)) {
             int row = loss.row();
-            String text = loss.why().sentence(course.message(row), name(messages.from(row)), name(messages.to(row)));
+            String text = loss.why()
+                    .sentence(course.message(row), tape.name(messages.from(row)), tape.name(messages.to(row)));
             events.add(new Event(messages.endedAt(row), text + ".", true));
         }
         events.sort(Comparator.comparingLong(Event::nanos));
         return events;
-    }
-
-    /** Returns the name of a sender or a receiver. */
-    public static String name(int node) {
-        return node == 0 ? "a client" : "n" + node;
     }
 }

@@ -180,7 +180,7 @@ public final class Digest {
         return JsonMap.filled(
                 "position", event.step() + 1,
                 "time", tape.time(event.step()),
-                "node", "n" + tape.node(event.step()),
+                "node", tape.name(tape.node(event.step())),
                 "text", event.text(),
                 "why", String.join(". ", scenes.why(event.step())));
     }

@@ -57,18 +57,18 @@ final class GuestText {
     static List<String> wholeMessages(Tape tape, int step, GuestStep done, Function<Object, String> brief) {
         List<String> whole = new ArrayList<>();
         if (tape.content(step) instanceof Input.Receive<?> receive) {
-            add(whole, "from " + peer(receive.from(), tape.node(step)), receive.message(), brief);
+            add(whole, "from " + peer(tape, receive.from(), tape.node(step)), receive.message(), brief);
         }
         for (Effect<GuestMessage> effect : done.effects()) {
             if (effect instanceof Effect.Send<GuestMessage> send) {
-                add(whole, "to " + peer(send.to(), tape.node(step)), send.message(), brief);
+                add(whole, "to " + peer(tape, send.to(), tape.node(step)), send.message(), brief);
             }
         }
         return whole;
     }
 
-    private static String peer(NodeId other, int node) {
-        return other.number() == node ? "a service" : other.toString();
+    private static String peer(Tape tape, NodeId other, int node) {
+        return other.number() == node ? "a service" : tape.naming().of(other);
     }
 
     private static void add(List<String> whole, String peer, Object message, Function<Object, String> brief) {

@@ -88,12 +88,12 @@ public final class Landmarks {
 
     private int[] stepsOf(String name) {
         for (int node = 1; node <= tape.nodes(); node++) {
-            if (name.equals("n" + node)) {
+            if (tape.naming().of(name).equals(tape.name(node))) {
                 NodeSteps steps = tape.stepsOf(node);
                 return IntStream.range(0, steps.size()).map(steps::get).toArray();
             }
         }
         throw new InputException("there is no event '" + name + "' to find: choose " + String.join(", ", NAMES)
-                + ", or a node from n1 to n" + tape.nodes());
+                + ", or a node from " + tape.naming().range(tape.nodes()));
     }
 }

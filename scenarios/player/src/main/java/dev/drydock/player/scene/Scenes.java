@@ -124,7 +124,7 @@ public final class Scenes<S, M extends Message> {
     }
 
     private Map<String, Object> node(int node, S state, int position, StateView.Window window) {
-        Map<String, Object> described = JsonMap.of("name", "n" + node, "condition", condition(node, position));
+        Map<String, Object> described = JsonMap.of("name", tape.name(node), "condition", condition(node, position));
         if (tape.isOfGuests()) {
             described.put("stderr", GuestText.lastLines(tape, node, position));
         }
@@ -278,14 +278,14 @@ public final class Scenes<S, M extends Message> {
         List<Map<String, Object>> ofClients = new ArrayList<>();
         Messages messages = tape.messages();
         for (int row : messages.underWay(position)) {
-            String to = messages.to(row) == 0 ? "the client" : "n" + messages.to(row);
+            String to = messages.to(row) == 0 ? "the client" : tape.name(messages.to(row));
             boolean lost = messages.fate(row) == Messages.Fate.LOST;
             boolean ofClient = messages.from(row) == 0 || messages.to(row) == 0;
             (ofClient ? ofClients : coming)
                     .add(JsonMap.of(
                             "text",
                             text.message(row) + " from "
-                                    + (messages.from(row) == 0 ? "a client" : "n" + messages.from(row))
+                                    + tape.name(messages.from(row))
                                     + (lost ? " to " + to + " will be lost" : " reaches " + to),
                             "node",
                             messages.to(row) == 0 ? "" : to,
@@ -312,7 +312,7 @@ public final class Scenes<S, M extends Message> {
         for (int place = first; place < Math.min(steps.size(), first + LOOK_AHEAD); place++) {
             int step = steps.get(place);
             if (tape.content(step) instanceof Input.Timeout<?>) {
-                coming.add(JsonMap.of("text", text.title(step), "node", "n" + node, "position", step + 1));
+                coming.add(JsonMap.of("text", text.title(step), "node", tape.name(node), "position", step + 1));
                 return;
             }
         }

@@ -44,14 +44,14 @@ final class StepText<S, M extends Message> {
     Map<String, Object> describe(int step) {
         Explained<M> explained = new Explained<>();
         states.repeat(step, explained);
-        String node = "n" + tape.node(step);
+        String node = tape.name(tape.node(step));
         Optional<GuestStep> guest = tape.guestStep(step);
         Map<String, Object> described = JsonMap.of(
                 "node", node,
                 "kind", kind(step),
                 "from",
                         tape.content(step) instanceof Input.Receive<?> receive
-                                ? receive.from().toString()
+                                ? tape.naming().of(receive.from())
                                 : null,
                 "title", title(step),
                 "why", sentences(step, explained),
@@ -83,7 +83,7 @@ final class StepText<S, M extends Message> {
 
     private List<String> sentences(int step, Explained<M> explained) {
         return explained.sentences().stream()
-                .map(sentence -> "n" + tape.node(step) + " " + sentence)
+                .map(sentence -> tape.name(tape.node(step)) + " " + sentence)
                 .toList();
     }
 
@@ -101,7 +101,7 @@ final class StepText<S, M extends Message> {
 
     /** Returns what happened, in a few words. */
     String title(int step) {
-        String node = "n" + tape.node(step);
+        String node = tape.name(tape.node(step));
         Object content = tape.content(step);
         return switch (tape.kind(step)) {
             case BEFORE -> node + " has run for a while";
@@ -137,7 +137,9 @@ final class StepText<S, M extends Message> {
 
     private String input(Input<?> input) {
         return switch (input) {
-            case Input.Receive<?> receive -> "receives " + message(receive.message()) + " from " + receive.from();
+            case Input.Receive<?> receive ->
+                "receives " + message(receive.message()) + " from "
+                        + tape.naming().of(receive.from());
             case Input.Timeout<?> timeout ->
                 "reaches its " + words(timeout.timer().name()) + " timeout";
             case Input.Request<?> request -> "is asked by a client: " + ClientText.request(request.request());
@@ -213,8 +215,8 @@ final class StepText<S, M extends Message> {
         return lines;
     }
 
-    private static String names(List<NodeId> nodes) {
-        return nodes.stream().map(NodeId::toString).collect(Collectors.joining(", "));
+    private String names(List<NodeId> nodes) {
+        return nodes.stream().map(tape.naming()::of).collect(Collectors.joining(", "));
     }
 
     /** Returns the request that an effect answers; null if it answers none. */
@@ -287,7 +289,7 @@ final class StepText<S, M extends Message> {
         return "applies entry " + index + ": " + ClientText.request(request);
     }
 
-    private static String note(Note note) {
+    private String note(Note note) {
         return switch (note) {
             case Note.RoleChanged changed -> "becomes " + role(changed) + " in term " + changed.term();
             case Note.LeaderKnown known -> "follows " + known.leader() + " in term " + known.term();

@@ -11,6 +11,7 @@ import dev.drydock.protocol.Start;
 import dev.drydock.protocol.StateView;
 import dev.drydock.protocol.text.ThrowSite;
 import dev.drydock.record.MessageLoss;
+import dev.drydock.record.NodeNaming;
 import dev.drydock.record.TimelineEvent;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -72,6 +73,7 @@ public final class Tape implements Witness {
     private record Stored(int position, Start next) {}
 
     private final Messages messages;
+    private final NodeNaming naming;
     private final NodeSteps[] nodes;
     private int count;
     private long[] times = new long[FIRST_CAPACITY];
@@ -97,9 +99,25 @@ public final class Tape implements Witness {
 
     /** Creates an empty tape for this number of nodes. */
     public Tape(int nodes) {
+        this(nodes, NodeNaming.FROM_ONE);
+    }
+
+    /** Creates a tape whose nodes have these names. */
+    public Tape(int nodes, NodeNaming naming) {
+        this.naming = naming;
         this.messages = new Messages(nodes);
         this.nodes = new NodeSteps[nodes];
         Arrays.setAll(this.nodes, i -> new NodeSteps());
+    }
+
+    /** Returns the names of the nodes. */
+    public NodeNaming naming() {
+        return naming;
+    }
+
+    /** Returns the name of a node, from 1; 0 stands for a client. */
+    public String name(int node) {
+        return node == 0 ? "a client" : naming.of(node);
     }
 
     /** Runs this after each further step. */

@@ -4,6 +4,7 @@ import dev.drydock.program.service.ProgramService;
 import dev.drydock.protocol.text.ShortText;
 import dev.drydock.scenario.program.ProgramMessage;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
@@ -26,6 +27,7 @@ public record Envelope(String src, String dest, String body, Optional<Asked> ask
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .build();
 
+    private static final Set<String> FIELDS = Set.of("id", "src", "dest", "body");
     private static final int AROUND_BODY = 32;
     private static final int LONGEST_VALUE = 24;
     private static final int LONGEST_BRIEF = 100;
@@ -76,6 +78,14 @@ public record Envelope(String src, String dest, String body, Optional<Asked> ask
         }
         if (!(message.path("body") instanceof ObjectNode body)) {
             throw noMessage("no object body");
+        }
+        for (String field : message.propertyNames()) {
+            if (!FIELDS.contains(field)) {
+                throw noMessage("the field " + ShortText.start(field, LONGEST_VALUE) + " outside its body");
+            }
+        }
+        if (message.has("id") && !message.get("id").isIntegralNumber()) {
+            throw noMessage("an id that is not an integer");
         }
         return of(message.get("src").asString(), message.get("dest").asString(), body);
     }

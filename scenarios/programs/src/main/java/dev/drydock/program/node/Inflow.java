@@ -27,9 +27,11 @@ final class Inflow {
     void addMessage(long now) {
         moveTo(now);
         if (++messages > PER_SECOND + PER_REQUEST * requests) {
-            throw new Violation("was flooded: in one simulated second it got " + CountText.grouped(messages, "message")
-                    + " from nodes, and " + CountText.grouped(requests, "request") + " from clients. Look for messages"
-                    + " that cause each other without end, such as a value that is passed on although it is known");
+            throw new Violation(
+                    "was flooded: in one simulated second it got " + CountText.grouped(messages, "message")
+                            + " from nodes, and " + CountText.grouped(requests, "request")
+                            + " from clients. Look for messages"
+                            + " that cause each other without end, such as a value that is passed on although it is known. Maelstrom has no such limit");
         }
     }
 

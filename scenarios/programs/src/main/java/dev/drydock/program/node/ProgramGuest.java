@@ -1,6 +1,7 @@
 package dev.drydock.program.node;
 
 import dev.drydock.engine.node.guest.ClientTrace;
+import dev.drydock.engine.node.guest.PreparedGuest;
 import dev.drydock.program.child.Child;
 import dev.drydock.program.child.Turn;
 import dev.drydock.program.service.ProgramService;
@@ -9,7 +10,6 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Reply;
 import dev.drydock.protocol.StateView;
-import dev.drydock.protocol.guest.Guest;
 import dev.drydock.protocol.guest.GuestFailure;
 import dev.drydock.protocol.guest.Host;
 import dev.drydock.protocol.text.ShortText;
@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
  * One boot of a program as a node. Clients' requests wait until it has answered {@code init} and {@code topology}. Messages
  * of nodes and services do not, because it may need them to answer.
  */
-public final class ProgramGuest implements Guest {
+public final class ProgramGuest implements PreparedGuest {
     /** The time for an answer to {@code init} or {@code topology}, as in Maelstrom. */
     private static final long SETUP_NANOS = 10_000_000_000L;
 
@@ -40,6 +40,7 @@ public final class ProgramGuest implements Guest {
 
     private final NodeId self;
     private final NodeNames names;
+    private final MessageIds messageIds;
     private final Child child;
     private final Host host;
     private final Deque<ClientRequest> held = new ArrayDeque<>();
@@ -57,12 +58,13 @@ public final class ProgramGuest implements Guest {
     private boolean hasAsked;
 
     /** Takes over a program that has just been started. Its first turn is a task, so that a failure in it still closes it. */
-    public ProgramGuest(NodeId self, NodeNames names, Child child, Host host) {
+    public ProgramGuest(NodeId self, NodeNames names, MessageIds messageIds, Child child, Host host) {
         this.self = self;
         this.names = names;
+        this.messageIds = messageIds;
         this.child = child;
         this.host = host;
-        host.execute(() -> prepare(Rpc.INIT, Call.init(self, names)));
+        host.execute(() -> prepare(Rpc.INIT, Call.init(self, names, messageIds)));
     }
 
     private void prepare(Rpc rpc, Envelope request) {
@@ -103,10 +105,15 @@ public final class ProgramGuest implements Guest {
         release();
     }
 
+    @Override
+    public boolean isReady() {
+        return awaited == null;
+    }
+
     private void release() {
         while (awaited == null && !held.isEmpty()) {
             ClientRequest request = held.remove();
-            Envelope message = Call.message(request, self, names);
+            Envelope message = Call.message(request, self, names, messageIds);
             if (request.command() instanceof WorkloadCommand.Neighbours) {
                 prepare(Rpc.TOPOLOGY, message);
             } else {
@@ -136,7 +143,9 @@ public final class ProgramGuest implements Guest {
         for (String written : turn.output()) {
             output.add(written);
             try {
-                route(Envelope.parse(written));
+                Envelope message = Envelope.parse(written);
+                requireSource(message.src());
+                route(message);
             } catch (Violation violation) {
                 throw failure(violation.getMessage());
             }
@@ -151,6 +160,15 @@ public final class ProgramGuest implements Guest {
         }
     }
 
+    private void requireSource(String id) {
+        if (names.node(id).isEmpty()
+                && !messageIds.isClient(id)
+                && ProgramService.named(id).isEmpty()) {
+            throw new Violation("sent a message from \"" + ShortText.start(id, LONGEST_ID)
+                    + "\", which does not exist; set src to the node_id that init gave it, \"" + names.id(self) + "\"");
+        }
+    }
+
     /** The network sees this node as the sender, whatever {@code src} says. */
     private void route(Envelope message) {
         Optional<NodeId> node = names.node(message.dest());
@@ -158,16 +176,16 @@ public final class ProgramGuest implements Guest {
         if (node.isPresent()) {
             hasAsked = true;
             host.send(node.get(), message);
-        } else if (Call.isClient(message.dest())) {
+        } else if (messageIds.isClient(message.dest())) {
             toClient(message);
         } else if (service.isPresent()) {
             hasAsked = true;
             host.ask(new ServiceNode(service.get()), message);
         } else {
-            List<String> ids = names.ids();
+
             throw new Violation("sent a message to \"" + ShortText.start(message.dest(), LONGEST_ID)
                     + "\", which does not exist; dest must be a node of node_ids ("
-                    + (ids.size() == 1 ? "" : ids.getFirst() + " to ") + ids.getLast() + "), a client or a service");
+                    + names.naming().range(names.count()) + "), a client or a service");
         }
     }
 
@@ -178,14 +196,15 @@ public final class ProgramGuest implements Guest {
         }
         ObjectNode body = message.fields();
         JsonNode replyTo = body.path("in_reply_to");
-        Optional<Call> call = Rpc.isWhole(replyTo) ? Call.of(message.dest(), replyTo.longValue()) : Optional.empty();
+        Optional<Call> call =
+                Rpc.isWhole(replyTo) ? messageIds.call(message.dest(), replyTo.longValue()) : Optional.empty();
         String type = body.path("type").isString() ? body.get("type").asString() : "";
         if (call.isPresent()) {
             answer(call.get(), call.get().rpc().reply(body));
         } else if (type.endsWith("_ok") || type.equals("error")) {
             throw new Violation("sent " + ShortText.start(type, LONGEST_ID) + " to " + message.dest()
                     + (replyTo.isMissingNode() ? " without in_reply_to" : " with an in_reply_to that fits no request")
-                    + "; it must be the msg_id of the client's request");
+                    + "; it must be the msg_id of the client's request. Maelstrom only ignores such an answer");
         }
     }
 
@@ -219,7 +238,7 @@ public final class ProgramGuest implements Guest {
     }
 
     private String told(String what) {
-        return names.described(self) + " " + what + "." + input.text() + output.text() + errors.text();
+        return names.id(self) + " " + what + "." + input.text() + output.text() + errors.text();
     }
 
     @Override

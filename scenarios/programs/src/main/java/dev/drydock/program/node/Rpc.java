@@ -78,6 +78,9 @@ enum Rpc {
         if (field != null && !body.has(field)) {
             throw wrong("no field " + field, type + "_ok must have it");
         }
+        if (this != INIT && body.has("msg_id") && !body.get("msg_id").isIntegralNumber()) {
+            throw wrong("msg_id", body.get("msg_id"), "it must be an integer, or be left out");
+        }
         for (String other : body.propertyNames()) {
             if (this != INIT && !other.equals(field) && !OF_EVERY_ANSWER.contains(other)) {
                 throw wrong(

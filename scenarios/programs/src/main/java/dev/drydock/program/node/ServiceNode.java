@@ -27,9 +27,7 @@ record ServiceNode(ProgramService service) implements Service.Kind {
             return Optional.empty();
         }
         ObjectNode reply = handler.handle(message.src(), request);
-        if (request.has("msg_id")) {
-            reply.set("in_reply_to", request.get("msg_id"));
-        }
+        reply.set("in_reply_to", request.has("msg_id") ? request.get("msg_id") : reply.nullNode());
         return Optional.of(Envelope.of(id(), message.src(), reply).answering(message, handler.remark()));
     }
 }

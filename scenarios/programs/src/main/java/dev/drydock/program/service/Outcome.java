@@ -2,6 +2,7 @@ package dev.drydock.program.service;
 
 import dev.drydock.protocol.text.ShortText;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.NullNode;
@@ -38,10 +39,22 @@ record Outcome(ObjectNode reply, Optional<JsonNode> written) {
             return noSuchKey();
         } else if (value.isPresent() && !value.get().equals(from)) {
             return new Outcome(
-                    error(PRECONDITION_FAILED, "expected " + from + ", but the key has " + value.get()),
+                    error(PRECONDITION_FAILED, "current value " + edn(value.get()) + " is not " + edn(from)),
                     Optional.empty());
         }
         return new Outcome(body("cas_ok"), Optional.of(field(request, "to")));
+    }
+
+    /** Writes a value as Maelstrom does in the text of an error, which some programs parse. */
+    private static String edn(JsonNode value) {
+        if (value.isArray()) {
+            return value.valueStream().map(Outcome::edn).collect(Collectors.joining(" ", "[", "]"));
+        } else if (value.isObject()) {
+            return value.properties().stream()
+                    .map(each -> JsonNodeFactory.instance.stringNode(each.getKey()) + " " + edn(each.getValue()))
+                    .collect(Collectors.joining(", ", "{", "}"));
+        }
+        return value.isNull() ? "nil" : value.toString();
     }
 
     /** Returns the remark on a request that met the newest value: only a write does not say what it replaces. */

@@ -14,7 +14,7 @@ import dev.drydock.protocol.workload.NumberSet;
 import dev.drydock.protocol.workload.TransactionStep;
 import dev.drydock.protocol.workload.WorkloadCommand;
 import dev.drydock.protocol.workload.WorkloadResult;
-import dev.drydock.scenario.program.ProgramOptions.FirstId;
+import dev.drydock.record.NodeNaming;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,18 +24,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
 
 class RpcTest {
-    private static final NodeNames NAMES = new NodeNames(3, FirstId.N0);
+    private static final NodeNames NAMES = new NodeNames(3, new NodeNaming(3));
+    private static final MessageIds IDS = new MessageIds();
     private static final Command WRITE = new KeyValueCommand.Put("k3", "17");
 
     private static Envelope sent(Command command, long sequence) {
-        return Call.message(new ClientRequest(new RequestId(7, sequence), command), new NodeId(1), NAMES);
+        return Call.message(new ClientRequest(new RequestId(7, sequence), command), new NodeId(1), NAMES, IDS);
     }
 
     /** Reads an answer as a node would that has never seen the request. */
     private static Reply reply(Command command, String fields) {
         long sequence = command.readOnly() ? -12 : 12;
         Envelope request = sent(command, sequence);
-        Call call = Call.of(request.src(), request.fields().get("msg_id").longValue())
+        Call call = IDS.call(request.src(), request.fields().get("msg_id").longValue())
                 .orElseThrow();
         assertThat(call.id()).isEqualTo(new RequestId(7, sequence));
         return call.rpc().reply((ObjectNode) Envelope.JSON.readTree("{" + fields.replace('\'', '"') + "}"));

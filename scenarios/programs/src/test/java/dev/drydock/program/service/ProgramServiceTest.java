@@ -172,4 +172,12 @@ final class ProgramServiceTest {
                         ask(source, "n1", "ts", "")))
                 .containsExactly("0", "error 10", "1", "2");
     }
+
+    @Test
+    void aFailedCasHasMaelstromsText() {
+        Handler store = ProgramService.LIN_KV.create(1);
+        ask(store, "n1", "write", "'value': {'a': [1, 2], 'b': null}");
+        ObjectNode reply = store.handle("n1", Outcome.body("cas").put("from", 0));
+        assertThat(reply.get("text").asString()).isEqualTo("current value {\"a\" [1 2], \"b\" nil} is not 0");
+    }
 }

@@ -92,6 +92,7 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, S
         boolean early = spec.measure().startsRunning()
                 && (spec.group().containers().isPresent()
                         || spec.division().shards() > 1
+                        || protocol.runsPrograms()
                         || (!hastened && protocol.electsLeader()));
         this.store = new Store<>(spec, protocol, early ? simulation.prelude() : simulation, tracing, resident);
         this.cluster = store.shown;
@@ -335,7 +336,7 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, S
     }
 
     private void measureOverload(ArrivalSpec arrivals, Map<String, Double> measures) {
-        if (arrivals instanceof ArrivalSpec.Closed) {
+        if (arrivals instanceof ArrivalSpec.Closed || arrivals instanceof ArrivalSpec.Paced) {
             return;
         }
         List<FaultBand> faults = bands();
@@ -447,6 +448,7 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, S
         if (store.clients != null && !isOver()) {
             if (ofGuests != null) {
                 ofGuests.verdict().ifPresent(verdicts::add);
+                store.clients.served().ifPresent(verdicts::add);
             }
             verdicts.add(new ClusterProgress(spec, store, end).verdict());
         }

@@ -19,12 +19,16 @@ final class EarlyStart {
     /** By group; null for a shard that has had its leader. One of many may lose it again at any time. */
     private final List<FirstLeaderWait> waits = new ArrayList<>();
 
+    /** Null unless the nodes are programs. */
+    private final ProgramSetUp programs;
+
     private long lastBoot;
 
     EarlyStart(Store<?, ?> store) {
         this.store = store;
         this.prelude = store.simulation.prelude();
-        if (store.shards == null || store.protocol.electsLeader()) {
+        this.programs = store.protocol.runsPrograms() ? new ProgramSetUp(store.shown, prelude) : null;
+        if (programs == null && (store.shards == null || store.protocol.electsLeader())) {
             store.groups.forEach(
                     group -> waits.add(new FirstLeaderWait(prelude, group.recorder.leadership, group::majorityRuns)));
         }
@@ -32,6 +36,10 @@ final class EarlyStart {
 
     /** Boots the first group now, and the others later. */
     void boot() {
+        if (programs != null) {
+            programs.start();
+            return;
+        }
         store.groups.getFirst().start();
         long timeout =
                 store.protocol.tuning().timeout().map(TimeRange::minNanos).orElse(0L);
@@ -45,7 +53,7 @@ final class EarlyStart {
 
     /** Returns true while a group has not booted, or lacks a leader that may still come. */
     boolean goesOn() {
-        boolean goesOn = prelude.now() < lastBoot;
+        boolean goesOn = prelude.now() < lastBoot || (programs != null && programs.goesOn());
         for (int shard = 0; shard < waits.size(); shard++) {
             if (waits.size() > 1 && store.groups.get(shard).recorder.leadership.hasLastingLeader(prelude.now())) {
                 waits.set(shard, null);

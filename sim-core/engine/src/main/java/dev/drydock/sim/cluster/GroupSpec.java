@@ -1,6 +1,8 @@
 package dev.drydock.sim.cluster;
 
+import dev.drydock.engine.node.guest.ProgramSettings;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.record.NodeNaming;
 import dev.drydock.sim.network.Place;
 import dev.drydock.sim.workload.KeySpec;
 import java.util.List;
@@ -257,15 +259,22 @@ public record GroupSpec(
         }
         SortedSet<Integer> found = new TreeSet<>();
         for (int i = 1; i <= count(); i++) {
-            if (name.equals("n" + i) || places.get(i - 1).isIn(Place.parse(name))) {
+            if (name.equals("n" + i)
+                    || name.equals(naming().of(i))
+                    || places.get(i - 1).isIn(Place.parse(name))) {
                 found.add(i);
             }
         }
         if (found.isEmpty()) {
             throw new IllegalArgumentException("there is no node " + name + ", and no node is at a place of that"
-                    + " name; the nodes are n1 to n" + count());
+                    + " name; the nodes are " + naming().range(count()));
         }
         return found;
+    }
+
+    /** Returns the names of its nodes. */
+    public NodeNaming naming() {
+        return protocol.options() instanceof ProgramSettings programs ? programs.naming(count()) : NodeNaming.FROM_ONE;
     }
 
     /** Checks that the nodes exist in a group of this size. */

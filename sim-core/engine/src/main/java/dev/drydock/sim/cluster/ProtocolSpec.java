@@ -1,5 +1,6 @@
 package dev.drydock.sim.cluster;
 
+import dev.drydock.engine.node.guest.ProgramSettings;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.NodeId;
@@ -82,5 +83,10 @@ public record ProtocolSpec<S, M extends Message, O extends Record>(ProtocolProvi
     /** Returns true if a running group has a leader. */
     public boolean electsLeader() {
         return !provider.servesAnywhere() || provider.hasCoordinator();
+    }
+
+    /** Returns true if the nodes are programs. */
+    boolean runsPrograms() {
+        return options instanceof ProgramSettings;
     }
 }

@@ -136,7 +136,7 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
 
     @Override
     public void noted(int node, Note note) {
-        String name = nodes.get(node).toString();
+        String name = tracing.naming().of(node + 1);
         switch (note) {
             case Note.RoleChanged(Role role, long term) -> {
                 if (condition != null) {
@@ -177,7 +177,7 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
     @Override
     public void became(int node, Kind kind, String why) {
         long now = simulation.now();
-        String name = nodes.get(node).toString();
+        String name = tracing.naming().of(node + 1);
         course.add(now, kind, name, 0, why);
         if (condition != null) {
             condition.becomes(now, node, kind);
@@ -268,7 +268,7 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
     }
 
     private int open(String kind, int node) {
-        NodeId id = nodes.get(node);
+        String id = tracing.naming().of(node + 1);
         return course.open(simulation.now(), kind + " " + id, Disruption.ofNodes(kind, List.of(List.of(id))));
     }
 

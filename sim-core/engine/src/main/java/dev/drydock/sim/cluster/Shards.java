@@ -1,6 +1,7 @@
 package dev.drydock.sim.cluster;
 
 import dev.drydock.protocol.NodeId;
+import dev.drydock.record.NodeNaming;
 import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.cause.GroupKind;
@@ -131,7 +132,7 @@ final class Shards implements ShardView {
     }
 
     NodeNames names(int shard) {
-        return new NodeNames(Arrays.stream(layout[shard]).mapToObj(this::name).toList());
+        return new NodeNames(Arrays.stream(layout[shard]).mapToObj(this::name).toList(), NodeNaming.FROM_ONE);
     }
 
     /** Returns the few machines on which replicas have waited for a core, as the detail of a cause; none if the waits are spread. */

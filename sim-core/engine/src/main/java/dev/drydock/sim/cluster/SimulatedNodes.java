@@ -54,6 +54,11 @@ public final class SimulatedNodes implements MachineMeans.Group {
         this.named = named;
     }
 
+    @Override
+    public String name(NodeId node) {
+        return nodes.get(node.number() - 1).name();
+    }
+
     private SimNode<?, ?> node(NodeId id) {
         return nodes.get(id.number() - 1);
     }

@@ -79,6 +79,7 @@ final class Store<S, M extends Message> {
     Store(ClusterSpec spec, ProtocolSpec<S, M, ?> protocol, Simulation world, Tracing tracing, Resident resident) {
         this.spec = spec;
         this.protocol = protocol;
+        tracing.nameNodes(spec.group().naming());
         instance = watched(protocol.create());
         simulation = world.main();
         recorder = new SharedRecorder(spec, simulation, tracing, this::lastDisturbance);
@@ -144,7 +145,9 @@ final class Store<S, M extends Message> {
                 spec.measure().window(),
                 recorder,
                 spec.callers().size());
-        if (provider.storesIntegers()) {
+        if (protocol.runsPrograms()) {
+            all.followMaelstrom();
+        } else if (provider.storesIntegers()) {
             all.writeIntegers();
         }
         return all;
@@ -154,7 +157,12 @@ final class Store<S, M extends Message> {
         OperationRules rules = new OperationRules(protocol.tuning());
         List<GroupCondition> conditions = new ArrayList<>();
         for (int shard = 0; shard < groups.size(); shard++) {
-            conditions.add(groups.get(shard).diagnose(rules, shards == null ? NodeNames.OWN : shards.names(shard)));
+            conditions.add(groups.get(shard)
+                    .diagnose(
+                            rules,
+                            shards == null
+                                    ? new NodeNames(List.of(), spec.group().naming())
+                                    : shards.names(shard)));
         }
         GroupLayout.addKeys(
                 spec, groups.stream().flatMap(group -> group.nodes.stream()).toList(), rules);

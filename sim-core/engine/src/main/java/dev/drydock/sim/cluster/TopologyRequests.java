@@ -22,6 +22,9 @@ final class TopologyRequests implements ForwardingObserver.Listener {
     private final ClientRequest request;
     private final BitSet refused = new BitSet();
 
+    /** The nodes that have started while requests are held back; null if they are not. */
+    private BitSet held;
+
     TopologyRequests(Topology topology, Surroundings around) {
         this.around = around;
         this.request =
@@ -33,9 +36,28 @@ final class TopologyRequests implements ForwardingObserver.Listener {
 
     @Override
     public void became(int node, Kind kind) {
-        if (kind == Kind.STARTED) {
+        if (kind == Kind.STARTED && held != null) {
+            held.set(node);
+        } else if (kind == Kind.STARTED) {
             around.simulation().timer(() -> send(node)).arm(0);
         }
+    }
+
+    /** Holds the requests back until {@link #release}. */
+    void hold() {
+        held = new BitSet();
+    }
+
+    /** Sends the requests that were held back; false if that has been done before. */
+    boolean release() {
+        if (held == null) {
+            return false;
+        }
+        for (int node = held.nextSetBit(0); node >= 0; node = held.nextSetBit(node + 1)) {
+            send(node);
+        }
+        held = null;
+        return true;
     }
 
     private void send(int node) {

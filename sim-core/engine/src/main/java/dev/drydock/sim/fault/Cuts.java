@@ -5,7 +5,9 @@ import dev.drydock.protocol.balance.Randomness;
 import dev.drydock.record.Disruption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Works out which links each kind of partition cuts. Each method cuts them, and returns what restores them. */
 final class Cuts {
@@ -26,6 +28,41 @@ final class Cuts {
                 apart.stream().map(faults::names).collect(Collectors.joining(" | ")),
                 apart,
                 (from, to) -> apart.stream().noneMatch(group -> group.contains(from) && group.contains(to)));
+    }
+
+    /** Cuts the nodes, in a random order, into a shape. */
+    static Runnable split(SplitShape shape, ActiveFaults faults, Randomness random) {
+        List<NodeId> order = new ArrayList<>();
+        faults.group().nodes().forEach(node -> order.add(random.nextInt(order.size() + 1), node));
+        if (shape == SplitShape.MAJORITIES_RING && order.size() > 2) {
+            return ring(order, faults, random);
+        }
+        int few = switch (shape) {
+            case ONE, MAJORITIES_RING -> 1;
+            case MINORITY_THIRD -> (order.size() - 1) / 3;
+            case MAJORITY -> order.size() / 2;
+        };
+        return partition(List.of(named(order.stream().limit(Math.max(1, few)), faults)), faults, random);
+    }
+
+    /** Lets each node hear only its nearest neighbours. As in Jepsen, only a ring of three has links that work in one direction. */
+    private static Runnable ring(List<NodeId> order, ActiveFaults faults, Randomness random) {
+        int count = order.size();
+        int reach = (count / 2 + 1) / 2;
+        BiPredicate<NodeId, NodeId> isCut = (from, to) -> {
+            int ahead = Math.floorMod(order.indexOf(to) - order.indexOf(from), count);
+            return ahead > reach && (count == 3 || count - ahead > reach);
+        };
+        // The selections let a story repeat the ring.
+        for (NodeId to : order) {
+            faults.select(named(order.stream().filter(from -> isCut.test(from, to)), faults), random);
+            faults.select(named(Stream.of(to), faults), random);
+        }
+        return faults.cut("ring of majorities", faults.names(order), List.of(), isCut);
+    }
+
+    private static NodeSelector named(Stream<NodeId> nodes, ActiveFaults faults) {
+        return new NodeSelector.Named(nodes.sorted().map(faults.group()::name).toList());
     }
 
     /** Cuts all links of these nodes. */

@@ -37,6 +37,7 @@ public sealed interface Fault {
             case Crash crash -> "crash";
             case Restart restart -> "restart";
             case Partition partition -> "partition";
+            case Split split -> "random partition";
             case Isolate isolate -> "isolation";
             case OneWay oneWay -> "one-way partition";
             case PartialPartition partial -> "partial partition";
@@ -207,6 +208,31 @@ public sealed interface Fault {
         @Override
         public Runnable begin(ActiveFaults faults, Randomness random) {
             return Cuts.partition(groups, faults, random);
+        }
+    }
+
+    record Split(
+            @About(
+                    value = "A partition of one of these shapes, among random nodes.",
+                    key = "split",
+                    example = "[one, majority, majorities-ring]")
+            List<SplitShape> shapes)
+            implements Fault {
+        public Split {
+            shapes = List.copyOf(shapes);
+            if (shapes.isEmpty()) {
+                throw new IllegalArgumentException("split needs at least one shape, such as [majority]");
+            }
+        }
+
+        @Override
+        public FaultTraits traits() {
+            return new FaultTraits(OnRealNodes.WITH_PROXIES).needing(Need.SECOND_NODE);
+        }
+
+        @Override
+        public Runnable begin(ActiveFaults faults, Randomness random) {
+            return Cuts.split(shapes.get(random.nextInt(shapes.size())), faults, random);
         }
     }
 

@@ -44,7 +44,7 @@ final class NodeHosting implements Hosting, ClientTrace {
 
     @Override
     public void sent(NodeId to, String content) {
-        output(to.toString(), content);
+        output(tracing.naming().of(to), content);
     }
 
     @Override

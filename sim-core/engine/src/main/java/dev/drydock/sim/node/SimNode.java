@@ -84,7 +84,7 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         this.replicas = replicas;
         this.simulation = around.simulation();
         this.id = around.nodes().get(number - 1);
-        this.name = id.toString();
+        this.name = around.tracing().naming().of(id);
         this.membership = around.membership();
         this.random = simulation.stream("node/" + name);
         this.disk = new Disk(simulation, around.disk(), random);

@@ -2,6 +2,7 @@ package dev.drydock.sim.trace;
 
 import dev.drydock.engine.balance.ServiceWitness;
 import dev.drydock.engine.node.Witness;
+import dev.drydock.record.NodeNaming;
 import dev.drydock.record.TraceEvent;
 import dev.drydock.record.TraceEvent.What;
 import dev.drydock.sim.Simulation;
@@ -15,6 +16,7 @@ public final class Tracing {
     private final ServiceWitness serviceWitness;
     private TraceHash hash = new TraceHash();
     private int shard = 1;
+    private NodeNaming naming = NodeNaming.FROM_ONE;
     private Consumer<GuestOutput> outputs = output -> {};
     private Consumer<TraceEvent> logs = line -> {};
 
@@ -44,6 +46,16 @@ public final class Tracing {
     /** Chooses the one shard, from 1, that the listener and the witness see. Call it before the parts are created. */
     public void showShard(int number) {
         shard = number;
+    }
+
+    /** Sets the names of the nodes. Call it before they are created. */
+    public void nameNodes(NodeNaming names) {
+        naming = names;
+    }
+
+    /** Returns the names of the nodes. */
+    public NodeNaming naming() {
+        return naming;
     }
 
     /** Returns the shard that is shown, from 1. */
@@ -119,7 +131,8 @@ public final class Tracing {
      */
     public void tell(What what, String node, String peer, Object detail) {
         if (sink != null) {
-            sink.accept(new TraceEvent(simulation.now(), node, what, peer, String.valueOf(detail)));
+            sink.accept(
+                    new TraceEvent(simulation.now(), naming.of(node), what, naming.of(peer), String.valueOf(detail)));
         }
     }
 }

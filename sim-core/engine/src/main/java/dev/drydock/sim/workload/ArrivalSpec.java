@@ -135,6 +135,38 @@ public sealed interface ArrivalSpec {
         }
     }
 
+    /** One schedule for a fixed number of clients, as with Jepsen's generator {@code stagger}. */
+    @About(
+            value = "For a group: operations start at this rate while a client is free, as in Maelstrom.",
+            key = "paced",
+            example = "{ clients: 10, rate: 100/s }")
+    record Paced(
+            @About(value = "Number of clients.", example = "10") @Range(min = 1)
+            int clients,
+
+            @About(
+                    value = "Mean rate of all clients together.",
+                    key = "rate",
+                    example = "100/s",
+                    unit = Unit.PER_SECOND)
+            @Range(min = 1e-6, max = 1e6)
+            double perSecond)
+            implements ArrivalSpec {
+        public Paced {
+            Bounds.check(Paced.class, clients, perSecond);
+        }
+
+        @Override
+        public Optional<Double> meanPerSecond() {
+            return Optional.empty();
+        }
+
+        @Override
+        public ArrivalSpec times(double factor) {
+            return new Paced(clients, perSecond * factor);
+        }
+    }
+
     /** The rate at a point in time. */
     record Point(
             @About(value = "Time since the start of the run.", example = "10s") @Range(min = 0)

@@ -44,6 +44,8 @@ public interface Arrivals {
             case ArrivalSpec.Mmpp mmpp -> new Rates.Mmpp(mmpp, random);
             case ArrivalSpec.Batch batch -> new Rates.Batches(batch, random);
             case ArrivalSpec.Trace trace -> new Recorded(trace.atNanos());
+            case ArrivalSpec.Paced paced ->
+                throw new IllegalArgumentException("paced operations wait for a free client");
             case ArrivalSpec.Closed closed ->
                 throw new IllegalArgumentException("in a closed loop, clients decide when operations start");
         };

@@ -4,7 +4,6 @@ import dev.drydock.engine.client.StoreClient;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Command;
 import dev.drydock.protocol.KeyValueCommand;
-import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Reply;
 import dev.drydock.protocol.RequestId;
 import dev.drydock.protocol.Result;
@@ -305,8 +304,11 @@ final class ClientProcess extends StoreClient implements GroupEntry.Started {
         boolean last = afterFinalRead != null;
         if (request.command() instanceof WorkloadCommand command) {
             WorkloadOperation ended = new WorkloadOperation(
-                    number(), new NodeId(node + 1), command, result, began, world().now(), outcome, last);
+                    number(), group.nodeName(node), command, result, began, world().now(), outcome, last);
             clients.keyless.ended(ended);
+            if (clients.served != null) {
+                clients.served.ended(command.verb(), outcome == Outcome.OK);
+            }
             if (last) {
                 action = null;
                 trace.release();
@@ -315,7 +317,7 @@ final class ClientProcess extends StoreClient implements GroupEntry.Started {
             }
         }
         over(operation, timedOut || left() <= 0 ? GroupEntry.End.TIMED_OUT : GroupEntry.End.FAILED);
-        if (outcome == Outcome.OK || (outcome == Outcome.FAIL && clients.keyless != null)) {
+        if (outcome == Outcome.OK || (outcome == Outcome.FAIL && (clients.keyless != null || clients.served != null))) {
             clients.next(this);
         } else {
             clients.retired(this);

@@ -6,12 +6,15 @@ import dev.drydock.protocol.Command;
 import dev.drydock.protocol.KeyValueCommand;
 import dev.drydock.protocol.RequestId;
 import dev.drydock.protocol.workload.WorkloadCommand;
+import dev.drydock.record.Action;
 import dev.drydock.record.Operation;
-import dev.drydock.record.WrittenValue;
+import dev.drydock.record.Outcome;
+import dev.drydock.record.Verdict;
 import dev.drydock.record.cause.Term;
 import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.Recording;
 import dev.drydock.record.course.Window;
+import dev.drydock.record.workload.ServedCheck;
 import dev.drydock.record.workload.WorkloadCheck;
 import dev.drydock.record.workload.WorkloadOperation;
 import dev.drydock.sim.Entity;
@@ -32,7 +35,7 @@ import java.util.function.Supplier;
  * All client processes. An open loop uses an idle process for each arrival, or a new one, so that a stalled system
  * delays no arrival; in a closed loop each process runs one operation after the other. A process whose operation ended
  * without an answer from the state machine is retired, because the state of its session is unknown. In the kinds other
- * than lin-kv, only an unknown outcome retires it.
+ * than lin-kv, and for programs, only an unknown outcome retires it.
  */
 public final class Clients extends Entity implements GroupEntry {
     /** Identifies a request that sets a node up, and that belongs to no operation: their sequence numbers are never 0. */
@@ -74,7 +77,7 @@ public final class Clients extends Entity implements GroupEntry {
     private final Distribution think;
     private final KeyPicker keys;
     private final KeyTexts known = new KeyTexts();
-    /** Null in an open loop. */
+    /** Null unless the loop is closed. */
     private final InstantLoop loop;
 
     private final OperationSource shared;
@@ -83,8 +86,16 @@ public final class Clients extends Entity implements GroupEntry {
     private final OperationLog log;
     private int outstanding;
 
-    /** The last integer that was written; -1 if values name their client and operation. */
-    private long integers = -1;
+    private final RegisterValues values;
+
+    /** The number of clients that work at a time; 0 in an open loop. */
+    private final int seats;
+
+    /** Null unless the load is paced. */
+    private final Pacer pacer;
+
+    /** Null unless the nodes are programs. */
+    ServedCheck served;
 
     private long begun;
 
@@ -138,10 +149,13 @@ public final class Clients extends Entity implements GroupEntry {
         ArrivalSpec starts = spec.starts();
         this.stay = spec.stays();
         this.resend = spec.resend().orElse(true);
-        this.roam = spec.isKeyless()
-                && spec.clients().stay().isEmpty()
-                && starts instanceof ArrivalSpec.Closed few
-                && few.clients() < nodes;
+        this.seats = switch (starts) {
+            case ArrivalSpec.Closed closed -> closed.clients();
+            case ArrivalSpec.Paced paced -> paced.clients();
+            default -> 0;
+        };
+        this.roam = spec.isKeyless() && spec.clients().stay().isEmpty() && seats > 0 && seats < nodes;
+        this.values = new RegisterValues(spec.valueBytes());
         this.shared = source(Streams.OF_ALL);
         this.ofCaller = number -> new ClientProcess(this, number, shared, number);
         int round =
@@ -150,8 +164,9 @@ public final class Clients extends Entity implements GroupEntry {
                         * processes.ownSites
                         * (stay ? nodes : 1);
         this.idle = new IdleClients<>(round, () -> newProcess(shared, processes.own()));
-        boolean closed = starts instanceof ArrivalSpec.Closed;
-        this.arrivals = closed ? null : Arrivals.of(starts, simulation.stream(Streams.ARRIVALS));
+        this.pacer =
+                starts instanceof ArrivalSpec.Paced paced ? new Pacer(simulation, paced, until, this::begin) : null;
+        this.arrivals = seats > 0 ? null : Arrivals.of(starts, simulation.stream(Streams.ARRIVALS));
         this.think = starts instanceof ArrivalSpec.Closed each ? each.think().orElse(null) : null;
         this.loop = starts instanceof ArrivalSpec.Closed each
                 ? new InstantLoop(each.clients(), "workload.arrivals", "network.latency")
@@ -161,13 +176,27 @@ public final class Clients extends Entity implements GroupEntry {
 
     /** Lets the clients write the values 1, 2, 3 and so on, before the load starts. */
     public void writeIntegers() {
-        integers = 0;
+        values.useIntegers();
+    }
+
+    /** Lets the clients send Maelstrom's values, and check that each kind of request succeeds. Call it before the load starts. */
+    public void followMaelstrom() {
+        values.useJepsens(simulation.stream(Streams.VALUES));
+        served = new ServedCheck();
+        if (keyless != null) {
+            keyless.echoPrefix = "Please echo ";
+        }
+    }
+
+    /** Returns whether each kind of request has succeeded; empty unless programs get a random load. */
+    public Optional<Verdict> served() {
+        return served == null || listed != null ? Optional.empty() : Optional.of(served.verdict());
     }
 
     /** Starts the load. */
     public void start() {
-        if (listed == null && spec.arrivals() instanceof ArrivalSpec.Closed closed) {
-            for (int i = 0; i < closed.clients(); i++) {
+        if (seats > 0) {
+            for (int i = 0; i < seats; i++) {
                 think(newProcess(source(Streams.ofClient(i)), i));
             }
         } else {
@@ -253,7 +282,9 @@ public final class Clients extends Entity implements GroupEntry {
         } else if (kind == TURNED_AWAY) {
             groups.get((int) (argument >> Integer.SIZE)).receive((int) argument, payload);
         } else if (simulation.now() < until) {
-            loop.starts(processes.rank(processes.get(argument)), simulation.now());
+            if (loop != null) {
+                loop.starts(processes.rank(processes.get(argument)), simulation.now());
+            }
             begin(processes.get(argument));
         }
     }
@@ -322,8 +353,24 @@ public final class Clients extends Entity implements GroupEntry {
         simulation.progressed();
         if (keyless == null) {
             log.end(process.position, operation);
+            if (served != null) {
+                count(operation);
+            }
         }
         observer.ended(process.group.diagnosis.shard, answerer, operation, attempts, delay);
+    }
+
+    /** As in Maelstrom, a read that finds no value has not succeeded. */
+    private void count(Operation operation) {
+        boolean ok = operation.outcome() == Outcome.OK;
+        if (operation.action() instanceof Action.Read read) {
+            served.ended("read", ok && read.value().isPresent());
+        } else {
+            served.ended(operation.action() instanceof Action.Cas ? "cas" : "write", ok);
+            if (operation.outcome() != Outcome.INFO) {
+                values.settled();
+            }
+        }
     }
 
     /** Called when a process has an answer and can continue. */
@@ -347,22 +394,19 @@ public final class Clients extends Entity implements GroupEntry {
     }
 
     private void think(ClientProcess process) {
-        boolean atOnce = think == null || (keyless != null && keyless.mustCommit(process));
-        simulation.schedule(this, atOnce ? 0 : think.sample(random), THOUGHT, process.number());
+        boolean commits = keyless != null && keyless.mustCommit(process);
+        if (pacer != null && !commits) {
+            pacer.add(process);
+        } else {
+            simulation.schedule(this, commits || think == null ? 0 : think.sample(random), THOUGHT, process.number());
+        }
     }
 
     private ClientProcess newProcess(OperationSource source, int seat) {
         return processes.add(new ClientProcess(this, processes.nextNumber(), source, seat));
     }
 
-    private String nextValue(ClientProcess process) {
-        return integers < 0
-                ? WrittenValue.kept(process.number(), process.operations, spec.valueBytes())
-                : Long.toString(++integers);
-    }
-
     private OperationSource source(String who) {
-        return new OperationSource(
-                OperationDraws.of(spec, keys, who, simulation::stream), keys, known, this::nextValue);
+        return new OperationSource(OperationDraws.of(spec, keys, who, simulation::stream), keys, known, values);
     }
 }

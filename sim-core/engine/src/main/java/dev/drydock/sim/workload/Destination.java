@@ -15,6 +15,7 @@ import dev.drydock.sim.node.Surroundings;
 import dev.drydock.sim.trace.Tracing;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.ObjIntConsumer;
 
@@ -26,6 +27,7 @@ public final class Destination implements Network.Receiver, RequestObserver {
 
     private final Simulation simulation;
     private final Tracing tracing;
+    private final List<String> nodeNames;
     private final BitSet answering = new BitSet();
 
     /** By process: the writes in its session when it last turned to another shard. */
@@ -54,6 +56,7 @@ public final class Destination implements Network.Receiver, RequestObserver {
         this.network = around.network();
         this.tracing = around.tracing();
         this.diagnosis = diagnosis;
+        this.nodeNames = around.nodes().stream().map(tracing.naming()::of).toList();
         this.sessions = sessions;
         this.resets = resets;
         this.search = new LeaderSearch(
@@ -204,6 +207,11 @@ public final class Destination implements Network.Receiver, RequestObserver {
             clients.turnAway(
                     diagnosis.shard, node, new ClientReply(request.id(), instead), network.roundTrip(site, node));
         }
+    }
+
+    /** Returns the name of the node with an index. */
+    String nodeName(int node) {
+        return nodeNames.get(node);
     }
 
     private static String name(ClientProcess process) {

@@ -26,6 +26,9 @@ final class KeylessLoad {
     /** The commits after polls, since the warm-up. */
     long commits;
 
+    /** What precedes the number in the text of an echo. */
+    String echoPrefix = "text ";
+
     private final WorkloadKind kind;
     private final long warmupNanos;
     private final ActiveKeys keys;
@@ -64,7 +67,7 @@ final class KeylessLoad {
         }
         return switch (kind) {
             case LIN_KV -> throw new IllegalStateException("lin-kv has keys");
-            case ECHO -> new WorkloadCommand.Echo("text " + drawn++);
+            case ECHO -> new WorkloadCommand.Echo(echoPrefix + drawn++);
             case UNIQUE_IDS -> new WorkloadCommand.Generate();
             case BROADCAST -> new WorkloadCommand.Broadcast(drawn++);
             case G_SET -> new WorkloadCommand.AddElement(drawn++);

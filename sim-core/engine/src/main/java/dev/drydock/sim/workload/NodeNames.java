@@ -1,5 +1,6 @@
 package dev.drydock.sim.workload;
 
+import dev.drydock.record.NodeNaming;
 import dev.drydock.record.cause.GroupKind;
 import java.util.List;
 
@@ -8,11 +9,10 @@ import java.util.List;
  *
  * @param machines of each node; empty without shards
  */
-public record NodeNames(List<String> machines) {
-    public static final NodeNames OWN = new NodeNames(List.of());
+public record NodeNames(List<String> machines, NodeNaming own) {
 
     String of(int node) {
-        return machines.isEmpty() ? "n" + (node + 1) : machines.get(node);
+        return machines.isEmpty() ? own.of(node + 1) : machines.get(node);
     }
 
     /** Returns the detail that takes such names. */

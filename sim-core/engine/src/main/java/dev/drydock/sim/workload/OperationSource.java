@@ -1,22 +1,20 @@
 package dev.drydock.sim.workload;
 
 import dev.drydock.record.Action;
-import dev.drydock.record.WrittenValue;
 import java.util.Optional;
-import java.util.function.Function;
 
-/** Turns draws into operations, with unique values to write and with the last known values for compare-and-set. */
+/** Turns draws into operations, with the last known values for compare-and-set. */
 final class OperationSource {
     private final OperationDraws draws;
     private final KeyPicker keys;
-    private final Function<ClientProcess, String> uniqueValue;
+    private final RegisterValues values;
     /** The last values that clients saw; compare-and-set operations expect them. */
     private final KeyTexts known;
 
-    OperationSource(OperationDraws draws, KeyPicker keys, KeyTexts known, Function<ClientProcess, String> uniqueValue) {
+    OperationSource(OperationDraws draws, KeyPicker keys, KeyTexts known, RegisterValues values) {
         this.draws = draws;
         this.keys = keys;
-        this.uniqueValue = uniqueValue;
+        this.values = values;
         this.known = known;
     }
 
@@ -33,12 +31,8 @@ final class OperationSource {
         process.key = key;
         process.action = switch (kind) {
             case READ -> new Action.Read(name, Optional.empty());
-            case WRITE -> new Action.Write(name, uniqueValue.apply(process));
-            case CAS -> {
-                String expected = known.get(key);
-                yield new Action.Cas(
-                        name, expected == null ? WrittenValue.NEVER_WRITTEN : expected, uniqueValue.apply(process));
-            }
+            case WRITE -> new Action.Write(name, values.written(process));
+            case CAS -> new Action.Cas(name, values.expected(known.get(key)), values.written(process));
         };
     }
 

@@ -7,6 +7,7 @@ final class Streams {
     static final String KINDS = "operations";
     static final String KEYS = "keys";
     static final String DELTAS = "deltas";
+    static final String VALUES = "values";
     /** Suffix of the streams of kinds and keys that all processes share. */
     static final String OF_ALL = "";
 

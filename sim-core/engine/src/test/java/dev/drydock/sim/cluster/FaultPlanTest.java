@@ -18,6 +18,7 @@ import dev.drydock.sim.fault.FaultSpec;
 import dev.drydock.sim.fault.NodeSelector;
 import dev.drydock.sim.fault.Partial;
 import dev.drydock.sim.fault.RandomFault;
+import dev.drydock.sim.fault.SplitShape;
 import dev.drydock.sim.network.Place;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.workload.ArrivalSpec;
@@ -91,6 +92,18 @@ class FaultPlanTest {
         assertThat(reached(405 * MILLI, 500 * MILLI)).containsExactly("n2", "n5");
         assertThat(reached(505 * MILLI, 600 * MILLI)).isEmpty();
         assertThat(reached(605 * MILLI, 700 * MILLI)).hasSize(4);
+    }
+
+    @Test
+    void splitsHaveTheirShapes() {
+        TrialRecord record = run(
+                at(100 * MILLI, 100 * MILLI, new Fault.Split(List.of(SplitShape.MAJORITY))),
+                at(200 * MILLI, 100 * MILLI, new Fault.Split(List.of(SplitShape.MINORITY_THIRD))),
+                at(300 * MILLI, 100 * MILLI, new Fault.Split(List.of(SplitShape.MAJORITIES_RING))));
+        assertThat(record.faults().get(0).disruption().sides()).map(List::size).containsExactly(2, 3);
+        assertThat(record.faults().get(1).disruption().sides()).map(List::size).containsExactly(1, 4);
+        assertThat(reached(305 * MILLI, 400 * MILLI)).hasSize(2);
+        assertThat(reached(405 * MILLI, 500 * MILLI)).hasSize(4);
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.drydock.check.cause;
 
 import dev.drydock.check.OperationValues;
 import dev.drydock.record.ClientOperation;
+import dev.drydock.record.edn.PlaceUnit;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -65,7 +66,12 @@ public interface Places {
     /** Returns the position of the operation in words, such as {@code line 20}. */
     default Optional<String> where(ClientOperation operation) {
         OptionalInt line = line(operation);
-        return line.isPresent() ? Optional.of("line " + line.getAsInt()) : Optional.empty();
+        return line.isPresent() ? Optional.of(unit().of(line.getAsInt())) : Optional.empty();
+    }
+
+    /** Returns what {@link #line} counts, which is not lines if records share one. */
+    default PlaceUnit unit() {
+        return PlaceUnit.LINE;
     }
 
     /** Returns what the history calls a client. */

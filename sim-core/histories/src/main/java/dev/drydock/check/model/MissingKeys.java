@@ -31,11 +31,11 @@ public record MissingKeys(List<Call> calls, List<String> notes) {
         }
         List<String> notes = new ArrayList<>();
         if (!answered.isEmpty()) {
-            notes.add("A read whose key did not exist, as in line "
-                    + line(recorded, answered.keySet().iterator().next()) + ", counts as one of an empty object.");
+            notes.add("A read whose key did not exist, as in "
+                    + where(recorded, answered.keySet().iterator().next()) + ", counts as one of an empty object.");
         }
         if (!ignored.isEmpty()) {
-            notes.add("This ignores that a key did not exist, as in line " + line(recorded, ignored.getFirst())
+            notes.add("This ignores that a key did not exist, as in " + where(recorded, ignored.getFirst())
                     + recorded.source().inNotation("; to have that checked, record :ok and the answer that it means."));
         }
         List<Call> calls = answered.isEmpty()
@@ -58,7 +58,7 @@ public record MissingKeys(List<Call> calls, List<String> notes) {
                 Outcome.OK);
     }
 
-    private static int line(RecordedCalls recorded, Call call) {
-        return recorded.source().origin(call).completedLine().orElseThrow();
+    private static String where(RecordedCalls recorded, Call call) {
+        return recorded.source().origin(call).where();
     }
 }

@@ -124,7 +124,7 @@ final class ActionDecoder {
     private void noteIgnored(EdnValue answer, ClientEvent invocation, ClientEvent completion, boolean unknown) {
         notes.add(
                 invocation.function() + unknown,
-                () -> "This ignores the answer " + syntax.quote(answer) + " in line " + completion.line()
+                () -> "This ignores the answer " + syntax.quote(answer) + " in " + completion.where()
                         + " and others like it: the " + invocation.function().toLowerCase(Locale.ROOT)
                         + (unknown ? " may or may not have taken effect" : " counts as done")
                         + syntax.words(". Record :fail if it had no effect."));
@@ -139,7 +139,7 @@ final class ActionDecoder {
         if (value.isRefusal()) {
             notes.add(
                     "absent",
-                    () -> "A read that is not ok and has no error, as in line " + completion.line()
+                    () -> "A read that is not ok and has no error, as in " + completion.where()
                             + ", counts as one that found no value.");
             return Optional.empty();
         }

@@ -99,8 +99,8 @@ final class Chronology {
             if (log.index(one) == log.index(other)) {
                 log.notes.add(
                         "index",
-                        () -> log.syntax.words("This ignores :index, because lines ") + log.line(one) + " and "
-                                + log.line(other) + " have the same.");
+                        () -> log.syntax.words("This ignores :index, because ") + log.where(one, other)
+                                + " have the same.");
                 return null;
             }
         }
@@ -151,8 +151,8 @@ final class Chronology {
             ended = log.type(event) == EventType.OK ? event : ended;
             begun = log.type(event) == EventType.INVOKE ? event : begun;
             if (ended >= 0 && begun >= 0 && times[ended] == times[begun] && log.process(ended) != log.process(begun)) {
-                String sentence = "An end and a start at the same time count as concurrent, such as those of lines "
-                        + log.line(ended) + " and " + log.line(begun) + "; a finer clock would show more.";
+                String sentence = "An end and a start at the same time count as concurrent, such as those of "
+                        + log.where(ended, begun) + "; a finer clock would show more.";
                 log.notes.add("ties", () -> sentence);
                 return;
             }
@@ -174,7 +174,7 @@ final class Chronology {
                 continue;
             }
             if (latest >= 0 && log.times.has(event) && log.times.of(event) < log.times.of(latest)) {
-                String disorder = "by their times, line " + log.line(event) + " comes before line " + log.line(latest);
+                String disorder = "by their times, " + log.where(event) + " comes before " + log.where(latest);
                 if (untimed >= 0) {
                     throw new HistoryFormatException(
                             log.get(untimed).place(),

@@ -18,10 +18,17 @@ record ClientEvent(
         EdnValue key,
         EdnValue value,
         String error,
-        long index) {
+        long index,
+        PlaceUnit unit,
+        int number) {
     static final long UNKNOWN = Long.MIN_VALUE;
 
     TextPlace place() {
         return new TextPlace(line, column);
+    }
+
+    /** Returns its place in words, such as {@code line 20}. */
+    String where() {
+        return unit.of(number);
     }
 }

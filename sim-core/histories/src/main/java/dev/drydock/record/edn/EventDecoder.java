@@ -27,6 +27,7 @@ final class EventDecoder {
 
     /** Adds a record. One without any field of an operation is ignored: a heading in silence, others with a note. */
     void add(RawOperation draft) throws HistoryFormatException {
+        log.count(draft);
         if (draft.process == null
                 && draft.type == null
                 && draft.function == null

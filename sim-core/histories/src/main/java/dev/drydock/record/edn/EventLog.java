@@ -39,13 +39,30 @@ final class EventLog {
     private final BitSet indexed = new BitSet();
     private final Recent<EdnValue> recentMaps = new Recent<>();
     private final Recent<String> recentErrors = new Recent<>();
+
+    /** By how much the position of each event's record exceeds its line; mostly 0, which takes no memory. */
+    private final Columns.Ints entries = new Columns.Ints();
+
     private int size;
+    private int records;
+    private int lastLine;
+    private boolean sharesLines;
+    private boolean indexesAscend = true;
+
+    /** Counts a record of the file, before its events are added. */
+    void count(RawOperation draft) {
+        records++;
+        sharesLines |= draft.line == lastLine;
+        lastLine = draft.line;
+    }
 
     /** Adds an event; the arguments are described in {@link ClientEvent}. */
     void add(RawOperation draft, EventType type, int process, String function) {
         syntax = draft.syntax;
         lines.set(size, draft.line);
         indents.set(size, draft.column - 1);
+        entries.set(size, records - draft.line);
+        indexesAscend &= draft.index > (size == 0 ? -1 : index(size - 1)) && draft.index <= Integer.MAX_VALUE;
         types.set(size, type);
         processes.set(size, process);
         functions.set(size, function);
@@ -73,7 +90,9 @@ final class EventLog {
                 keys.get(event),
                 values.get(event),
                 errors.get(event),
-                indexed.get(event) ? index(event) : ClientEvent.UNKNOWN);
+                indexed.get(event) ? index(event) : ClientEvent.UNKNOWN,
+                unit(),
+                number(event));
     }
 
     /** Returns an event for the last time, and frees its value. */
@@ -85,6 +104,29 @@ final class EventLog {
 
     int line(int event) {
         return lines.get(event);
+    }
+
+    /** Returns what names the events so far. */
+    PlaceUnit unit() {
+        return !sharesLines ? PlaceUnit.LINE : indexesAscend && !ofWholeOperations ? PlaceUnit.INDEX : PlaceUnit.ENTRY;
+    }
+
+    private int number(int event) {
+        return switch (unit()) {
+            case LINE -> line(event);
+            case INDEX -> (int) index(event);
+            case ENTRY -> line(event) + entries.get(event);
+        };
+    }
+
+    /** Returns the place of an event in words. */
+    String where(int event) {
+        return unit().of(number(event));
+    }
+
+    /** Returns the places of two events, such as {@code lines 3 and 7}. */
+    String where(int one, int other) {
+        return unit().plural() + " " + number(one) + " and " + number(other);
     }
 
     EventType type(int event) {

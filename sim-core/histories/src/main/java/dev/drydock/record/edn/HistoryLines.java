@@ -17,6 +17,12 @@ final class HistoryLines {
     private final Columns.Longs indexes = new Columns.Longs();
 
     private final Columns.Of<String> errors = new Columns.Of<>();
+
+    /** The places of operations; empty if they are lines. */
+    private final Columns.Ints invokedAt = new Columns.Ints();
+
+    private final Columns.Ints endedAt = new Columns.Ints();
+    private PlaceUnit unit = PlaceUnit.LINE;
     private int size;
 
     /**
@@ -32,16 +38,31 @@ final class HistoryLines {
         boolean succeeded =
                 completion != null && completion.type() == EventType.OK && operation.outcome() == Outcome.OK;
         errors.set(size, completion == null || succeeded ? null : completion.error());
+        unit = invocation.unit();
+        if (unit != PlaceUnit.LINE) {
+            invokedAt.set(size, invocation.number());
+            endedAt.set(size, (completion == null ? invocation : completion).number());
+        }
         size++;
     }
 
     OperationLines of(ClientOperation operation) {
         int found = find(operation);
-        return new OperationLines(
+        OperationLines lines = new OperationLines(
                 invokedLines.get(found),
                 completedLines.get(found) == NO_LINE ? OptionalInt.empty() : OptionalInt.of(completedLines.get(found)),
                 indexes.get(found) == 0 ? OptionalLong.empty() : OptionalLong.of(indexes.get(found) - 1),
                 Optional.ofNullable(errors.get(found)));
+        return unit == PlaceUnit.LINE
+                ? lines
+                : new OperationLines(
+                        lines.invokedLine(),
+                        lines.completedLine(),
+                        lines.index(),
+                        lines.error(),
+                        unit,
+                        invokedAt.get(found),
+                        endedAt.get(found));
     }
 
     /** A check may have copied the operation with another outcome; then its process and its start identify it. */
@@ -61,5 +82,9 @@ final class HistoryLines {
             throw new IllegalArgumentException("this operation belongs to another history: " + operation);
         }
         return found;
+    }
+
+    PlaceUnit unit() {
+        return unit;
     }
 }

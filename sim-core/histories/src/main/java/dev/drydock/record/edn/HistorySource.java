@@ -43,6 +43,11 @@ public final class HistorySource {
         return origins.of(operation);
     }
 
+    /** Returns what names the places of its operations. */
+    public PlaceUnit unit() {
+        return origins.unit();
+    }
+
     /** Returns the name that the file has for the process of an operation; empty if it has a number. */
     public Optional<String> processName(ClientOperation operation) {
         return processName(operation.process());

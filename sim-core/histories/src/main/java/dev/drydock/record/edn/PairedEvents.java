@@ -57,7 +57,7 @@ final class PairedEvents {
             if (before != null && chronology.times[before + 1] > chronology.times[event]) {
                 log.notes.add(
                         "clients",
-                        () -> "The operations of lines " + log.line(before) + " and " + log.line(event)
+                        () -> "The operations of " + log.where(before, event)
                                 + " overlap although they have the same client, so each operation counts as a process"
                                 + " of its own.");
                 log.anonymous = true;
@@ -75,8 +75,7 @@ final class PairedEvents {
             if (log.type(event) == EventType.INVOKE) {
                 int before = open.replace(log.process(event), event);
                 if (before != OpenEvents.NONE) {
-                    throw unmatched(
-                            event, "starts an operation before that of line " + log.line(before) + " is completed");
+                    throw unmatched(event, "starts an operation before that of " + log.where(before) + " is completed");
                 }
             } else {
                 int begun = open.replace(log.process(event), OpenEvents.NONE);
@@ -159,6 +158,6 @@ final class PairedEvents {
     static HistoryFormatException another(ClientEvent invocation, ClientEvent completion) {
         return new HistoryFormatException(
                 completion.place(),
-                "this does not match the operation that its process started in line " + invocation.line());
+                "this does not match the operation that its process started in " + invocation.where());
     }
 }

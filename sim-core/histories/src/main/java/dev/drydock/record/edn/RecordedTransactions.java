@@ -38,11 +38,18 @@ public final class RecordedTransactions {
         private final Columns.Longs ended = new Columns.Longs();
         private final Columns.Ints firstSteps = new Columns.Ints();
         private final Columns.Ints endSteps = new Columns.Ints();
+
+        /** By how much the number of each place exceeds its line. */
+        private final Columns.Ints shifts = new Columns.Ints();
+
+        private PlaceUnit unit;
         private int size;
 
         void add(PairedEvents.Pair pair, Outcome outcome, int firstStep, int endStep) {
             ClientEvent last = pair.completion() == null ? pair.invocation() : pair.completion();
             lines.set(size, last.line());
+            shifts.set(size, last.number() - last.line());
+            unit = last.unit();
             processes.set(size, last.process());
             outcomes.set(size, outcome);
             errors.set(size, last.error());
@@ -103,6 +110,11 @@ public final class RecordedTransactions {
         return rows.lines.get(transaction);
     }
 
+    /** Returns that place in words, such as {@code line 20}, or {@code index 19} if records share a line. */
+    public String where(int transaction) {
+        return rows.unit.of(line(transaction) + rows.shifts.get(transaction));
+    }
+
     /** Returns false if the file does not say which client ran which transaction. */
     public boolean hasSessions() {
         return sessions;
@@ -121,7 +133,7 @@ public final class RecordedTransactions {
     /** Returns what sentences call a transaction: {@code line 12 (process 3)}. */
     public String name(int transaction) {
         int process = process(transaction);
-        return "line " + line(transaction)
+        return where(transaction)
                 + (sessions ? " (process " + source.processName(process).orElse(Integer.toString(process)) + ")" : "");
     }
 

@@ -118,8 +118,8 @@ final class RegisterReading implements Vocabulary {
         } else if (pair.outcome() == Outcome.INFO && reason == FailureReason.NO_KEY) {
             log.notes.add(
                     "unknown and missing",
-                    () -> "This ignores that a key did not exist where the outcome is unknown, as in line "
-                            + pair.completion().line()
+                    () -> "This ignores that a key did not exist where the outcome is unknown, as in "
+                            + pair.completion().where()
                             + log.syntax.words("; record :fail if that was the store's answer."));
         }
         Operation operation = operation(

@@ -160,8 +160,8 @@ final class TransactionReading implements Vocabulary {
         if (difference != null) {
             throw new HistoryFormatException(
                     pair.completion().place(),
-                    "a transaction that commits must repeat the operations of its request (line "
-                            + pair.invocation().line() + ") with the values that it read, but " + difference);
+                    "a transaction that commits must repeat the operations of its request ("
+                            + pair.invocation().where() + ") with the values that it read, but " + difference);
         }
     }
 

@@ -229,7 +229,7 @@ final class KnownLog {
     private void passedOver(Slot missed, Listing listing) {
         WorkloadOperation list = listing.operation();
         check.wrong(
-                "committed too far",
+                WorkloadCheck.COMMITTED_TOO_FAR,
                 list,
                 list.node() + " told " + list.client() + " that key " + key
                         + " is committed up to offset " + listing.offset() + ", but clients had committed "

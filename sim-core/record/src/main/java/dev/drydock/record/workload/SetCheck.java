@@ -157,8 +157,7 @@ final class SetCheck extends WorkloadCheck {
         String since = value.addition.outcome() == Outcome.OK
                 ? value.addition.node() + " acknowledged it to " + value.addition.client()
                 : value.known.node() + " returned it to " + value.known.client();
-        String nodes =
-                listed(lacking.stream().map(read -> read.node().toString()).toList());
+        String nodes = listed(lacking.stream().map(WorkloadOperation::node).toList());
         return Optional.of("value " + number + " is missing in the final " + CountText.noun(lacking.size(), "read")
                 + " of " + nodes + " at " + TimeText.seconds(lacking.getFirst().invokedNanos(), 3) + ", although "
                 + since

@@ -17,6 +17,9 @@ import java.util.Optional;
 
 /** Judges the answers of one trial or story. Operations must be passed in the order in which they begin and end. */
 public abstract class WorkloadCheck {
+    /** The symptom of a listed offset that lies beyond what clients have committed. */
+    public static final String COMMITTED_TOO_FAR = "committed too far";
+
     /** A text of a node is cut to this length in a sentence. */
     static final int LONGEST_TEXT = 60;
 
@@ -90,7 +93,9 @@ public abstract class WorkloadCheck {
                     operation);
         } else if (ok && operation.last() && name.equals(Checks.CONVERGED)) {
             finalReads.add(operation);
-            finalReads.sort((one, other) -> one.node().compareTo(other.node()));
+            finalReads.sort(Comparator.comparing(
+                    WorkloadOperation::node,
+                    Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder())));
         }
         take(operation);
     }

@@ -1,6 +1,5 @@
 package dev.drydock.record.workload;
 
-import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Result;
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.protocol.workload.WorkloadCommand;
@@ -11,14 +10,14 @@ import dev.drydock.record.Outcome;
 /**
  * An operation that has ended.
  *
- * @param node the one that answered, or else the one that was asked last
+ * @param node the name of the one that answered, or else the one that was asked last
  * @param result null if the node gave none. If it is of the wrong type, the outcome is unknown
  * @param endedNanos when it was answered or given up
  * @param last true for a final read
  */
 public record WorkloadOperation(
         int process,
-        NodeId node,
+        String node,
         WorkloadCommand command,
         Result result,
         long invokedNanos,
@@ -30,7 +29,7 @@ public record WorkloadOperation(
     public Exchange exchange() {
         return new Exchange(
                 process,
-                node.toString(),
+                node,
                 (last ? "final " : "") + command.verb(),
                 command.argument(),
                 invokedNanos,

@@ -2,7 +2,6 @@ package dev.drydock.record.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.workload.WorkloadCommand;
 import dev.drydock.protocol.workload.WorkloadResult;
 import dev.drydock.protocol.workload.WorkloadResult.Entry;
@@ -24,8 +23,7 @@ class LogCheckTest {
 
     private void end(int client, WorkloadCommand command, WorkloadResult result, Outcome outcome, boolean last) {
         now += 1_000_000;
-        check.ended(
-                new WorkloadOperation(client, new NodeId(1 + client % 2), command, result, now, now, outcome, last));
+        check.ended(new WorkloadOperation(client, "n" + (1 + client % 2), command, result, now, now, outcome, last));
     }
 
     private WorkloadCommand sending(long message) {

@@ -2,7 +2,6 @@ package dev.drydock.record.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Result;
 import dev.drydock.protocol.workload.NumberSet;
 import dev.drydock.protocol.workload.WorkloadCommand;
@@ -31,7 +30,7 @@ class WorkloadCheckTest {
     /** Times are milliseconds; client 7 asks. */
     private void end(int node, WorkloadCommand command, Result result, long from, long until, Outcome outcome) {
         check.ended(new WorkloadOperation(
-                7, new NodeId(node), command, result, from * MILLI, until * MILLI, outcome, from >= END));
+                7, "n" + node, command, result, from * MILLI, until * MILLI, outcome, from >= END));
     }
 
     private void add(WorkloadCommand command, long at, Outcome outcome) {

@@ -98,6 +98,11 @@ public final class GuestState {
         return live == null || live.isClosed() ? Optional.empty() : live.reached();
     }
 
+    /** Returns true if this state owns a guest that has booted, and is ready for clients. */
+    public boolean isReady() {
+        return live != null && live.isReady();
+    }
+
     /** Returns the states after each of its inputs, oldest first. */
     List<GuestState> steps() {
         List<GuestState> steps = new ArrayList<>(inputs);

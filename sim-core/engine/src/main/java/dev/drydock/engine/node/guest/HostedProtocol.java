@@ -32,7 +32,7 @@ final class HostedProtocol<O extends Record> implements Protocol<GuestState, Gue
 
     @Override
     public GuestState start(Start start, Effects<GuestMessage> effects) {
-        effects.setTimer(Timer.WAKE, 0, 0);
+        effects.setTimer(Timer.WAKE, 0, options instanceof ProgramSettings ? ProgramSettings.BOOT_SPREAD_NANOS : 0);
         return new GuestState(start);
     }
 

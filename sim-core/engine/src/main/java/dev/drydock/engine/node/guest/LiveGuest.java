@@ -89,6 +89,10 @@ final class LiveGuest implements Host, ClientTrace {
         return guest.reached();
     }
 
+    boolean isReady() {
+        return !(guest instanceof PreparedGuest prepared) || prepared.isReady();
+    }
+
     boolean isClosed() {
         return closed;
     }

@@ -41,6 +41,10 @@ public record TrafficSpec(
     public TrafficSpec {
         priorities = List.copyOf(priorities);
         Bounds.check(TrafficSpec.class, arrivals, load, keys, priorities);
+        if (arrivals instanceof ArrivalSpec.Paced) {
+            throw new IllegalArgumentException(
+                    "paced arrivals are only for the workload of a group; use closed or poisson");
+        }
         if (keys.isPresent() && keys.get() instanceof KeySpec.Conflicts) {
             throw new IllegalArgumentException("keys of requests to services must be uniform or zipf");
         }

@@ -1,4 +1,4 @@
-package dev.drydock.cli.maelstrom;
+package dev.drydock.scenario.failure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.drydock.cli.maelstrom;
+package dev.drydock.scenario.failure;
 
 import dev.drydock.protocol.text.ShortText;
 import dev.drydock.protocol.text.TimeText;
@@ -16,7 +16,7 @@ import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 
 /** Names the first request of trial 1 that did not succeed, with its node and the faults at that time. */
-final class LostRequest {
+public final class LostRequest {
     private static final CSVFormat TABLE =
             CSVFormat.RFC4180.builder().setHeader().get();
     private static final int LONGEST = 60;
@@ -24,7 +24,7 @@ final class LostRequest {
     private LostRequest() {}
 
     /** Returns the sentences; empty if the folder has no table of the trial's operations, or all of them succeeded. */
-    static Optional<String> of(RunFolder folder, List<FaultBand> faults) {
+    public static Optional<String> of(RunFolder folder, List<FaultBand> faults) {
         try (Reader in = Files.newBufferedReader(folder.file(RunFolder.HISTORY_TABLE));
                 CSVParser rows = TABLE.parse(in)) {
             return rows.stream()
