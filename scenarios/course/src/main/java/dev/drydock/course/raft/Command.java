@@ -12,6 +12,9 @@ public final class Command {
     /** Null for {@link #NONE}. */
     private final ClientRequest request;
 
+    /** Kept once it is known, because laws and searches compare logs by their texts in every step. */
+    private transient String text;
+
     Command(ClientRequest request) {
         this.request = request;
     }
@@ -36,6 +39,9 @@ public final class Command {
 
     @Override
     public String toString() {
-        return isNone() ? "no-op" : CommandText.brief(request.command());
+        if (text == null) {
+            text = isNone() ? "no-op" : CommandText.brief(request.command());
+        }
+        return text;
     }
 }

@@ -36,6 +36,10 @@ final class Findings {
         }
     }
 
+    boolean isClean() {
+        return breaches.isEmpty();
+    }
+
     int judged() {
         return judged;
     }

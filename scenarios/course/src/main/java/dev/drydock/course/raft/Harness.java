@@ -6,6 +6,7 @@ import dev.drydock.protocol.Administration;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Effects;
 import dev.drydock.protocol.Input;
+import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Note;
 import dev.drydock.protocol.Protocol;
@@ -13,9 +14,12 @@ import dev.drydock.protocol.Reply.NotLeader;
 import dev.drydock.protocol.Reply.Refused;
 import dev.drydock.protocol.Start;
 import dev.drydock.protocol.TimerName;
+import dev.drydock.protocol.text.ThrowSite;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Runs a student's handlers as a protocol, judges each step, and does all that Figure 2 takes for granted. */
 final class Harness implements Protocol<State, Packet> {
@@ -24,14 +28,28 @@ final class Harness implements Protocol<State, Packet> {
         HEARTBEAT
     }
 
+    private static final Comparator<Turn.Sent> BY_RECEIVER = Comparator.comparingInt(Turn.Sent::to);
+
+    /** The rules for a follower that gets entries. The first that is judged also reports an exception. */
+    private static final List<Rule> RECEIVING = List.of(
+            Rule.STORING_ENTRIES,
+            Rule.CONSISTENCY_CHECK,
+            Rule.KEEPING_ENTRIES,
+            Rule.FOLLOWER_COMMIT,
+            Rule.APPLYING_ENTRIES,
+            Rule.SAVING_ENTRIES);
+
     private final transient Student student;
     private final Options options;
     private final int judged;
+    private final List<Rule> receiving;
 
     Harness(Student student, Options options) {
         this.student = student;
         this.options = options;
         this.judged = Rule.judged(options.rules(), options.studentSaves());
+        this.receiving =
+                RECEIVING.stream().filter(rule -> (rule.bit() & judged) != 0).toList();
     }
 
     @Override
@@ -112,8 +130,13 @@ final class Harness implements Protocol<State, Packet> {
         }
         setTimers(step, effects);
         Disk disk = options.studentSaves()
-                ? saveAsAsked(state.disk(), step, findings, effects)
+                ? saveAsAsked(state.disk(), step, findings, effects::persist)
                 : saveChanges(state.disk(), step, effects);
+        if (!receiving.isEmpty() && step.input() instanceof AppendEntries request && findings.isClean()) {
+            for (AppendEntries other : OtherLeaders.batches(request, step.before())) {
+                tryOnCopy(state, step.from(), other, findings);
+            }
+        }
         // A message may also vouch for what an earlier step is still writing.
         effects.awaitPersisted();
         int applied = apply(state.applied(), step, effects);
@@ -124,6 +147,36 @@ final class Harness implements Protocol<State, Packet> {
             send(step.turn().sent, effects);
         }
         return new State(step.after(), disk, tally.keptAfter(step), applied, findings);
+    }
+
+    /** Judges what a follower would have done with another request. Nothing of it is carried out, so schedules stay the same. */
+    private void tryOnCopy(State state, int from, AppendEntries request, Findings findings) {
+        Findings found = new Findings(judged);
+        Step step = null;
+        try {
+            step = call(state, request, from);
+        } catch (RuntimeException thrown) {
+            found.broke(
+                    receiving.getFirst(),
+                    "n" + state.server().id() + " got " + Step.text(request) + ", and threw "
+                            + ThrowSite.describe(thrown));
+        }
+        if (step != null && new TermRules(step, found).judge()) {
+            new LogRules(step, found).judge();
+            ApplyRules.judge(step, state.applied(), found);
+            if (options.studentSaves()) {
+                saveAsAsked(state.disk(), step, found, unwritten -> {});
+            }
+        }
+        if (found.isClean()) {
+            return;
+        }
+        String origin =
+                ". Your leader did not send this request, but another correct leader could have. The lab tried it on a copy of n"
+                        + state.server().id() + ", in place of the last request";
+        for (Rule rule : receiving) {
+            found.breach(rule).ifPresent(mistake -> findings.broke(rule, mistake + origin));
+        }
     }
 
     private static void noteRole(Server server, Effects<Packet> effects) {
@@ -159,8 +212,9 @@ final class Harness implements Protocol<State, Packet> {
     /** The term comes first, so that no crash leaves an entry of a term that the server has not seen. */
     private static Disk saveChanges(Disk disk, Step step, Effects<Packet> effects) {
         Server after = step.after();
-        Disk.TermAndVote termAndVote = new Disk.TermAndVote(after.currentTerm(), after.votedFor());
-        if (!termAndVote.equals(disk.termAndVote())) {
+        Disk.TermAndVote termAndVote = disk.termAndVote();
+        if (termAndVote.term() != after.currentTerm() || !Objects.equals(termAndVote.votedFor(), after.votedFor())) {
+            termAndVote = new Disk.TermAndVote(after.currentTerm(), after.votedFor());
             effects.persist(termAndVote);
         }
         if (!step.keepsLog()) {
@@ -170,15 +224,15 @@ final class Harness implements Protocol<State, Packet> {
         return new Disk(termAndVote, after.log());
     }
 
-    private static Disk saveAsAsked(Disk before, Step step, Findings findings, Effects<Packet> effects) {
+    private static Disk saveAsAsked(Disk before, Step step, Findings findings, Consumer<JournalRecord> journal) {
         Disk disk = before;
         if (step.turn().savedTermAndVote != null) {
-            effects.persist(step.turn().savedTermAndVote);
+            journal.accept(step.turn().savedTermAndVote);
             disk = disk.with(step.turn().savedTermAndVote);
         }
         for (Disk.Entries entries : step.turn().savedEntries) {
             if (disk.takes(entries)) {
-                effects.persist(entries);
+                journal.accept(entries);
                 disk = disk.with(entries);
             } else {
                 SavingRules.leftGap(step, disk, entries, findings);
@@ -206,30 +260,17 @@ final class Harness implements Protocol<State, Packet> {
     }
 
     private void send(List<Turn.Sent> all, Effects<Packet> effects) {
+        if (all.isEmpty()) {
+            return;
+        }
         // The order of a student's Set.of differs from run to run, and must not change the points.
-        all.sort(Comparator.comparingInt(Turn.Sent::to));
+        all.sort(BY_RECEIVER);
         for (Turn.Sent sent : all) {
             NodeId to = new NodeId(sent.to());
             effects.send(to, new Packet(sent.request(), false));
             if (options.extraHeartbeats() && sent.request() instanceof AppendEntries request) {
-                addHeartbeats(to, request, effects);
+                OtherLeaders.heartbeats(request).forEach(other -> effects.send(to, new Packet(other, true)));
             }
-        }
-    }
-
-    /**
-     * Sends what a leader with smaller batches, or one that has gone further back, could have sent. A leader that always sends
-     * all it has would hide its followers' mistakes with {@code leaderCommit}.
-     */
-    private static void addHeartbeats(NodeId to, AppendEntries m, Effects<Packet> effects) {
-        if (!m.entries().isEmpty()) {
-            Rpc shorter = new AppendEntries(
-                    m.term(), m.leaderId(), m.prevLogIndex(), m.prevLogTerm(), List.of(), m.leaderCommit());
-            effects.send(to, new Packet(shorter, true));
-        }
-        if (m.prevLogIndex() > 0 && m.leaderCommit() > 0) {
-            effects.send(
-                    to, new Packet(new AppendEntries(m.term(), m.leaderId(), 0, 0, List.of(), m.leaderCommit()), true));
         }
     }
 }

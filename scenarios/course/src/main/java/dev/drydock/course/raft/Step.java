@@ -1,7 +1,5 @@
 package dev.drydock.course.raft;
 
-import java.util.Locale;
-
 /**
  * One call of a handler, as the rules see it.
  *
@@ -84,7 +82,11 @@ record Step(Server before, Object input, int from, Server after, Reply reply, Tu
     }
 
     static String word(Role role) {
-        return role.name().toLowerCase(Locale.ROOT);
+        return switch (role) {
+            case FOLLOWER -> "follower";
+            case CANDIDATE -> "candidate";
+            case LEADER -> "leader";
+        };
     }
 
     /** Returns where a log ends, as in {@code ends at index 3, term 2}. */

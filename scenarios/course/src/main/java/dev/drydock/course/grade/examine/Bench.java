@@ -18,15 +18,23 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /** The student's protocols as one check sees them, and the laws for which it has had evidence. */
 final class Bench {
+    /** A few seconds' worth. A failure that needs a long log would otherwise be shortened for minutes. */
+    private static final long SHORTENING_STEPS = 400_000;
+
     private final Examination.Job job;
     private final Examiner.Host host;
     private final Check check;
     private final List<ProtocolProvider<?, ?, ?>> providers;
     private final Guard guard;
     private final Set<String> evidence = ConcurrentHashMap.newKeySet();
+
+    /** Counts the steps of all nodes. A check runs on one thread at a time. */
+    private long steps;
 
     Bench(
             Examination.Job job,
@@ -51,6 +59,20 @@ final class Bench {
 
     Check check() {
         return check;
+    }
+
+    private void step() {
+        steps++;
+        guard.alive();
+    }
+
+    /** Returns when to stop shortening a failure. It counts steps from its first call on, so every machine gives the same script. */
+    BooleanSupplier endOfShortening() {
+        AtomicLong began = new AtomicLong(-1);
+        return () -> {
+            began.compareAndSet(-1, steps);
+            return steps - began.get() > SHORTENING_STEPS;
+        };
     }
 
     /** Names of the laws that have had something to check. */
@@ -115,7 +137,7 @@ final class Bench {
             });
         }
         return new ProtocolSpec<>(
-                new ExaminedProvider<>(spec.provider(), check.laws(), sizes, evidence, guard::alive), spec.options());
+                new ExaminedProvider<>(spec.provider(), check.laws(), sizes, evidence, this::step), spec.options());
     }
 
     /** Returns what scenarios and scripts can name. Their steps are no evidence for a search. */
@@ -123,7 +145,7 @@ final class Bench {
         List<ProtocolProvider<?, ?, ?>> examined = new ArrayList<>();
         for (ProtocolProvider<?, ?, ?> provider : providers) {
             examined.add(new ExaminedProvider<>(
-                    provider, check.laws(), List.of(), ConcurrentHashMap.newKeySet(), guard::alive));
+                    provider, check.laws(), List.of(), ConcurrentHashMap.newKeySet(), this::step));
         }
         return with(host.protocols(), examined);
     }

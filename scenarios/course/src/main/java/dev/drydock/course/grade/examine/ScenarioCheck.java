@@ -37,6 +37,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /** Runs a scenario with the student's protocol or program. It passes exactly if {@code drydock run} would. */
@@ -167,7 +168,9 @@ final class ScenarioCheck {
 
     private Outcome told(String how, Optional<ShortStories.Search> search) {
         AtomicLong asked = new AtomicLong();
-        Optional<ShortStory> found = search.flatMap(each -> each.until(() -> asked.incrementAndGet() > STORY_WORK))
+        BooleanSupplier end = bench.endOfShortening();
+        Optional<ShortStory> found = search.flatMap(
+                        each -> each.until(() -> asked.incrementAndGet() > STORY_WORK || end.getAsBoolean()))
                 .filter(ShortStory::isTold);
         if (found.isEmpty()) {
             return Outcome.failed(how).withOptions(options);

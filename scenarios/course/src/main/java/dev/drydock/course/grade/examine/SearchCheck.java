@@ -134,7 +134,7 @@ final class SearchCheck {
         Sampling sampling = search.isStress()
                 ? Sampling.stressing(spec.provider(), spec.options(), channels, limits, seed, 1)
                 : new Sampling(spec.provider(), spec.options(), channels, limits, seed, 1);
-        Sampling.Result result = sampling.run(search.schedules(), soFar -> true);
+        Sampling.Result result = sampling.reducingUntil(bench.endOfShortening()).run(search.schedules(), soFar -> true);
         Coverage coverage = result.tried();
         if (result.found().isPresent()) {
             return Optional.of(told(spec, result.found().get().failure()));
