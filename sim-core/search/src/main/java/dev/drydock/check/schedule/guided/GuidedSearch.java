@@ -3,6 +3,7 @@ package dev.drydock.check.schedule.guided;
 import dev.drydock.check.schedule.Action;
 import dev.drydock.check.schedule.Breach;
 import dev.drydock.check.schedule.ClientStyle;
+import dev.drydock.check.schedule.Dice;
 import dev.drydock.check.schedule.Event;
 import dev.drydock.check.schedule.Failure;
 import dev.drydock.check.schedule.Group;
@@ -61,6 +62,10 @@ public final class GuidedSearch<S, M extends Message, O extends Record> {
     private final Map<Fault, Long> faults = new TreeMap<>();
     private final List<Strategy> strategies;
     private final boolean stresses;
+
+    /** Draws the seeds of the schedules that belong to no era. */
+    private final Dice seeds;
+
     private Era era;
 
     /** The next era, which is of the other series. */
@@ -106,6 +111,7 @@ public final class GuidedSearch<S, M extends Message, O extends Record> {
                 survey.readsClocks(), provider.clockErrorBound(options).toNanos());
         this.limits = possible(stresses ? limits.without(Fault.OPERATOR, Fault.CORRUPTION) : limits, survey);
         this.limits.faults().forEach(fault -> faults.put(fault, 0L));
+        seeds = new Dice(~seed);
         era = Era.first(false, this.limits.faults(), seed);
         waiting = Era.first(true, this.limits.faults(), seed);
     }
@@ -174,16 +180,14 @@ public final class GuidedSearch<S, M extends Message, O extends Record> {
      */
     public Optional<Failure> run(long count, Predicate<Coverage> stop, Consumer<List<Runnable>> runner) {
         Optional<Failure> stuck = Optional.empty();
-        for (long left = count; left > 0 && !stop.test(coverage()); left -= ROUND) {
+        for (long left = count; left > 0 && !stop.test(coverage()); ) {
             if (era.isOver()) {
                 Era over = era;
                 era = waiting;
                 waiting = over.next();
             }
-            List<Schedule> round = new ArrayList<>();
-            while (round.size() < Math.min(ROUND, left)) {
-                round.add(new Schedule(limits.progress() && stuck.isEmpty()));
-            }
+            List<Schedule> round = round(left, limits.progress() && stuck.isEmpty());
+            left -= round.size();
             runner.accept(List.copyOf(round));
             for (Schedule schedule : round) {
                 Driver<S, M> driver = schedule.driver;
@@ -197,12 +201,36 @@ public final class GuidedSearch<S, M extends Message, O extends Record> {
                     stuck = Optional.of(failure(obstacle.get(), driver.events));
                     left = Math.min(left, AFTER_STUCK);
                 }
-                if (!stresses) {
+                if (driver.sightings != null) {
                     era.learn(driver, LONGEST_WAY_PER_NODE * size());
                 }
             }
         }
         return stuck;
+    }
+
+    private List<Schedule> round(long most, boolean progress) {
+        List<Schedule> round = new ArrayList<>();
+        while (round.size() < Math.min(ROUND, most)) {
+            List<Strategy> family = stresses
+                    ? stressing(schedules + round.size())
+                    : family(era.goesInRounds() ? Strategy.Family.ROUNDS : Strategy.Family.PLAIN);
+            List<Event> way = switch (family.getFirst().family) {
+                case PLAIN -> era.begin(false);
+                case ROUNDS -> era.begin(true);
+                case PROGRESS, STRESS -> List.of();
+            };
+            round.add(new Schedule(family, way, era.nextSeed(), progress));
+        }
+        if (progress && most > ROUND && strategies.stream().anyMatch(each -> each.family == Strategy.Family.PROGRESS)) {
+            round.add(new Schedule(family(Strategy.Family.PROGRESS), List.of(), seeds.below(Long.MAX_VALUE), true));
+        }
+        return round;
+    }
+
+    /** Returns the choice for a stress schedule. The first ones take each strategy in turn, so a short search has all. */
+    private List<Strategy> stressing(long number) {
+        return number < strategies.size() ? List.of(strategies.get((int) number)) : strategies;
     }
 
     /** One schedule. It is created and counted on the caller's thread, and any thread may run it. */
@@ -221,18 +249,21 @@ public final class GuidedSearch<S, M extends Message, O extends Record> {
         private int oldReads;
         private int oldHalts;
 
-        Schedule(boolean progress) {
+        Schedule(List<Strategy> family, List<Event> way, long seed, boolean progress) {
             this.progress = progress;
-            family =
-                    stresses ? strategies : family(era.goesInRounds() ? Strategy.Family.ROUNDS : Strategy.Family.PLAIN);
-            way = stresses ? List.of() : era.begin(family.getFirst().family == Strategy.Family.ROUNDS);
-            driver = open(era.nextSeed());
+            this.family = family;
+            this.way = way;
+            driver = open(seed);
         }
 
         @Override
         public void run() {
             breach = driver.run(() -> {
-                boolean endsFairly = stresses ? stress() : extend();
+                boolean endsFairly = switch (family.getFirst().family) {
+                    case PLAIN, ROUNDS -> extend();
+                    case PROGRESS -> afresh();
+                    case STRESS -> stress();
+                };
                 if (endsFairly && progress && driver.owesProgress()) {
                     ending = Optional.of(Healing.endFairly(driver.group, time.matters()));
                 }
@@ -258,6 +289,13 @@ public final class GuidedSearch<S, M extends Message, O extends Record> {
             Generator generator = generate(new Plan(driver, limits, chosen, false, EVENTS_PER_NODE * size()));
             Healing.readAfterStress(driver);
             return generator.endsFairly();
+        }
+
+        /** Has no final reads, whose timeouts could cause an election; returns whether a fair ending follows. */
+        private boolean afresh() {
+            driver.perform(new Action.StartAll());
+            return generate(new Plan(driver, limits, limits.faults(), false, EVENTS_PER_NODE * size()))
+                    .endsFairly();
         }
 
         /** Continues the way, or begins afresh; returns whether a fair ending follows. */

@@ -103,6 +103,7 @@ final class Observer<S, M extends Message> implements Protocol<S, M> {
     private boolean wrote;
     private int actor = 1;
     private int news;
+    private int records;
     private long trace;
     private long previous;
     private boolean readsClocks;
@@ -128,6 +129,7 @@ final class Observer<S, M extends Message> implements Protocol<S, M> {
         actor = number;
         acting = node(number);
         news = 0;
+        records = 0;
         trace = 0;
     }
 
@@ -139,6 +141,11 @@ final class Observer<S, M extends Message> implements Protocol<S, M> {
     /** What the latest event caused, as bits such as {@link #ELECTED}. */
     int news() {
         return news;
+    }
+
+    /** The number of writes to its journal that the node began in the latest event. */
+    int records() {
+        return records;
     }
 
     /** A hash of the kinds of inputs and effects in the latest event; 0 if no node took a step. */
@@ -255,6 +262,7 @@ final class Observer<S, M extends Message> implements Protocol<S, M> {
         private void wrote(int kind) {
             add(kind);
             news |= WROTE;
+            records++;
             wrote = true;
             if ((acting.records & 1023) != (kind & 1023)) {
                 acting.records = (acting.records << 10 | (kind & 1023)) & ((1 << 30) - 1);

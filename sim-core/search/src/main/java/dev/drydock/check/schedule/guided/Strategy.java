@@ -15,8 +15,13 @@ public enum Strategy {
     MOVES(Family.PLAIN, 100, Moves::new),
     ROUNDS(Family.ROUNDS, 30, Rounds::new),
     OPERATIONS(Family.ROUNDS, 0, 60, Operations::new),
+    LOSS_UNDER_LEADER(Family.PROGRESS, 100, LossUnderLeader::new),
     TURNS(Family.STRESS, 20, Turns::new),
     BURSTS(Family.STRESS, 80, Bursts::new),
+    TORN_STEPS(Family.STRESS, 12, TornSteps::new),
+    HELD_REPLIES(Family.STRESS, 12, HeldReplies::new),
+    FAR_BEHIND(Family.STRESS, 4, FarBehind::new),
+    LONG_LOG(Family.STRESS, 1, LongLog::new),
     LEADER_CHANGES(Family.STRESS, 0, LeaderChanges::new);
 
     /** How a schedule begins and ends. The rate of a strategy is relative to the others of its family. */
@@ -25,6 +30,8 @@ public enum Strategy {
         PLAIN,
         /** Guided, but not in plain eras. It begins afresh more often. */
         ROUNDS,
+        /** Follows each round of guided schedules if progress is checked. It begins afresh, and none continues it. */
+        PROGRESS,
         /** Begins afresh, has clients with sessions, and ends with a read of every key. */
         STRESS
     }
