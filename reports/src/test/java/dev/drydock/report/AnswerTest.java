@@ -57,7 +57,8 @@ class AnswerTest {
             assertThat(Answer.to(run, Optional.empty()).notices()).as(kind).containsExactly("Model limit: Grave.");
             assertThat(TextReport.render(run, new TextStyle(false, true, 80)))
                     .containsSubsequence("Grave.", "Why", "Slight.");
-            assertThat(HtmlReport.render(run)).containsSubsequence("Grave.", ">Why<", "Slight.");
+            // containsSubsequence takes quadratic time, which is seconds for a page.
+            assertThat(HtmlReport.render(run)).containsPattern("(?s)Grave\\..*>Why<.*Slight\\.");
         }
     }
 

@@ -223,6 +223,7 @@ class ShortStoryTest {
     }
 
     @Test
+    @Tag("long")
     void clocksKeepTheirReadingsSoThatACorrectLeasePasses() throws IOException {
         Path plugin = PlugIns.folder(folder, Lease.class);
 

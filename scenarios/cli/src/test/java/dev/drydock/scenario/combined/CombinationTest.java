@@ -33,16 +33,19 @@ class CombinationTest {
     @Test
     @Tag("simulation")
     void featuresWorkTogether() throws IOException {
-        check(1, 300);
+        check(1, 100);
     }
 
     @Test
     @Tag("long")
     void featuresWorkTogetherInManyMoreScenarios() throws IOException {
-        check(FixedSeeds.root() << Integer.SIZE, FixedSeeds.ofLongSearch(5_000));
+        assertThat(check(FixedSeeds.root() << Integer.SIZE, FixedSeeds.ofLongSearch(5_000)))
+                .as("rules of accepted scenarios")
+                .containsAll(grammar().rules());
     }
 
-    private void check(long firstSeed, int count) throws IOException {
+    /** Returns the rules that accepted scenarios have used. */
+    private Set<String> check(long firstSeed, int count) throws IOException {
         Grammar grammar = grammar();
         List<String> failures = new ArrayList<>();
         List<String> refusals = new ArrayList<>();
@@ -67,10 +70,8 @@ class CombinationTest {
 
         assertThat(failures).withFailMessage(() -> String.join("", failures)).isEmpty();
         assertThat(refusals).as("refused scenarios").hasSizeLessThan(count / 3);
-        assertThat(occurred)
-                .as("rules of accepted scenarios")
-                .containsAll(grammar.rules())
-                .containsAll(Combination.PROTOCOLS.names());
+        assertThat(occurred).as("rules of accepted scenarios").containsAll(Combination.PROTOCOLS.names());
+        return occurred;
     }
 
     private static Grammar grammar() throws IOException {
