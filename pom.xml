@@ -111,6 +111,8 @@
     <xz.version>1.10</xz.version>
     <asm.version>9.9.1</asm.version>
     <jmh.version>1.37</jmh.version>
+    <!-- Only for the benchmark of the grader; the packages do not contain it. -->
+    <pitest.version>1.30.2</pitest.version>
     <!-- Only for scenarios/spark; the packages do not contain it. -->
     <spark.version>4.2.0</spark.version>
 

@@ -98,6 +98,20 @@
       <classifier>linux-x86_64</classifier>
     </dependency>
 
+    <!-- Makes the mutants that measure the grader. -->
+    <dependency>
+      <groupId>org.pitest</groupId>
+      <artifactId>pitest</artifactId>
+      <version>${pitest.version}</version>
+      <exclusions>
+        <!-- Its jar contains a relocated copy. -->
+        <exclusion>
+          <groupId>org.ow2.asm</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+
     <!-- Peers that run beside us. -->
     <dependency>
       <groupId>ca.umontreal.iro.simul</groupId>

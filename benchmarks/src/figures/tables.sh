@@ -7,8 +7,8 @@ library=scenarios/library
 protocols=(raft multi-paxos synod fast-paxos epaxos)
 first=$library/raft/leader-crash-five-regions.yaml
 faults=$library/compare/random-faults-all-protocols.yaml
-# Tables that other work does not spoil, because they have only memory.
-of_memory=(long-trials many-trials)
+# Tables that other work does not spoil, because they have only memory or counts.
+untimed=(long-trials many-trials mutants)
 # Tables whose containers or browsers would count as other work, which is therefore measured just after them.
 judged_afterwards=(live generator page release-tools)
 
@@ -274,6 +274,18 @@ table_explore() {
   ) | search_row 'the same in SPIN, on one core'
   program search.SearchSpeed raft writes=2 timeouts=1 crashes=1 slow_disks | search_row 'Raft: 2 writes, 1 timeout, 1 crash, slow disks'
   program search.SearchSpeed multi-paxos | search_row 'Multi-Paxos: 1 write, 2 timeouts'
+}
+
+# The results are kept under a checksum of the grader and the solutions, so a run that was interrupted continues.
+table_mutants() {
+  local course=scenarios/course/src results
+  local solutions=("$course"/test/resources/raft/{plain,eager})
+  results=benchmarks/target/mutants-$(cat "$jar" "${solutions[@]/%//Raft.java}" | cksum | cut -d ' ' -f 1).tsv
+  echo "the result of each mutant goes to $results" >&2
+  # The grader compiles only against jars with such a name.
+  cp "$jar" "$work/drydock-benchmarks.jar"
+  build=$work jar=drydock-benchmarks.jar program grading.GradeMutants "$course/main/resources/dev/drydock/course/labs/raft/points.yaml" \
+    "$here/mutants.txt" "$results" "${ROWS-}" "${solutions[@]}"
 }
 
 table_two_cores() {
