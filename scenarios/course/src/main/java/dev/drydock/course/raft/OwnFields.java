@@ -24,6 +24,9 @@ final class OwnFields {
     /** The only server whose static fields are in place. */
     private RaftNode latest;
 
+    /** Is thrown again by every later step. A search repeats a failure without going back, and would not meet it again. */
+    private volatile InputException unrestorable;
+
     /**
      * Initializes the classes.
      *
@@ -111,7 +114,14 @@ final class OwnFields {
             latest = node;
         }
         if (!isInPlace) {
-            saved.restore();
+            try {
+                saved.restore();
+            } catch (InputException refused) {
+                unrestorable = refused;
+            }
+        }
+        if (unrestorable != null) {
+            throw unrestorable;
         }
     }
 }
