@@ -21,6 +21,7 @@ import dev.drydock.course.grade.results.GradeTable;
 import dev.drydock.course.grade.results.GradeText;
 import dev.drydock.course.grade.results.GradescopeResults;
 import dev.drydock.course.grade.session.GradeFolder;
+import dev.drydock.course.grade.submission.HandIn;
 import dev.drydock.course.grade.submission.Roster;
 import dev.drydock.course.grade.submission.Submission;
 import dev.drydock.protocol.InputException;
@@ -83,7 +84,7 @@ public final class GradeCommand implements Callable<Integer> {
             index = "0",
             arity = "0..1",
             paramLabel = "FOLDER",
-            description = "A student's folder; with --each, the folder of all. Default: the current folder.")
+            description = "A student's folder; with --each, the folder or zip of all. Default: the current folder.")
     private Path folder = Path.of(".");
 
     @Option(names = "--points", paramLabel = "FILE", description = "The file of points. Default: FOLDER/points.yaml.")
@@ -103,7 +104,8 @@ public final class GradeCommand implements Callable<Integer> {
 
     @Option(
             names = "--each",
-            description = "Grade each folder or source file in FOLDER as one student's. Needs --points.")
+            description = "Grade a class: an export of Canvas, Moodle or Blackboard, or a folder, zip or source file"
+                    + " for each student. Needs --points.")
     private boolean each;
 
     @Option(
@@ -166,7 +168,7 @@ public final class GradeCommand implements Callable<Integer> {
         Points points = Review.read(file, named -> pass.reads(named, any -> false));
         Path results = results().toAbsolutePath().normalize();
         pass.reads(folder, entry -> !entry.normalize().equals(results) && Submission.mayBeSource(points, entry));
-        pass.edited(source -> Submission.mayBeWhole(points, source));
+        pass.edited(source -> Submission.mayBeWhole(points, source.toString()));
         if (!points.programs().isEmpty()) {
             // A build that generates a source would otherwise cancel itself every time.
             pass.hasRead();
@@ -231,11 +233,12 @@ public final class GradeCommand implements Callable<Integer> {
     }
 
     private void checkOptions() {
-        if (!Files.isDirectory(folder)) {
+        if (!Files.isDirectory(folder) && !(each && Files.isRegularFile(folder))) {
             throw new InputException(
                     Files.exists(folder)
                             ? "FOLDER must be the folder that holds the student's files, not the file " + folder
-                            : "there is no folder " + folder);
+                                    + "; for the zip of a class, add --each"
+                            : "there is no folder " + (each ? "or zip " : "") + folder);
         } else if (each && pointsFile == null) {
             throw new InputException(
                     "--each needs --points with your own file of points, because a student can change a copy");
@@ -266,9 +269,9 @@ public final class GradeCommand implements Callable<Integer> {
     /** Grades one submission. Its text is made later, because it depends on the rows that are left on the screen. */
     private Function<TextStyle, String> one(Grading grading, Points points, List<Check> checks, List<Check> chosen) {
         GradeFolder build = folderAt(results(), points);
-        build.checkFree(folder, checks);
+        build.checkFree(checks);
         String name = String.valueOf(folder.toAbsolutePath().normalize().getFileName());
-        grading.grade(name, folder, build, "", gradescope != null, soFar -> {
+        grading.grade(HandIn.of(name, folder), build, "", gradescope != null, soFar -> {
             writeFiles(new GradeTable(points, checks, List.of(soFar)));
             gradescopeFile.ifPresent(file -> file.write(JsonTree.text(GradescopeResults.of(soFar)) + "\n"));
         });
@@ -299,20 +302,25 @@ public final class GradeCommand implements Callable<Integer> {
     }
 
     private Function<TextStyle, String> all(Grading grading, Points points, List<Check> checks) {
+        try (Roster roster = new Roster(folder, points, results())) {
+            return all(roster, grading, points, checks);
+        }
+    }
+
+    private Function<TextStyle, String> all(Roster roster, Grading grading, Points points, List<Check> checks) {
         Path results = results();
-        Roster roster = Roster.of(folder, points, results);
-        for (Path submission : roster.submissions()) {
-            folderAt(results.resolve(submission.getFileName()), points).checkFree(submission, checks);
+        for (HandIn submission : roster.submissions()) {
+            folderAt(results.resolve(submission.name()), points).checkFree(checks);
         }
         int count = roster.submissions().size();
         for (int i = 0; i < count && !grading.isStopped(); i++) {
-            Path submission = roster.submissions().get(i);
-            String name = String.valueOf(submission.getFileName());
+            HandIn submission = roster.submissions().get(i);
+            String name = submission.name();
             String place = (i + 1) + " of " + count + ", " + name;
             if (!quiet && !Console.showsProgress()) {
                 Console.note(spec.commandLine(), "Grading " + Visible.of(place));
             }
-            grading.grade(name, submission, folderAt(results.resolve(name), points), place + ": ", true, grade -> {});
+            grading.grade(submission, folderAt(results.resolve(name), points), place + ": ", true, grade -> {});
             writeFiles(new GradeTable(points, checks, grading.grades()));
         }
         List<String> notes = new ArrayList<>();

@@ -6,14 +6,13 @@ import dev.drydock.course.grade.Grade;
 import dev.drydock.course.grade.Outcome;
 import dev.drydock.course.grade.Points;
 import dev.drydock.course.grade.examine.Examination;
-import dev.drydock.course.grade.results.Feedback;
 import dev.drydock.course.grade.results.GradeText;
 import dev.drydock.course.grade.session.ChildExaminer;
 import dev.drydock.course.grade.session.GradeFolder;
 import dev.drydock.course.grade.session.Grader;
+import dev.drydock.course.grade.submission.HandIn;
 import dev.drydock.scenario.text.Visible;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -75,14 +74,14 @@ final class Grading {
      * @param place begins the line of progress
      * @param isSent whether the report is for a student on another machine
      */
-    void grade(String name, Path submission, GradeFolder out, String place, boolean isSent, Consumer<Grade> afterEach) {
+    void grade(HandIn submission, GradeFolder out, String place, boolean isSent, Consumer<Grade> afterEach) {
         int number = grades.size();
         try {
-            grader.grade(name, submission, out, soFar -> {
+            grader.grade(submission, out, soFar -> {
                 Grade grade = soFar.counting(chosen);
                 grades.subList(number, grades.size()).clear();
                 grades.add(grade);
-                out.writeReport(new GradeText(new Feedback(grade, Feedback.PLAIN, isSent)).full());
+                out.writeReport(GradeText.report(grade, isSent));
                 afterEach.accept(grade);
                 show(place + next(grade));
             });

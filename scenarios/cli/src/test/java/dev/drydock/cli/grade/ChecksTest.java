@@ -108,7 +108,7 @@ final class ChecksTest {
                 .rows()
                 .getLast();
         assertThat(row.get(1)).isEqualTo("unfinished");
-        assertThat(row.getLast())
+        assertThat(row.get(8))
                 .startsWith("1.2: The file of points does not fit")
                 .contains("no law 'Absent'");
     }
@@ -200,8 +200,13 @@ final class ChecksTest {
     @Test
     void aSubmissionIsBuiltAsItWasHandedIn() throws IOException {
         Path file = Labs.student(folder.resolve("lab1/src/edu"), "", "Helper.help();");
-        Labs.write(file, "\uFEFFpackage edu;\r\n" + Files.readString(file));
-        Labs.write(file.resolveSibling("Helper.java"), "package edu; class Helper { static void help() {} }");
+        Labs.write(
+                file,
+                "\uFEFFpackage edu; import edu.util.*;\r\n"
+                        + Files.readString(file).replace("Student", "Mine"));
+        Labs.write(
+                file.resolveSibling("util/Helper-1.java"),
+                "package edu.util; import edu.Mine; public class Helper { Mine mine; public static void help() {} }");
         Labs.write(file.resolveSibling("StudentTest.java"), "import org.junit.Absent;");
         assertThat(grade(Optional.empty(), "name: a, " + Labs.SMALL).isFull()).isTrue();
 

@@ -92,22 +92,13 @@ final class GradeCommandTest {
 
     @Test
     @Tag("process")
-    void aCheckThatIsOnlyNeededDoesNotCount() throws IOException {
-        Labs.points(folder, "", "name: First, " + Labs.SMALL, "name: Second, needs: [First], " + Labs.SMALL);
-        Labs.student(folder, "", "");
-
-        assertThat(Done.drydock("grade", folder, "--only", "1.2").out())
-                .contains("Lab: 2 of 2 points in 1 check.", "run only because your choice needs it: 1.1.");
-    }
-
-    @Test
-    @Tag("process")
     void aClassIsGradedWithTheTeachersPointsAndNothingIsWrittenIntoIt() throws IOException {
         Path points = Labs.points(folder.resolve("lab"), "", Labs.ONE_LEADER);
         Path all = folder.resolve("class");
         Labs.student(all.resolve("=cheat()"), "votes-twice", "");
         Labs.points(all.resolve("=cheat()"), "", "name: One leader, " + Labs.SMALL);
-        Files.move(Labs.student(all, "", ""), all.resolve("bob, jr.java"));
+        Files.move(Labs.student(all, "", ""), all.resolve("bob, jr_LATE_7_81_Student-1.java"));
+        Labs.write(all.resolve("bob, jr_7_80_Student.java"), "no Java");
         Labs.write(all.resolve("carol.zip"), "");
         Path csv = folder.resolve("points.csv");
         Path junit = folder.resolve("points.xml");
@@ -121,9 +112,9 @@ final class GradeCommandTest {
         assertThat(Files.readAllLines(csv))
                 .zipSatisfy(
                         List.of(
-                                "submission,status,points,possible,optional,1 Elections,1.1 One leader,remark",
+                                "submission,status,points,possible,optional,1 Elections,1.1 One leader,remark,id,student,late,graded,ignored",
                                 "'=cheat(),graded,0,2,0,0,0,",
-                                "\"bob, jr.java\",graded,2,2,0,2,2,",
+                                "\"bob, jr_7\",graded,2,2,0,2,2,,7,\"bob, jr\",late,Student-1.java,Student.java (older)",
                                 "carol.zip,not built,0,2,0,0,0,\"A submission must have"),
                         (row, start) -> assertThat(row).startsWith(start));
         assertThat(junit).content().contains("tests=\"6\"", "failures=\"3\"");
@@ -180,7 +171,7 @@ final class GradeCommandTest {
                 "--csv",
                 csv,
                 "--only",
-                1.1,
+                1.2,
                 "--allow-programs");
 
         assertThat(csv)
@@ -190,7 +181,13 @@ final class GradeCommandTest {
         assertThat(out.resolve("kim_123_node.py/report.txt")).content().contains("SyntaxError");
         assertThat(out.resolve("lee.py/report.txt"))
                 .content()
-                .contains("n1: ZeroDivisionError", "File \"node.py\"", "Reduced from trial 1", "This story fails")
+                .contains(
+                        "0 of 25 points in 1 check.",
+                        "run only because your choice needs it: 1.1.",
+                        "n0: ZeroDivisionError",
+                        "File \"node.py\"",
+                        "Reduced from trial 1",
+                        "This story fails")
                 .doesNotContain(folder.toString());
     }
 }

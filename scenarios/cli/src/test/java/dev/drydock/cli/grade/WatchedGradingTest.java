@@ -3,6 +3,7 @@ package dev.drydock.cli.grade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.cli.watch.Saves;
+import dev.drydock.course.grade.Author;
 import dev.drydock.course.grade.Grade;
 import dev.drydock.course.grade.Outcome;
 import dev.drydock.course.grade.Points;
@@ -77,7 +78,14 @@ final class WatchedGradingTest {
                         List.of(names).contains(check.name()) ? Outcome.failed("No.") : Outcome.passed("Yes."),
                         Optional.empty()))
                 .toList();
-        return new Grade(points, student, Outcome.passed(""), Optional.empty(), Optional.empty(), marks);
+        return new Grade(
+                points,
+                student,
+                new Grade.Origin(Author.named(student), List.of(), List.of()),
+                Outcome.passed(""),
+                Optional.empty(),
+                Optional.empty(),
+                marks);
     }
 
     @Test

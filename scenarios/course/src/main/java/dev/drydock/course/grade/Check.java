@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param members sizes of the groups
  * @param options of the protocol, as in a script
  * @param optional true if its part is
+ * @param extra true if it is optional, and Gradescope adds its points to the score
  */
 public record Check(
         String number,
@@ -26,8 +27,23 @@ public record Check(
         List<Integer> members,
         List<String> options,
         boolean optional,
+        boolean extra,
+        Visibility visibility,
         Method method) {
     private static final int LONGEST_STEM = 40;
+
+    /** When Gradescope shows a check to students, the earliest first. Their reports have only the visible ones. */
+    public enum Visibility {
+        VISIBLE,
+        AFTER_DUE_DATE,
+        AFTER_PUBLISHED,
+        HIDDEN;
+
+        /** Returns Gradescope's word for it, which the file of points uses too. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
 
     /** Returns the name of the file of its script, without an ending. */
     public String stem() {

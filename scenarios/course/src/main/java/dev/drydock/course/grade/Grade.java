@@ -15,7 +15,21 @@ import java.util.Optional;
  * @param marks one for each check that was chosen, in order
  */
 public record Grade(
-        Points points, String name, Outcome build, Optional<Path> plugin, Optional<Path> program, List<Mark> marks) {
+        Points points,
+        String name,
+        Origin origin,
+        Outcome build,
+        Optional<Path> plugin,
+        Optional<Path> program,
+        List<Mark> marks) {
+    /**
+     * Whose work it is, and which of their files count.
+     *
+     * @param graded the files that the file of points asks for, as the student knows them; empty if one is missing
+     * @param ignored other copies of them, and archives that were not opened, each with the reason
+     */
+    public record Origin(Author author, List<String> graded, List<String> ignored) {}
+
     /**
      * A check, how it came out, and where its script is saved.
      *
@@ -75,7 +89,20 @@ public record Grade(
                 .map(mark -> new Mark(
                         mark.check(), mark.outcome(), mark.script(), chosen.contains(mark.check()), mark.unmetNeed()))
                 .toList();
-        return new Grade(points, name, build, plugin, program, counted);
+        return new Grade(points, name, origin, build, plugin, program, counted);
+    }
+
+    /** Returns it without the checks that are hidden from students. */
+    public Grade visible() {
+        List<Mark> visible = marks.stream()
+                .filter(mark -> mark.check().visibility() == Check.Visibility.VISIBLE)
+                .toList();
+        return new Grade(points, name, origin, build, plugin, program, visible);
+    }
+
+    /** Returns the points of the optional parts that are extra credit. */
+    public Score extra() {
+        return Score.of(marks.stream().filter(mark -> mark.check().extra()).toList());
     }
 
     /** Returns the marks of a part; empty if none of its checks was chosen. */

@@ -1,5 +1,6 @@
 package dev.drydock.course.grade;
 
+import dev.drydock.course.grade.Check.Visibility;
 import dev.drydock.course.grade.Points.Part;
 import dev.drydock.course.grade.Points.Program;
 import dev.drydock.protocol.InputException;
@@ -39,6 +40,8 @@ final class PointsKeys {
 
     private static final Form<List<String>> WORDS = new ListForm<>(Forms.TEXT, true);
 
+    private static final Form<Visibility> VISIBILITY = Forms.constant("visibility", Visibility.class, Visibility::word);
+
     private static final Form<List<String>> COMMAND = WORDS.as(
             words -> {
                 if (words.isEmpty() || (words.size() == 1 && words.getFirst().contains(" "))) {
@@ -76,6 +79,7 @@ final class PointsKeys {
         points.ifPresent(read -> {
             checkLimits(read, document);
             read.checks().forEach(check -> checkMethod(read, check.method(), places.of(check)));
+            read.checks().forEach(check -> checkVisibility(read, check, places.of(check)));
             review.accept(read, places);
         });
         document.complain();
@@ -130,6 +134,8 @@ final class PointsKeys {
                         check.the("members"),
                         options(map, part, check),
                         part.the("optional"),
+                        part.the("extra"),
+                        check.<Visibility>maybe("visibility").orElse(part.the("visibility")),
                         method(check)));
             }
             parts.add(new Part(number, part.the("title"), part.the("optional"), List.copyOf(checks)));
@@ -158,9 +164,16 @@ final class PointsKeys {
         return new Keys<MapOf>("a map with the keys title and checks")
                 .required("title", Forms.TEXT, "The name of the part.")
                 .key("optional", Forms.FLAG, false)
+                .key("extra", Forms.FLAG, false)
+                .key("visibility", VISIBILITY, Visibility.VISIBLE)
                 .key("options", WORDS, List.of())
                 .required("checks", new OneOrMoreForm<>(check()), "The checks that earn points.")
-                .build(map -> map);
+                .build(map -> {
+                    if (map.<Boolean>the("extra") && !map.<Boolean>the("optional")) {
+                        throw new InputException("a part with extra points must be optional; add 'optional: true'");
+                    }
+                    return map;
+                });
     }
 
     private Form<MapOf> check() {
@@ -173,6 +186,7 @@ final class PointsKeys {
                 .key("laws", WORDS, List.of())
                 .key("members", SearchKeys.MEMBERS, List.of(3))
                 .key("options", WORDS, List.of())
+                .optional("visibility", VISIBILITY)
                 .optional("scenario", beside)
                 .optional("script", beside)
                 .optional("contract", Forms.TEXT)
@@ -256,6 +270,17 @@ final class PointsKeys {
                         }
                         earlier.add(name);
                     }));
+        }
+    }
+
+    /** A check that is not run names the one that it needs, and so shows that it has failed. */
+    private static void checkVisibility(Points points, Check check, YamlValue place) {
+        for (Check need : points.checks()) {
+            if (check.needs().contains(need.name()) && need.visibility().compareTo(check.visibility()) > 0) {
+                place.mistake(
+                        "this check would reveal the result of '" + need.name() + "', which it needs; add 'visibility: "
+                                + need.visibility().word() + "', or remove that need");
+            }
         }
     }
 

@@ -52,7 +52,21 @@ public record Feedback(Grade grade, TextStyle style, boolean isSent) {
         return screen.render();
     }
 
+    /** Returns the files that were graded, the build's warnings, and the files that were ignored. */
+    String ofFiles() {
+        List<String> ignored = grade.origin().ignored();
+        return (grade.build().isPassed() ? words("Graded: " + grade.build().reason()) : "")
+                + (ignored.isEmpty() ? "" : words("Ignored: " + String.join(", ", ignored)));
+    }
+
+    void addFiles(Screen screen) {
+        if (!ofFiles().isEmpty()) {
+            addFirstLines(screen, ofFiles());
+        }
+    }
+
     void addBuild(Screen screen) {
+        addFiles(screen);
         addFirstLines(screen, words(grade.build().reason()));
         addPrinted(screen, grade.build());
     }

@@ -1,5 +1,6 @@
 package dev.drydock.course.grade.results;
 
+import dev.drydock.course.grade.Check;
 import dev.drydock.course.grade.Grade;
 import dev.drydock.course.grade.Grade.Score;
 import dev.drydock.course.grade.Outcome;
@@ -30,7 +31,21 @@ public record GradeJson(
             @Json("Without the optional parts.") double points,
             double possible,
             double optionalPoints,
-            List<Checked> checks) {}
+            List<Checked> checks,
+
+            @Json("The student's id on the learning platform, or else their name.")
+            String id,
+
+            @Json("The student's name.") String student,
+
+            @Json("Whether Canvas marks the submission as late.")
+            boolean late,
+
+            @Json("The files that were graded, without their helpers.")
+            List<String> graded,
+
+            @Json("Other copies, and archives that were not opened, each with the reason.")
+            List<String> ignored) {}
 
     record Checked(
             String number,
@@ -52,7 +67,10 @@ public record GradeJson(
             @Json("Shows the failure.") Optional<String> command,
 
             @Json(value = "The last lines that the submission printed.", omitEmpty = true)
-            String printed) {}
+            String printed,
+
+            @Json("Whether the student's report leaves it out.")
+            boolean hidden) {}
 
     public static GradeJson of(String title, boolean passed, List<Grade> grades) {
         return new GradeJson(title, passed, grades.stream().map(GradeJson::of).toList());
@@ -60,6 +78,7 @@ public record GradeJson(
 
     private static Graded of(Grade grade) {
         Feedback feedback = new Feedback(grade, Feedback.PLAIN, false);
+        Grade.Origin origin = grade.origin();
         return new Graded(
                 grade.name(),
                 GradeTable.status(grade),
@@ -80,7 +99,13 @@ public record GradeJson(
                                 mark.outcome().script(),
                                 mark.script().map(Path::toString),
                                 feedback.command(mark),
-                                mark.outcome().printed()))
-                        .toList());
+                                mark.outcome().printed(),
+                                mark.check().visibility() != Check.Visibility.VISIBLE))
+                        .toList(),
+                origin.author().id(),
+                origin.author().name(),
+                origin.author().late(),
+                origin.graded(),
+                origin.ignored());
     }
 }

@@ -1,5 +1,6 @@
 package dev.drydock.course.grade.results;
 
+import dev.drydock.course.grade.Author;
 import dev.drydock.course.grade.Check;
 import dev.drydock.course.grade.Grade;
 import dev.drydock.course.grade.Grade.Score;
@@ -22,6 +23,7 @@ import java.util.stream.Collectors;
  */
 public record GradeTable(Points points, List<Check> checks, List<Grade> grades) {
     private static final int LONGEST_NAME = 36;
+    private static final String FILE = "  file";
 
     /** Returns "graded", "not built", or "unfinished" if its grading was stopped or the teacher must look at it. */
     static String status(Grade grade) {
@@ -45,7 +47,7 @@ public record GradeTable(Points points, List<Check> checks, List<Grade> grades) 
         List<String> header = new ArrayList<>(List.of("submission", "status", "points", "possible", "optional"));
         parts().forEach(part -> header.add(part.number() + " " + part.title()));
         checks.forEach(check -> header.add(check.label()));
-        header.add("remark");
+        header.addAll(List.of("remark", "id", "student", "late", "graded", "ignored"));
         List<List<String>> rows = new ArrayList<>(List.of(header));
         for (Grade grade : grades) {
             List<String> row = new ArrayList<>(List.of(
@@ -56,7 +58,14 @@ public record GradeTable(Points points, List<Check> checks, List<Grade> grades) 
                     Score.text(Score.of(grade.marks(true)).earned())));
             parts().forEach(part -> row.add(earned(grade, part)));
             grade.marks().forEach(mark -> row.add(Score.text(mark.earned())));
-            row.add(remark(grade));
+            Grade.Origin origin = grade.origin();
+            row.addAll(List.of(
+                    remark(grade),
+                    origin.author().id(),
+                    origin.author().name(),
+                    origin.author().late() ? "late" : "",
+                    String.join("; ", origin.graded()),
+                    String.join("; ", origin.ignored())));
             rows.add(row);
         }
         return rows;
@@ -95,7 +104,7 @@ public record GradeTable(Points points, List<Check> checks, List<Grade> grades) 
      */
     public String text(TextStyle style, List<String> notes, String reports) {
         int longest =
-                grades.stream().mapToInt(grade -> grade.name().length()).max().orElse(0);
+                grades.stream().mapToInt(grade -> label(grade).length()).max().orElse(0);
         String name = "%-" + Math.clamp(longest, "submission".length(), LONGEST_NAME) + "s %7s";
         StringBuilder header = new StringBuilder(String.format(name, "submission", "points"));
         parts().forEach(part -> header.append(String.format(" %7s", "part " + part.number())));
@@ -103,19 +112,29 @@ public record GradeTable(Points points, List<Check> checks, List<Grade> grades) 
         List<String> remarks = new ArrayList<>(notes);
         for (Grade grade : grades) {
             StringBuilder row = new StringBuilder(String.format(
-                    name, style.shown(grade.name()), Score.text(grade.total().earned())));
+                    name, style.shown(label(grade)), Score.text(grade.total().earned())));
             if (status(grade).equals("graded")) {
                 parts().forEach(part -> row.append(String.format(" %7s", earned(grade, part))));
             } else {
                 row.append("  ").append(status(grade));
             }
-            rows.add(row + "\n");
-            if (status(grade).equals("not built") || misfit(grade).isPresent()) {
-                remarks.add(grade.name() + ": " + remark(grade));
+            String files = style.shown(String.join(", ", grade.origin().graded()));
+            String line = row + " ".repeat(Math.max(0, header.length() - row.length())) + "  " + files;
+            rows.add((line.length() <= style.width() ? line : row + "\n  " + files).stripTrailing() + "\n");
+            if (!grade.build().isPassed() || misfit(grade).isPresent()) {
+                remarks.add(label(grade) + ": " + remark(grade));
+            }
+            if (!grade.origin().ignored().isEmpty()) {
+                remarks.add(label(grade) + ": ignored "
+                        + String.join(", ", grade.origin().ignored()) + ".");
             }
         }
         Screen screen = new Screen(style);
-        Listing.of(screen, Need.ESSENTIAL, style.bold(header.toString()) + "\n", rows);
+        Listing.of(
+                screen,
+                Need.ESSENTIAL,
+                style.bold(header + (header.length() + FILE.length() <= style.width() ? FILE : "")) + "\n",
+                rows);
         Listing.of(
                 screen,
                 Need.MAIN,
@@ -127,6 +146,13 @@ public record GradeTable(Points points, List<Check> checks, List<Grade> grades) 
                 .last();
         screen.add(Need.ESSENTIAL, Listing.lines(reports, style)).joined().last();
         return screen.render();
+    }
+
+    /** Returns the student's name, with what a learning platform adds. */
+    private static String label(Grade grade) {
+        Author author = grade.origin().author();
+        return author.name()
+                + (author.id().equals(author.name()) ? "" : " (" + author.id() + (author.late() ? ", late)" : ")"));
     }
 
     private String headline() {

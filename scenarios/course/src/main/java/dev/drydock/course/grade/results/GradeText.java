@@ -39,7 +39,17 @@ public record GradeText(Feedback feedback) {
         return screen(GradeText::isLost).render();
     }
 
-    /** Returns the same, with the evidence and the prints of one check even if it has passed. */
+    /** Returns the report for the student, which has only the sum of the hidden checks. */
+    public static String report(Grade grade, boolean isSent) {
+        Feedback feedback = new Feedback(grade.visible(), Feedback.PLAIN, isSent);
+        int hidden = grade.marks().size() - feedback.grade().marks().size();
+        return new GradeText(feedback).full()
+                + (hidden == 0
+                        ? ""
+                        : feedback.words("With " + CountText.of(hidden, "hidden check") + ": " + total(grade, "")));
+    }
+
+    /** Returns the table and every failure, with the evidence and the prints of one check even if it has passed. */
     public String withDetails(Check check) {
         return screen(mark -> isLost(mark) || mark.check().equals(check)).render();
     }
@@ -77,6 +87,10 @@ public record GradeText(Feedback feedback) {
     private Screen screen(Predicate<Mark> chosen) {
         Screen screen = new Screen(style());
         if (grade().build().isPassed()) {
+            // A terminal has few rows, and its user knows the usual file.
+            if (feedback.isSent() || !grade().origin().ignored().isEmpty() || !hasUsualFiles()) {
+                feedback.addFiles(screen);
+            }
             addTable(screen);
         } else {
             feedback.addBuild(screen);
@@ -94,6 +108,14 @@ public record GradeText(Feedback feedback) {
         }
         screen.add(Need.ESSENTIAL, style().bold(headline())).last();
         return screen;
+    }
+
+    private boolean hasUsualFiles() {
+        Points points = grade().points();
+        List<String> graded = grade().origin().graded();
+        return grade().build().reason().lines().count() <= 1
+                && (graded.equals(points.sources())
+                        || points.programs().stream().anyMatch(program -> graded.contains(program.file())));
     }
 
     /** Names the other checks that have the same cause, in one sentence. */
@@ -144,16 +166,19 @@ public record GradeText(Feedback feedback) {
 
     /** Returns the total in a sentence. */
     String headline() {
-        List<Mark> optional = grade().marks(true).stream().filter(Mark::counts).toList();
         int counted = (int) grade().marks().stream().filter(Mark::counts).count();
         boolean isPart = counted < grade().points().checks().size();
         String state = GradeTable.isUnfinished(grade()) ? ", not graded to the end: " : ": ";
-        return feedback.words(grade().points().title() + state + grade().total().text() + " points"
-                        + (isPart ? " in " + CountText.of(counted, "check") : "")
-                        + (optional.isEmpty()
-                                ? ""
-                                : ", and " + Score.of(optional).text() + " optional points") + ".")
+        return feedback.words(grade().points().title()
+                        + state
+                        + total(grade(), isPart ? " in " + CountText.of(counted, "check") : ""))
                 .stripTrailing();
+    }
+
+    private static String total(Grade grade, String scope) {
+        List<Mark> optional = grade.marks(true).stream().filter(Mark::counts).toList();
+        return grade.total().text() + " points" + scope
+                + (optional.isEmpty() ? "" : ", and " + Score.of(optional).text() + " optional points") + ".";
     }
 
     /** A short screen has the line of each part, and as many of the checks that were lost as fit. */
@@ -175,7 +200,7 @@ public record GradeText(Feedback feedback) {
         int longest = grade().marks().stream()
                 .mapToInt(mark -> mark.check().name().length())
                 .max()
-                .orElseThrow();
+                .orElse(0);
         int width = Math.clamp(longest, SHORTEST_NAME, LONGEST_NAME);
         StringBuilder text = new StringBuilder();
         for (Points.Part part : grade().points().parts()) {

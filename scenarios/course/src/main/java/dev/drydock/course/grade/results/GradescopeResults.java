@@ -2,6 +2,7 @@ package dev.drydock.course.grade.results;
 
 import dev.drydock.course.grade.Grade;
 import dev.drydock.course.grade.Grade.Mark;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Json;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,7 @@ public record GradescopeResults(
     private static final String TEXT = "text";
     private static final String VISIBLE = "visible";
 
-    /** An optional check has no score, or Gradescope would count it. */
+    /** Extra credit has a maximum of 0, so it does not raise the possible points. Any other optional check has no score. */
     record Test(
             String number,
             String name,
@@ -29,12 +30,16 @@ public record GradescopeResults(
             String visibility) {}
 
     public static GradescopeResults of(Grade grade) {
-        Feedback feedback = new Feedback(grade, Feedback.PLAIN, true);
+        Feedback feedback = new Feedback(grade.visible(), Feedback.PLAIN, true);
+        int hidden = grade.marks().size() - feedback.grade().marks().size();
+        Grade.Score extra = feedback.grade().extra();
+        String output = (grade.build().isPassed() ? feedback.ofFiles() : feedback.ofBuild()) + "\n"
+                + new GradeText(feedback).headline()
+                + (extra.possible().signum() == 0 ? "" : "\nYour score includes " + extra.text() + " extra points.")
+                + (hidden == 0 ? "" : "\nThis summary leaves out " + CountText.of(hidden, "hidden check") + ".");
         return new GradescopeResults(
-                grade.total().earned().doubleValue(),
-                (grade.build().isPassed()
-                                ? feedback.words("Graded: " + grade.build().reason())
-                                : feedback.ofBuild()) + "\n" + new GradeText(feedback).headline(),
+                grade.total().earned().add(grade.extra().earned()).doubleValue(),
+                output,
                 TEXT,
                 VISIBLE,
                 // The grader's own output has the teacher's seed.
@@ -43,15 +48,16 @@ public record GradescopeResults(
     }
 
     private static Test test(Mark mark, Feedback feedback) {
-        boolean counts = !mark.check().optional();
+        boolean extra = mark.check().extra();
+        boolean counts = extra || !mark.check().optional();
         return new Test(
                 mark.check().number(),
-                mark.check().name() + (counts ? "" : " (optional)"),
+                mark.check().name() + (extra ? " (extra points)" : counts ? "" : " (optional)"),
                 Optional.of(mark.earned().doubleValue()).filter(any -> counts),
-                Optional.of(mark.possible().doubleValue()).filter(any -> counts),
+                Optional.of(extra ? 0.0 : mark.possible().doubleValue()).filter(any -> counts),
                 mark.outcome().isPassed() ? "passed" : "failed",
                 feedback.of(mark),
                 TEXT,
-                VISIBLE);
+                mark.check().visibility().word());
     }
 }

@@ -69,7 +69,9 @@ final class ChildJvm implements AutoCloseable {
         command.add("-Djava.io.tmpdir=" + work);
         command.addAll(List.of("-cp", classPath()));
         command.addAll(main);
-        Stream.of(folder, job.points().file(), job.submission().root(), job.classes())
+        Path files = folder.resolve("submission");
+        job.submission().write(files);
+        Stream.of(folder, job.points().file(), files, job.classes())
                 .forEach(path -> command.add(path.toAbsolutePath().toString()));
         process = new ProcessBuilder(ChildOptions.fitted(command, System.getenv()))
                 .directory(work.toFile())

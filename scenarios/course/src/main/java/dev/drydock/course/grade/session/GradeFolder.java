@@ -3,6 +3,7 @@ package dev.drydock.course.grade.session;
 import dev.drydock.course.grade.Check;
 import dev.drydock.course.grade.Outcome;
 import dev.drydock.course.grade.Points;
+import dev.drydock.course.grade.submission.ProgramCopy;
 import dev.drydock.course.grade.submission.Submission;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
@@ -29,7 +30,7 @@ import java.util.stream.Collectors;
 
 /**
  * The folder for the results of one submission: its report, its classes, its failing scripts, and the copy of a program that is
- * a single file. It may be a build tool's folder too, so only {@link OwnFiles} are replaced.
+ * zipped or renamed. It may be a build tool's folder too, so only {@link OwnFiles} are replaced.
  *
  * @param warnings receives a sentence for the user when files are moved aside
  */
@@ -48,7 +49,7 @@ public record GradeFolder(Points points, Path path, Consumer<String> warnings) {
      *
      * @throws InputException if a file of the user has one, or a check reads a file that would be replaced
      */
-    public void checkFree(Path submission, List<Check> checks) {
+    public void checkFree(List<Check> checks) {
         // A link that came with a submission must not redirect the results.
         for (Path folder : List.of(path, classes(), path.resolve(FAILED))) {
             if (Files.isSymbolicLink(folder)) {
@@ -57,7 +58,6 @@ public record GradeFolder(Points points, Path path, Consumer<String> warnings) {
         }
         List<String> names = new ArrayList<>(List.of(REPORT));
         checks.forEach(check -> names.addAll(scripts(check)));
-        Submission.programName(points, submission).ifPresent(name -> names.add(PROGRAM + name));
         if (points.programs().isEmpty()) {
             names.add(PROVIDERS);
         }
@@ -98,21 +98,21 @@ public record GradeFolder(Points points, Path path, Consumer<String> warnings) {
         replace(
                 CLASSES,
                 filesIn(compiled, Integer.MAX_VALUE).stream()
-                        .collect(Collectors.toMap(CLASSES::concat, compiled::resolve)));
+                        .collect(Collectors.toMap(CLASSES::concat, compiled::resolve)),
+                Map.of());
     }
 
-    /**
-     * Copies a program that is a single file into a folder, with the name that its commands use.
-     *
-     * @return that folder; for any other submission, the submission
-     */
-    Path inFolder(Path submission) {
-        Optional<String> name = Submission.programName(points, submission);
-        name.ifPresent(file -> replace(PROGRAM, Map.of(PROGRAM + file, submission)));
-        return name.isPresent() ? path.resolve(PROGRAM) : submission;
+    /** Replaces the copy of a program, and returns it. */
+    Submission writeProgram(ProgramCopy copy) {
+        replace(PROGRAM, ofProgram(copy.files()), ofProgram(copy.texts()));
+        return copy.in(path.resolve(PROGRAM));
     }
 
-    private void replace(String folder, Map<String, Path> originals) {
+    private static <T> Map<String, T> ofProgram(Map<String, T> files) {
+        return files.keySet().stream().collect(Collectors.toMap(PROGRAM::concat, files::get));
+    }
+
+    private void replace(String folder, Map<String, Path> originals, Map<String, String> texts) {
         try (PendingFolder pending = pending()) {
             checkFree(pending, originals.keySet());
             originals.forEach((name, original) -> {
@@ -124,6 +124,7 @@ public record GradeFolder(Points points, Path path, Consumer<String> warnings) {
                     throw RecordFileException.copying(original.toString(), copy, e);
                 }
             });
+            texts.forEach(pending::write);
             pending.commit(name -> name.startsWith(folder));
         }
     }

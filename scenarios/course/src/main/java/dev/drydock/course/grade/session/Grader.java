@@ -7,14 +7,20 @@ import dev.drydock.course.grade.Method;
 import dev.drydock.course.grade.Outcome;
 import dev.drydock.course.grade.Points;
 import dev.drydock.course.grade.examine.Examination;
+import dev.drydock.course.grade.submission.HandIn;
+import dev.drydock.course.grade.submission.ProgramCopy;
+import dev.drydock.course.grade.submission.Scratch;
+import dev.drydock.course.grade.submission.Selection;
 import dev.drydock.course.grade.submission.Submission;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.files.FileTree;
+import dev.drydock.record.files.RecordFileException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -44,25 +50,43 @@ public record Grader(
         this(points, points.checks(), Optional.empty(), false, examinations);
     }
 
+    /** Grades a folder or a single file, like the other method. */
+    public Grade grade(String name, Path root, GradeFolder build, Consumer<Grade> soFar) {
+        return grade(HandIn.of(name, root), build, soFar);
+    }
+
     /**
      * Grades one submission.
      *
-     * @param root a folder, or a single file
      * @param soFar gets the grade before the build, after it, and after every check
      * @throws java.util.concurrent.CancellationException if the examination was stopped
      */
-    public Grade grade(String name, Path root, GradeFolder build, Consumer<Grade> soFar) {
-        Path handedIn = build.inFolder(root);
-        Submission submission;
-        try {
-            submission = Submission.find(points, handedIn);
-        } catch (InputException unfit) {
-            Grade none = new Grade(
-                    points, name, Outcome.failed(unfit.getMessage()), Optional.empty(), Optional.empty(), unbuilt());
-            soFar.accept(none);
-            return none;
+    public Grade grade(HandIn handIn, GradeFolder build, Consumer<Grade> soFar) {
+        Progress progress = new Progress(handIn, soFar);
+        try (Scratch scratch = new Scratch()) {
+            Selection selection;
+            try {
+                selection = handIn.open(points, scratch, build.path());
+            } catch (InputException unfit) {
+                return progress.unbuilt(Outcome.failed(unfit.getMessage()));
+            }
+            progress.origin = new Grade.Origin(handIn.author(), selection.graded(), selection.ignored());
+            Submission submission = selection.submission();
+            try {
+                submission = ProgramCopy.of(selection, submission, handIn)
+                        .map(build::writeProgram)
+                        .orElse(submission);
+            } catch (InputException | InvalidPathException | RecordFileException clash) {
+                // The names of one student's files must not stop a class.
+                return progress.unbuilt(Outcome.notRun("The program cannot be copied: " + clash.getMessage()));
+            }
+            return grade(submission, build, progress);
         }
-        Progress progress = new Progress(name, submission, build.classes(), soFar);
+    }
+
+    private Grade grade(Submission submission, GradeFolder build, Progress progress) {
+        progress.program = submission.program().map(any -> submission.folder());
+        progress.plugin = Optional.of(build.classes()).filter(any -> progress.program.isEmpty());
         progress.report();
         try (Compiled classes = Compiled.create();
                 Examination examination =
@@ -70,8 +94,7 @@ public record Grader(
             progress.built = shown(examination.build(), submission);
             build.writeClasses(classes.folder());
             if (!progress.built.isPassed()) {
-                progress.marks = unbuilt();
-                return progress.report();
+                return progress.unbuilt(progress.built);
             }
             for (int i = 0; i < checks.size(); i++) {
                 progress.report();
@@ -110,30 +133,30 @@ public record Grader(
     /** The grade of one submission while it grows. */
     private final class Progress {
         private final String name;
-        private final Submission submission;
-        private final Path classes;
         private final Consumer<Grade> soFar;
+        private Grade.Origin origin;
+        private Optional<Path> plugin = Optional.empty();
+        private Optional<Path> program = Optional.empty();
         private Outcome built = Outcome.notRun("Grading has ended before the submission was built.");
         private List<Mark> marks = new ArrayList<>(all(Outcome.waiting()));
 
-        Progress(String name, Submission submission, Path classes, Consumer<Grade> soFar) {
-            this.name = name;
-            this.submission = submission;
-            this.classes = classes;
+        Progress(HandIn handIn, Consumer<Grade> soFar) {
+            this.name = handIn.name();
+            this.origin = new Grade.Origin(handIn.author(), List.of(), List.of());
             this.soFar = soFar;
         }
 
+        Grade unbuilt(Outcome why) {
+            built = why;
+            marks = all(Outcome.notRun("The submission was not built."));
+            return report();
+        }
+
         Grade report() {
-            Optional<Path> program = submission.program().map(any -> submission.folder());
-            Grade grade = new Grade(
-                    points, name, built, Optional.of(classes).filter(any -> program.isEmpty()), program, marks);
+            Grade grade = new Grade(points, name, origin, built, plugin, program, marks);
             soFar.accept(grade);
             return grade;
         }
-    }
-
-    private List<Mark> unbuilt() {
-        return all(Outcome.notRun("The submission was not built."));
     }
 
     private List<Mark> all(Outcome outcome) {

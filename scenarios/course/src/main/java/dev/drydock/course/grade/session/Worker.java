@@ -49,7 +49,8 @@ public final class Worker {
     /**
      * Serves the parent, and never returns.
      *
-     * @param arguments of the process: its own folder, the file of points, the submission, and the folder of classes
+     * @param arguments of the process: its own folder, the file of points, the list of the submission's files, and the
+     *     folder of classes
      */
     public static void serve(List<String> arguments, Examiner.Host host) {
         Worker worker = new Worker(Path.of(arguments.get(0)), host);
@@ -57,7 +58,7 @@ public final class Worker {
         Thread.ofPlatform().name("requests").start(() -> worker.listen(in));
         try {
             Points points = Points.read(Path.of(arguments.get(1)));
-            Submission submission = Submission.find(points, Path.of(arguments.get(2)));
+            Submission submission = Submission.read(points, Path.of(arguments.get(2)));
             worker.work(new Examination.Job(points, submission, Path.of(arguments.get(3))));
         } catch (OutOfMemoryError full) {
             Runtime.getRuntime().halt(MEMORY_FULL);

@@ -7,14 +7,12 @@ import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.record.files.FileTree;
 import dev.drydock.scenario.library.Javac;
 import dev.drydock.scenario.library.Tool;
-import dev.drydock.scenario.text.TextFile;
 import dev.drydock.scenario.text.UnreadableFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -22,9 +20,7 @@ import java.util.stream.Stream;
 
 /** Builds a submission: Java sources become a folder of classes that {@code --plugin} accepts. */
 public final class Build {
-    private static final int LARGEST_SOURCE = 1 << 20;
     private static final int MOST_LINES = 60;
-    private static final String PACKAGE = "(?m)^[ \\t]*package[ \\t]+[\\w.]+[ \\t]*;";
 
     private final Points points;
     private final Submission submission;
@@ -75,26 +71,19 @@ public final class Build {
 
     /** Helpers are only on the source path, so one that nothing uses, such as a test, need not compile. */
     private Outcome compile(Path staged, Path classes) throws IOException {
-        Map<String, Path> all = new LinkedHashMap<>(submission.files());
-        submission.helpers().forEach(file -> all.putIfAbsent(String.valueOf(file.getFileName()), file));
         List<String> arguments = new ArrayList<>(List.of("-d", classes.toString(), "-sourcepath", staged.toString()));
         arguments.addAll(List.of("-cp", StudentClasses.forCompiler(), "--release", "21", "-encoding", "UTF-8"));
         arguments.addAll(List.of("-g", "-proc:none", "-nowarn", "-Xmaxerrs", "10"));
-        for (Map.Entry<String, Path> source : all.entrySet()) {
-            Path copy = staged.resolve(source.getKey());
-            boolean isNeeded = submission.files().containsKey(source.getKey());
+        for (Map.Entry<String, StudentFile> source : submission.files().entrySet()) {
             try {
-                Files.writeString(
-                        copy,
-                        TextFile.readData(source.getValue(), LARGEST_SOURCE).replaceFirst(PACKAGE, ""));
+                source.getValue().read();
             } catch (UnreadableFile unreadable) {
-                if (isNeeded) {
-                    return Outcome.failed(submission.shown(source.getValue()) + ": " + unreadable.getMessage() + ".");
-                }
+                return Outcome.failed(source.getValue().shown() + ": " + unreadable.getMessage() + ".");
             }
-            if (isNeeded) {
-                arguments.add(copy.toString());
-            }
+            arguments.add(staged.resolve(source.getKey()).toString());
+        }
+        for (Map.Entry<String, String> source : submission.javaTexts().entrySet()) {
+            Files.writeString(staged.resolve(source.getKey()), source.getValue());
         }
         List<String> listed = new ArrayList<>();
         for (String provider : points.providers()) {
@@ -102,8 +91,10 @@ public final class Build {
         }
         Tool.Result result = Javac.run(arguments, staged);
         String text = result.text();
-        for (Map.Entry<String, Path> source : all.entrySet()) {
-            text = text.replace(staged.resolve(source.getKey()).toString(), submission.shown(source.getValue()));
+        for (Map.Entry<String, StudentFile> source : submission.all().entrySet()) {
+            text = text.replace(
+                    staged.resolve(source.getKey()).toString(),
+                    source.getValue().shown());
         }
         if (result.status() == 0) {
             Path services = Files.createDirectories(classes.resolve("META-INF/services"));
@@ -122,7 +113,7 @@ public final class Build {
     }
 
     private String names() {
-        return submission.files().values().stream().map(submission::shown).collect(Collectors.joining(", "));
+        return submission.files().values().stream().map(StudentFile::shown).collect(Collectors.joining(", "));
     }
 
     private Outcome outcome(Tool.Result result) {

@@ -3,60 +3,101 @@ package dev.drydock.course.grade.submission;
 import dev.drydock.course.grade.Points;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.files.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * The submissions in a folder, in the order of their names.
- *
- * @param leftOut names of its other entries, each with the reason
- */
-public record Roster(List<Path> submissions, List<String> leftOut) {
+/** The submissions in a class's folder or zip, in the order of their names. They can be read until it is closed. */
+public final class Roster implements AutoCloseable {
+    private final Optional<Zip> zip;
+    private final List<HandIn> submissions;
+    private final List<String> leftOut = new ArrayList<>();
+
     /**
-     * Lists a folder.
+     * Lists a folder or a zip.
      *
      * @param out the folder of the results, which may be in it
      * @throws InputException if it has no submission, or the file of points is in one
      */
-    public static Roster of(Path folder, Points points, Path out) {
-        List<Path> submissions = new ArrayList<>();
-        List<String> leftOut = new ArrayList<>();
+    public Roster(Path all, Points points, Path out) {
+        try {
+            zip = Files.isDirectory(all) ? Optional.empty() : Optional.of(new Zip(all));
+        } catch (InputException damaged) {
+            throw new InputException(
+                    "--each needs a folder or a zip, but cannot open " + all + ": " + damaged.getMessage());
+        }
+        Export export = new Export(points, zip.map(this::inZip).orElseGet(() -> inFolder(all, points, out)));
+        submissions = export.students();
+        leftOut.addAll(export.leftOut());
+        if (submissions.isEmpty()) {
+            close();
+            throw new InputException(
+                    "--each needs a folder, a zip or a source file for each student, but " + all + " has none");
+        }
+    }
+
+    public List<HandIn> submissions() {
+        return submissions;
+    }
+
+    /** Returns the names of its other entries, each with the reason. */
+    public List<String> leftOut() {
+        return List.copyOf(leftOut);
+    }
+
+    private List<Upload> inZip(Zip export) {
+        List<Upload> files = new ArrayList<>(export.files());
+        while (true) {
+            files.stream()
+                    .filter(file -> FileNames.leadsOutside(file.top()))
+                    .forEach(file -> leftOut.add(file.name() + " (a path outside the zip)"));
+            files.removeIf(file -> FileNames.leadsOutside(file.top())
+                    || FileNames.isClutter(file.top().replace("/", "")));
+            List<String> tops = files.stream().map(Upload::top).distinct().toList();
+            if (tops.size() != 1
+                    || !tops.getFirst().endsWith("/")
+                    || ExportName.of(tops.getFirst()).isPresent()) {
+                return files;
+            }
+            // The zip was made from the folder of all submissions.
+            files.replaceAll(file -> file.named(file.belowTop()));
+        }
+    }
+
+    private List<Upload> inFolder(Path folder, Points points, Path out) {
+        if (FileTree.isSame(out, folder)) {
+            throw new InputException("--out must not be the folder of the submissions; name another");
+        }
+        List<Upload> uploads = new ArrayList<>();
         try (Stream<Path> all = Files.list(folder)) {
             Path teachers = points.file().toRealPath();
-            Path results =
-                    Files.exists(out) ? out.toRealPath() : out.toAbsolutePath().normalize();
-            if (results.equals(folder.toRealPath())) {
-                throw new InputException("--out must not be the folder of the submissions; name another");
-            }
-            for (Path entry :
-                    all.filter(each -> !Submission.isClutter(each)).sorted().toList()) {
-                String name = String.valueOf(entry.getFileName());
-                Path real = folder.toRealPath().resolve(name);
-                if (real.equals(results)) {
+            for (Path entry : all.sorted().toList()) {
+                String name = FileNames.of(entry);
+                if (FileNames.isClutter(name) || FileTree.isSame(entry, out) || FileTree.isSame(entry, teachers)) {
                     continue;
                 }
                 if (Files.isSymbolicLink(entry)) {
                     leftOut.add(name + " (a link)");
-                } else if (Files.isDirectory(entry) && teachers.startsWith(real)) {
+                } else if (teachers.startsWith(entry.toRealPath())) {
                     throw new InputException("--points must be your own file, outside the submissions, but "
                             + points.file() + " is in the submission " + name);
-                } else if (Files.isDirectory(entry) || Submission.mayBeWhole(points, entry)) {
-                    submissions.add(entry);
-                } else if (!real.equals(teachers)) {
-                    leftOut.add(name + " (no folder or source file)");
+                } else {
+                    uploads.add(Upload.of(entry));
                 }
             }
         } catch (IOException e) {
             throw new EnvironmentException("cannot read " + folder + ": " + e, e);
         }
-        if (submissions.isEmpty()) {
-            throw new InputException(
-                    "--each needs a folder or a source file for each student, but " + folder + " has none");
-        }
-        return new Roster(submissions, leftOut);
+        return uploads;
+    }
+
+    @Override
+    public void close() {
+        zip.ifPresent(Zip::close);
     }
 }

@@ -26,7 +26,7 @@ final class SubmissionTest {
     private void create(String names) throws IOException {
         for (String name : names.split(", ", -1)) {
             Files.createDirectories(folder.resolve(name).getParent());
-            Files.createFile(folder.resolve(name));
+            Files.writeString(folder.resolve(name), name);
         }
     }
 
@@ -40,13 +40,14 @@ final class SubmissionTest {
             """)
     void theFileIsFoundWhereStudentsPutIt(String files, String found) throws IOException {
         create(files);
-        assertThat(Submission.find(JAVA, folder).files()).containsEntry("Raft.java", folder.resolve(found));
+        assertThat(Submission.find(JAVA, folder).files().get("Raft.java").path())
+                .isEqualTo(folder.resolve(found));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             a/Raft.java, b/Raft.java | must have each file once
-            lab.zip                  | in the archive lab.zip; unpack that first
+            lab.rar                  | lab.rar (only zips are opened; unpack it first)
             Raft.class, notes.pdf    | must have the file Raft.java, but this one has only Raft.class, notes.pdf
             .DS_Store                | is empty
             """)

@@ -1,0 +1,69 @@
+package dev.drydock.course.grade.submission;
+
+import dev.drydock.protocol.EnvironmentException;
+import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.text.CountText;
+import dev.drydock.record.files.FileTree;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** A temporary folder for what is unpacked for one student. Its files are numbered, so no name in a zip becomes a path. */
+public final class Scratch implements AutoCloseable {
+    static final int MOST_MEBIBYTES = 100;
+    static final int MOST_FILES = 2_000;
+
+    private Path folder;
+    private int files;
+    private long bytes;
+
+    /**
+     * Stores a stream in a new file. It counts the bytes that arrive, because a zip may state any size.
+     *
+     * @throws InputException if that exceeds a limit
+     */
+    Path store(InputStream in) throws IOException {
+        if (++files > MOST_FILES) {
+            throw new InputException("a submission must unpack to at most " + CountText.grouped(MOST_FILES, "file"));
+        }
+        Path file = folder().resolve(Integer.toString(files));
+        try (OutputStream out = Files.newOutputStream(file)) {
+            byte[] buffer = new byte[8192];
+            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+                checkRoom(count);
+                bytes += count;
+                out.write(buffer, 0, count);
+            }
+        }
+        return file;
+    }
+
+    /** Throws an {@link InputException} unless this many more bytes fit. */
+    void checkRoom(long more) {
+        if (more > ((long) MOST_MEBIBYTES << 20) - bytes) {
+            throw new InputException("a submission must unpack to at most " + MOST_MEBIBYTES + " MiB");
+        }
+    }
+
+    private Path folder() {
+        try {
+            folder = folder == null ? Files.createTempDirectory("drydock-submission") : folder;
+            return folder;
+        } catch (IOException e) {
+            throw new EnvironmentException("cannot create a temporary folder for a submission: " + e, e);
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            if (folder != null) {
+                FileTree.remove(folder);
+            }
+        } catch (IOException locked) {
+            // It is in the system's temporary folder.
+        }
+    }
+}

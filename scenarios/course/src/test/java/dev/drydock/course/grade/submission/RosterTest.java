@@ -1,0 +1,212 @@
+package dev.drydock.course.grade.submission;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.drydock.course.grade.Author;
+import dev.drydock.course.grade.Points;
+import dev.drydock.protocol.InputException;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class RosterTest {
+    private static final String SKELETON = "import dev.drydock.course.raft.*; public class Raft extends RaftNode { }";
+    private static final String WORK = SKELETON.replace("{ }", "{ int votes; }");
+    private static final Path LABS = Path.of("src/main/resources/dev/drydock/course/labs");
+    private static final Points RAFT = Points.read(LABS.resolve("raft/points.yaml"));
+
+    @TempDir
+    private Path folder;
+
+    /** Takes names, each followed by a text or bytes. */
+    private static byte[] zip(Object... entries) throws IOException {
+        return encoded(StandardCharsets.UTF_8, entries);
+    }
+
+    private static byte[] encoded(Charset names, Object... entries) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes, names)) {
+            zip.setLevel(0);
+            for (int i = 0; i < entries.length; i += 2) {
+                zip.putNextEntry(new ZipEntry((String) entries[i]));
+                zip.write(
+                        entries[i + 1] instanceof String text
+                                ? text.getBytes(StandardCharsets.UTF_8)
+                                : (byte[]) entries[i + 1]);
+            }
+        }
+        return bytes.toByteArray();
+    }
+
+    private Roster roster(Points points, byte[] export) throws IOException {
+        return new Roster(Files.write(folder.resolve("class.zip"), export), points, folder);
+    }
+
+    private List<String> rows(byte[] export) throws IOException {
+        List<String> rows = new ArrayList<>();
+        try (Roster roster = roster(RAFT, export)) {
+            for (HandIn student : roster.submissions()) {
+                Author author = student.author();
+                String who = author.name() + " #" + author.id() + (author.late() ? " late " : " ");
+                try (Scratch scratch = new Scratch()) {
+                    Selection files = student.open(RAFT, scratch, folder);
+                    rows.add(who + files.graded() + files.submission().helpers().keySet() + files.ignored());
+                } catch (InputException refused) {
+                    rows.add(who + refused.getMessage().replaceFirst(".*but this one ", ""));
+                }
+            }
+            rows.addAll(roster.leftOut());
+        }
+        return rows;
+    }
+
+    @Test
+    void canvas() throws IOException {
+        assertThat(rows(zip(
+                        "LATE_anon_x7Qp2_5_Raft.java",
+                        WORK,
+                        "__MACOSX/._ada_1_9_Raft.java",
+                        "",
+                        "ada_1_9_Raft.java",
+                        WORK,
+                        "ada_LATE_1_10_Raft-1.java",
+                        WORK,
+                        "ada_LATE_1_11_Util-1.java",
+                        "class Util {}",
+                        "ada_2_12_lab_1_2_final.zip",
+                        zip("src\\Raft.java", WORK, "Raft.java", Files.readString(LABS.resolve("raft/Raft.java"))),
+                        "bob_3_text.html",
+                        "",
+                        "cy_4_13_Mine.java",
+                        WORK.replace("class Raft", "class Mine"),
+                        "cy_4_14_Raft.java",
+                        SKELETON,
+                        "notes.pdf",
+                        "")))
+                .containsExactly(
+                        "anon #x7Qp2 late [Raft.java][][]",
+                        "ada #1 late [Raft-1.java][Util.java][Raft.java (older)]",
+                        "ada #2 [lab_1_2_final.zip/src/Raft.java][][lab_1_2_final.zip/Raft.java (skeleton)]",
+                        "bob #3 has only text.html.",
+                        "cy #4 [Mine.java][][Raft.java (skeleton)]",
+                        "notes.pdf (no folder or source file)");
+        assertThat(rows(zip("lab_1_71_Raft.java", WORK, "lab_1_72_Raft.java", WORK, "lab_1_73_Raft.java", WORK)))
+                .hasSize(3);
+    }
+
+    @Test
+    void moodleZippedAgainOnWindows() throws IOException {
+        assertThat(rows(encoded(
+                        Charset.forName("IBM437"),
+                        "all/José Núñez_71_assignsubmission_file/Raft.java",
+                        WORK,
+                        "all/José Núñez_71_assignsubmission_onlinetext_/onlinetext.html",
+                        "",
+                        "all/Li Na_72_assignsubmission_file_Raft.java",
+                        WORK,
+                        "all/Li Na_72_assignsubmission_file_Util.java",
+                        "")))
+                .containsExactly("José Núñez #71 [Raft.java][][]", "Li Na #72 [Raft.java][Util.java][]");
+    }
+
+    @Test
+    void blackboard() throws IOException {
+        assertThat(rows(zip(
+                        "Lab_1_a_king_attempt_2026-03-01-09-00-00_Raft.java",
+                        WORK,
+                        "Lab_1_a_king_attempt_2026-03-02-09-00-00.txt",
+                        "Name: Ada King (a_king)\r\nFiles:\r\n\tOriginal filename: my#lab.zip\r\n\tFilename: my23lab.zip\r\n",
+                        "my23lab.zip",
+                        zip("Raft.java", WORK),
+                        "Lab_1_bob_attempt_2026-03-02-09-00-00.txt",
+                        "")))
+                .containsExactly(
+                        "Ada King #a_king [2026-03-02-09-00-00/my#lab.zip/Raft.java][][2026-03-01-09-00-00/Raft.java (older)]",
+                        "bob #bob is empty.");
+    }
+
+    @Test
+    void aBadZipCostsOnlyItsOwnRow() throws IOException {
+        byte[] good = zip("Raft.java", WORK);
+        byte[] changed = good.clone();
+        changed[60]++;
+        assertThat(rows(zip(
+                        "a.zip",
+                        "no zip",
+                        "b.zip",
+                        changed,
+                        "c.zip",
+                        zip("Raft.java", WORK, "../Raft.java", WORK),
+                        "d.zip",
+                        zip("2.zip", zip("3.zip", good)),
+                        "e.zip",
+                        zip("2.zip", good),
+                        "../f.zip",
+                        good)))
+                .zipSatisfy(
+                        List.of(
+                                "is not a zip",
+                                "(it is damaged)",
+                                "../Raft.java does not",
+                                "at most 2 deep",
+                                "[e.zip/2.zip/Raft.java]",
+                                "a path outside"),
+                        (row, part) -> assertThat(row).contains(part));
+    }
+
+    @Test
+    void unpackingIsLimitedAndLeavesNothing() throws IOException {
+        Path first;
+        try (Scratch scratch = new Scratch()) {
+            first = scratch.store(new ByteArrayInputStream(new byte[1]));
+            assertThatThrownBy(() -> scratch.checkRoom(100 << 20)).hasMessageContaining("100 MiB");
+            for (int i = 1; i < Scratch.MOST_FILES; i++) {
+                scratch.store(InputStream.nullInputStream());
+            }
+            assertThatThrownBy(() -> scratch.store(InputStream.nullInputStream()))
+                    .hasMessageContaining("2,000 files");
+        }
+        assertThat(first.getParent()).doesNotExist();
+    }
+
+    @Test
+    void aProgramGetsTheNamesThatItsCommandsUse() throws IOException {
+        Points points = Points.read(LABS.resolve("broadcast/points.yaml"));
+        String skeleton = Files.readString(LABS.resolve("broadcast/node.py"));
+        byte[] export = zip(
+                "a_1_1_mine.py",
+                skeleton + "import util",
+                "a_1_2_node.py",
+                skeleton.replace("\n", "\r\n"),
+                "a_1_3_util-1.py",
+                "new",
+                "a_1_4_test-node.sh",
+                "drydock grade",
+                "b_2_5_Main.java",
+                "package lab;\nclass Main { Main() { say(\"Main\"); } }");
+        try (Roster roster = roster(points, export);
+                Scratch scratch = new Scratch()) {
+            List<ProgramCopy> copies = new ArrayList<>();
+            for (HandIn student : roster.submissions()) {
+                Selection files = student.open(points, scratch, folder);
+                copies.add(ProgramCopy.of(files, files.submission(), student).orElseThrow());
+            }
+            assertThat(copies.getFirst().files().get("node.py")).content().endsWith("import util");
+            assertThat(copies.getFirst().files().get("util.py")).hasContent("new");
+            assertThat(copies.getLast().texts())
+                    .containsEntry("Node.java", "\nclass Node { Node() { say(\"Main\"); } }");
+        }
+    }
+}
