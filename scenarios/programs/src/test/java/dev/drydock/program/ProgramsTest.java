@@ -72,6 +72,35 @@ class ProgramsTest {
     }
 
     @Test
+    void onlyAFailingTrialIsRepeatedToItsEnd() {
+        FakePrograms passing = FakePrograms.initialised(this::forwardToN0);
+        FakePrograms failing = FakePrograms.initialised(this::serve);
+
+        assertThat(passing.run("duration=5s").variants().getFirst().verdicts())
+                .extracting(Verdict::detail)
+                .contains("the first 2 s of trial 1 ran twice with the same messages");
+        assertThat(status(failing.run("duration=5s"), "repeatable")).isEqualTo(Verdict.Status.HELD);
+        assertThat(passing.booted.getLast().now).isLessThan(3_500 * MILLI);
+        assertThat(failing.booted.getLast().now).isGreaterThan(4_500 * MILLI);
+    }
+
+    @Test
+    void aDifferenceInTheFirstSecondsIsFound() {
+        int[] sent = {0};
+        FakePrograms programs = FakePrograms.initialised((node, request) -> {
+            if (type(request).equals("count")) {
+                return;
+            }
+            forwardToN0(node, request);
+            if (node.now > 1_500 * MILLI) {
+                node.print("{'src':'%s','dest':'n0','body':{'type':'count','sent':%d}}".formatted(node.id, sent[0]++));
+            }
+        });
+
+        assertThat(status(programs.run("duration=3s"), "repeatable")).isEqualTo(Verdict.Status.UNDECIDED);
+    }
+
+    @Test
     void separateStoresAreNotLinearizable() {
         assertThat(status(FakePrograms.initialised(this::serve).run(), "linearizable"))
                 .isEqualTo(Verdict.Status.BROKEN);

@@ -7,6 +7,7 @@ import dev.drydock.sim.trace.GuestOutput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Keeps the messages and replies of guests in one run of a trial, and finds the first that differs in another. */
 final class OutputComparison {
@@ -14,6 +15,7 @@ final class OutputComparison {
     private static final int KEPT = 1_000;
 
     private static final int SHOWN = 70;
+    private static final long SECOND = 1_000_000_000;
 
     /** How much is shown of what two texts have in common before they differ. */
     private static final int BEFORE = 30;
@@ -34,6 +36,7 @@ final class OutputComparison {
 
     private final List<Output> first = new ArrayList<>();
     private int matched;
+    private boolean onlyBeginning;
 
     /** Null while the runs agree. */
     private String difference;
@@ -43,9 +46,39 @@ final class OutputComparison {
         first.add(Output.of(output));
     }
 
+    /**
+     * Forgets all but the beginning of the first run: whole seconds, at least as many as given, with at least this many outputs.
+     *
+     * @return the seconds that are kept; empty if they hold all outputs
+     */
+    OptionalLong keepBeginning(long leastSeconds, int leastOutputs) {
+        long seconds = leastSeconds;
+        for (int i = 0; i < first.size(); i++) {
+            GuestOutput output = first.get(i).start();
+            long second = output.early() ? 0 : output.nanos() / SECOND;
+            if (second >= seconds && i >= leastOutputs) {
+                // The first output after them stays, to show that the second run has no further one before it.
+                first.subList(i + 1, first.size()).clear();
+                onlyBeginning = true;
+                return OptionalLong.of(seconds);
+            }
+            seconds = Math.max(seconds, second + 1);
+        }
+        return OptionalLong.empty();
+    }
+
+    /** Returns true once the second run has repeated all that {@link #keepBeginning} kept. */
+    boolean hasRepeatedBeginning() {
+        return onlyBeginning && matched == first.size();
+    }
+
+    int matched() {
+        return matched;
+    }
+
     /** Compares the next output of the second run. */
     void compare(GuestOutput output) {
-        if (difference != null) {
+        if (difference != null || hasRepeatedBeginning()) {
             return;
         }
         if (matched == first.size()) {

@@ -18,12 +18,14 @@ import dev.drydock.trial.TrialSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
  * Simulates a trial. With guests or a user's gRPC balancer, the first trial runs twice, to check that its seed repeats it.
- * The result is a verdict of that trial, so stores, shards and engines carry it like any other.
+ * The result is a verdict of that trial, so stores, shards and engines carry it like any other. Programs are slow, so
+ * their trial repeats only its first seconds, unless it has a failure that the seed must bring back.
  *
  * <p>A difference leaves the check undecided, and fails no run. Both runs are executions of the guests, so what the other
  * checks found in the first is true; but something is outside the simulator's control, and no seed repeats it. A
@@ -31,6 +33,8 @@ import java.util.stream.Stream;
  */
 final class RepeatedTrial {
     private static final int SLICE = 64;
+    private static final int FIRST_SECONDS = 2;
+    private static final int FIRST_MESSAGES = 100;
 
     private static final String ADVICE = ". A seed will not repeat a failure; look for a thread, clock, random number,"
             + " file or static field that the simulator does not control";
@@ -47,6 +51,9 @@ final class RepeatedTrial {
     private TrialOutcome outcome;
 
     private TrialRun second;
+
+    /** The seconds that are repeated; empty for all. */
+    private OptionalLong beginning = OptionalLong.empty();
 
     /** @param first has not started */
     RepeatedTrial(TrialRun first, TrialSpec spec, long seed, int number) {
@@ -151,6 +158,12 @@ final class RepeatedTrial {
             return Optional.of(result);
         }
         outcome = result;
+        boolean programs = spec.guests()
+                .filter(group -> group.protocol().options() instanceof ProgramOptions)
+                .isPresent();
+        if (programs && !TrialChecks.of(result).hasFailedCheck()) {
+            beginning = outputs.keepBeginning(FIRST_SECONDS, FIRST_MESSAGES);
+        }
         second = TrialChecks.prepare(spec, seed, false, List.of());
         second.passOutputsTo(outputs::compare);
         return Optional.empty();
@@ -159,7 +172,7 @@ final class RepeatedTrial {
     private Optional<TrialOutcome> repeat(int events) {
         try {
             Optional<TrialOutcome> again = second.advance(events, seed, number);
-            if (again.isEmpty() && !outputs.differs()) {
+            if (again.isEmpty() && !outputs.differs() && !outputs.hasRepeatedBeginning()) {
                 return Optional.empty();
             }
             second.close();
@@ -180,14 +193,21 @@ final class RepeatedTrial {
         }
     }
 
+    private Verdict held() {
+        String same = "trial " + number + " ran twice with the same ";
+        return beginning.isEmpty()
+                ? Verdict.held(Checks.REPEATABLE, new Evidence(outcome.record().events(), "event"), same + "events")
+                : Verdict.held(
+                        Checks.REPEATABLE,
+                        new Evidence(outputs.matched(), "message"),
+                        "the first " + beginning.getAsLong() + " s of " + same + "messages");
+    }
+
     private TrialOutcome judged(Optional<String> difference) {
         List<Verdict> verdicts = new ArrayList<>(outcome.record().verdicts());
         verdicts.add(
                 difference.isEmpty()
-                        ? Verdict.held(
-                                Checks.REPEATABLE,
-                                new Evidence(outcome.record().events(), "event"),
-                                "trial " + number + " ran twice with the same events")
+                        ? held()
                         : Verdict.notChecked(
                                 Checks.REPEATABLE,
                                 "trial " + number + " ran twice and first differed in " + difference.get() + ADVICE));
