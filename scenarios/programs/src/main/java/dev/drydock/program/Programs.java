@@ -1,6 +1,7 @@
 package dev.drydock.program;
 
 import dev.drydock.program.child.Child;
+import dev.drydock.program.child.LateInput;
 import dev.drydock.program.child.Launch;
 import dev.drydock.program.node.Envelope;
 import dev.drydock.program.node.MessageIds;
@@ -28,7 +29,7 @@ public final class Programs implements ProgramStarter {
 
     /** Creates the starter for this machine. */
     public Programs() {
-        this(Supervisor::start, Supervisor::whyUnavailable);
+        this(launch -> new LateInput(Supervisor.start(launch), launch.seed()), Supervisor::whyUnavailable);
     }
 
     /** Creates a starter with another way to run a program in virtual time. */

@@ -6,11 +6,11 @@ import java.util.Optional;
 public interface Child extends AutoCloseable {
 
     /**
-     * Sets the program's clocks, gives it at most one line, and lets it run until it waits.
+     * Sets the program's clocks, gives it input, and lets it run until it waits.
      *
      * @param sinceBoot in nanoseconds; never less than in the call before
      * @param wallClock the time of day, in nanoseconds since 1970
-     * @param line for its standard input, without the line break
+     * @param line for its standard input, without the line break; lines that arrive together have breaks between them
      */
     Turn advance(long sinceBoot, long wallClock, Optional<String> line);
 
