@@ -101,8 +101,10 @@ drydock_huge_pages() {
 drydock_kind='-XX:TieredStopAtLevel=4 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9
   -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000'
 case "$* " in
-  'run '* | 'compare '* | 'maelstrom '* | 'replay '* | 'view '* | 'check '*--timeout*) ;;
+  'run '* | 'compare '* | 'replay '* | 'view '* | 'check '*--timeout*) ;;
   'explore '*) drydock_kind="-XX:TieredStopAtLevel=4 $(drydock_huge_pages)" ;;
+  # Its time goes to system calls and switches between processes, which the better compiler does not shorten.
+  'maelstrom '*) drydock_kind="-XX:TieredStopAtLevel=1 $(drydock_huge_pages)" ;;
   'check '*)
     drydock_kind='-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5 -XX:Tier3BackEdgeThreshold=2000 -XX:-UsePerfData'
     drydock_kind="$drydock_kind $(drydock_huge_pages)"

@@ -7,7 +7,11 @@ package dev.drydock.program.supervisor;
  * free polls at first, and few once it has used those up, until it next waits of its own accord.
  */
 final class BusyLoop {
-    static final long WAIT_NANOS = 1_000_000;
+    private static final long WAIT_NANOS = 1_000_000;
+    private static final long LONGEST_WAIT_NANOS = 10_000_000;
+
+    /** A round may wait for this part of the time in which the loop has done nothing. */
+    private static final int PART_OF_IDLE = 4;
 
     /** Waits shorter than this count as polls. */
     static final long SHORT_NANOS = 100_000;
@@ -17,6 +21,26 @@ final class BusyLoop {
 
     private int emptyPolls;
     private boolean busy;
+    private long slowedUntil = -1;
+
+    /** Returns the deadline of a wait that the thread has not asked for. */
+    long slow(long now) {
+        slowedUntil = now + WAIT_NANOS;
+        return slowedUntil;
+    }
+
+    /** True if the deadline of this wait is from {@link #slow}. */
+    boolean isSlowedBy(Wait wait) {
+        return wait.deadline == slowedUntil;
+    }
+
+    /**
+     * Returns how much later such a wait may end, after this time without input or output. The supervisor cannot know which time
+     * the loop looks out for, so it keeps the delay in proportion, and within what a busy machine adds too.
+     */
+    static long slack(long idleNanos) {
+        return Math.clamp(idleNanos / PART_OF_IDLE, WAIT_NANOS, LONGEST_WAIT_NANOS) - WAIT_NANOS;
+    }
 
     /** Counts a poll that found nothing; returns true if it must wait. */
     boolean polledInVain() {

@@ -13,6 +13,10 @@ enum Call {
     WRITEV(20),
     SENDTO(44),
     SENDMSG(46),
+    CLOSE(3),
+    CLOSE_RANGE(436),
+    DUP2(33),
+    DUP3(292),
     POLL(7),
     PPOLL(271),
     SELECT(23),
@@ -66,7 +70,12 @@ enum Call {
     ALARM(37),
     SETITIMER(38),
     TIMER_CREATE(222),
-    TIMER_SETTIME(223);
+    TIMER_SETTIME(223),
+    TIMERFD_CREATE(283),
+    TIMERFD_SETTIME(286),
+    TIMERFD_GETTIME(287),
+    EVENTFD(284),
+    EVENTFD2(290);
 
     private static final Call[] BY_NUMBER = new Call[512];
 

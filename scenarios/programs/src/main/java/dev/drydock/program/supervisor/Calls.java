@@ -5,6 +5,7 @@ import java.util.Optional;
 /** Hands each system call that the filter stops to its handler. Unless that answers or waits, the kernel makes the call. */
 final class Calls {
     private final TimeCalls time;
+    private final TimerFiles timers;
     private final Futexes futexes;
     private final Polls polls;
     private final Transfers transfers;
@@ -16,6 +17,7 @@ final class Calls {
 
     Calls(
             TimeCalls time,
+            TimerFiles timers,
             Futexes futexes,
             Polls polls,
             Transfers transfers,
@@ -25,6 +27,7 @@ final class Calls {
             SystemFiles files,
             Leftovers leftovers) {
         this.time = time;
+        this.timers = timers;
         this.futexes = futexes;
         this.polls = polls;
         this.transfers = transfers;
@@ -53,6 +56,7 @@ final class Calls {
         switch (call) {
             case READ, READV, RECVFROM, RECVMSG -> transfers.read(task, call);
             case WRITE, WRITEV, SENDTO, SENDMSG -> transfers.write(task, call);
+            case CLOSE, CLOSE_RANGE, DUP2, DUP3 -> task.process.forgetStandardFiles();
             case POLL -> polls.poll(task);
             case PPOLL -> polls.ppoll(task);
             case SELECT, PSELECT6 -> polls.select(task, call);
@@ -68,6 +72,10 @@ final class Calls {
             case SCHED_YIELD -> time.schedYield(task);
             case ALARM, SETITIMER, TIMER_SETTIME -> TimeCalls.timer(task, call);
             case TIMER_CREATE -> TimeCalls.timerCreate(task);
+            case TIMERFD_CREATE -> timers.create(task);
+            case TIMERFD_SETTIME -> timers.settime(task);
+            case TIMERFD_GETTIME -> timers.gettime(task);
+            case EVENTFD, EVENTFD2 -> timers.eventfd(task);
             case FUTEX -> futexes.futex(task);
             case GETRANDOM -> hardware.getrandom(task);
             case SCHED_GETAFFINITY -> hardware.affinity(task);
@@ -79,7 +87,8 @@ final class Calls {
             case MKDIRAT -> leftovers.mkdirat(task);
             case SOCKET -> Sockets.socket(task);
             case CONNECT -> Sockets.connect(task);
-            case BIND, LISTEN -> throw Sockets.refusal(call);
+            case BIND -> Sockets.bind(task);
+            case LISTEN -> throw Sockets.refusal(call);
             case CLONE, FORK, VFORK -> children.start(task, call);
             case EXIT -> children.exit(task);
             case WAIT4 -> children.wait4(task);

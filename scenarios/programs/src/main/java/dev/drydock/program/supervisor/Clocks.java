@@ -56,7 +56,7 @@ final class Clocks {
     /** Lets a thread read a clock at once, unless it seems to watch it in a loop. */
     void forReading(Task task, Runnable reading) {
         if (now >= limit) {
-            task.await(Wait.delay(now + BusyLoop.WAIT_NANOS, reading));
+            task.await(Wait.delay(task.busyLoop.slow(now), reading));
         } else {
             reading.run();
         }
@@ -113,7 +113,7 @@ final class Clocks {
             return nanos == Wait.FOREVER ? Wait.FOREVER : now + nanos;
         }
         if (task.busyLoop.polledInVain()) {
-            return now + BusyLoop.WAIT_NANOS;
+            return task.busyLoop.slow(now);
         }
         return nanos <= 0 ? turn : now + nanos;
     }

@@ -31,13 +31,6 @@ final class Descriptor implements AutoCloseable {
         }
     }
 
-    /** Returns the events that a program's descriptor has now. */
-    static int events(Kernel kernel, Task task, int number, int wanted) {
-        try (Descriptor descriptor = new Descriptor(kernel, task, number)) {
-            return descriptor.events(wanted);
-        }
-    }
-
     int events(int wanted) {
         return isOpen() ? kernel.poll(copy, wanted) : POLLNVAL;
     }
@@ -57,6 +50,13 @@ final class Descriptor implements AutoCloseable {
     /** Writes as much as fits for certain after {@link #POLLOUT}. */
     long writePage(byte[] bytes, int from) {
         return kernel.write(copy, bytes, from, Kernel.PAGE);
+    }
+
+    /** Sets an {@code eventfd} to 0. */
+    void resetCounter() {
+        if (events(POLLIN) == POLLIN) {
+            kernel.discard(copy, Long.BYTES);
+        }
     }
 
     void rewind() {

@@ -20,7 +20,8 @@ final class Ending extends RuntimeException {
     static Ending uncontrolled(String deed) {
         return new Ending(
                 Turn.Kind.REFUSED,
-                deed + ", which virtual time does not control. Do without it, or set nodes.program.time to real");
+                deed + ", which virtual time does not control. Do without it,"
+                        + " or use real time: --real-time for a Maelstrom test, or nodes.program.time in a scenario");
     }
 
     Turn.End end() {

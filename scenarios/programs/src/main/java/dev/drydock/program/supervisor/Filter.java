@@ -8,8 +8,10 @@ final class Filter {
     private static final int LOAD = 0x20;
     private static final int JUMP_IF_EQUAL = 0x15;
     private static final int RETURN = 0x06;
+    private static final int JUMP_IF_AT_LEAST = 0x35;
     private static final int NUMBER = 0;
     private static final int ARCHITECTURE = 4;
+    private static final int FIRST_ARGUMENT = 16;
     private static final int X86_64 = 0xc000003e;
     private static final int ALLOW = 0x7fff0000;
     private static final int TRACE = 0x7ff00000;
@@ -18,7 +20,7 @@ final class Filter {
     private Filter() {}
 
     static byte[] instructions() {
-        int left = OtherCalls.harmless().size();
+        int left = OtherCalls.harmless().size() + 4;
         ByteBuffer code = ByteBuffer.allocate(8 * (left + 6)).order(ByteOrder.LITTLE_ENDIAN);
         add(code, LOAD, 0, ARCHITECTURE);
         add(code, JUMP_IF_EQUAL, 1, X86_64);
@@ -27,6 +29,11 @@ final class Filter {
         for (long number : OtherCalls.harmless()) {
             add(code, JUMP_IF_EQUAL, left--, (int) number);
         }
+        // Closing is harmless too, except for the standard streams.
+        add(code, JUMP_IF_EQUAL, 1, Call.CLOSE.number);
+        add(code, RETURN, 0, TRACE);
+        add(code, LOAD, 0, FIRST_ARGUMENT);
+        add(code, JUMP_IF_AT_LEAST, 1, Streams.COUNT);
         add(code, RETURN, 0, TRACE);
         add(code, RETURN, 0, ALLOW);
         return code.array();

@@ -131,6 +131,10 @@ final class Kernel {
         return small.bytes.getShort(6);
     }
 
+    void discard(int descriptor, int length) {
+        call(Call.READ.number, descriptor, data.address, length, 0);
+    }
+
     long write(int descriptor, byte[] bytes, int from, int most) {
         int length = Math.min(Math.min(most, bytes.length - from), CHUNK);
         data.bytes.put(0, bytes, from, length);

@@ -59,6 +59,10 @@ final class Lines {
         unfinished.reset();
     }
 
+    boolean isSilent() {
+        return bytesOfTurn == 0;
+    }
+
     /** Returns the lines of this turn; in the last turn, also one that has no line break. */
     List<String> take(boolean last) {
         if (last && unfinished.size() > 0) {

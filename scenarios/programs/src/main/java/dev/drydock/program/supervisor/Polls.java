@@ -13,11 +13,11 @@ final class Polls {
         Descriptor.POLLPRI
     };
 
-    private final Kernel kernel;
+    private final Streams streams;
     private final Clocks clocks;
 
-    Polls(Kernel kernel, Clocks clocks) {
-        this.kernel = kernel;
+    Polls(Streams streams, Clocks clocks) {
+        this.streams = streams;
         this.clocks = clocks;
     }
 
@@ -55,7 +55,7 @@ final class Polls {
         });
     }
 
-    /** Leaves the call to the kernel once it would return at once. */
+    /** Leaves the call to the streams once it would return at once. */
     void epollWait(Task task, Call call) {
         long nanos = call == Call.EPOLL_PWAIT2
                 ? Clocks.readTime(task.memory(), task.argument(3), 1)
@@ -65,7 +65,7 @@ final class Polls {
                 task.answer(0);
                 return true;
             }
-            return Descriptor.events(kernel, task, task.intArgument(0), Descriptor.POLLIN) != 0;
+            return streams.events(task, task.intArgument(0), Descriptor.POLLIN) != 0;
         });
     }
 
@@ -111,7 +111,7 @@ final class Polls {
         int ready = 0;
         for (int at = 0; at < 8 * count; at += 8) {
             int number = list.getInt(at);
-            int events = number < 0 || last ? 0 : Descriptor.events(kernel, task, number, list.getShort(at + 4));
+            int events = number < 0 || last ? 0 : streams.events(task, number, list.getShort(at + 4));
             list.putShort(at + 6, (short) events);
             ready += events == 0 ? 0 : 1;
         }
@@ -139,7 +139,7 @@ final class Polls {
             for (int number = asked.nextSetBit(0);
                     number >= 0 && number < count;
                     number = asked.nextSetBit(number + 1)) {
-                int events = Descriptor.events(kernel, task, number, SELECT_EVENTS[set]);
+                int events = streams.events(task, number, SELECT_EVENTS[set]);
                 if (events == Descriptor.POLLNVAL) {
                     task.answer(-Errno.EBADF);
                     return true;

@@ -1,15 +1,19 @@
 package dev.drydock.program.supervisor;
 
+import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** What Linux says about a traced thread in {@code /proc}. */
 final class ProcFiles {
+    private static final Pattern EVENT_ID = Pattern.compile("eventfd-id: (\\d+)");
 
     /** Sets of signals, with bit 0 for signal 1. */
     record SignalSets(long pending, long blocked, long ignored, long caught) {}
@@ -37,6 +41,17 @@ final class ProcFiles {
         return range.results()
                 .anyMatch(r -> Long.parseUnsignedLong(r.group(1), 16) <= address
                         && address < Long.parseUnsignedLong(r.group(2), 16));
+    }
+
+    /** Returns the id of an {@code eventfd}, which is unique while it is open; empty for any other descriptor. */
+    static Optional<Integer> eventId(int tid, int descriptor) {
+        Matcher id = EVENT_ID.matcher(read(tid, "fdinfo/" + descriptor));
+        return id.find() ? Optional.of(Integer.valueOf(id.group(1))) : Optional.empty();
+    }
+
+    static IntStream descriptors(int tid) {
+        String[] names = new File("/proc/" + tid + "/fd").list();
+        return names == null ? IntStream.empty() : Arrays.stream(names).mapToInt(Integer::parseInt);
     }
 
     static boolean isAsleep(int tid) {

@@ -1,6 +1,7 @@
 package dev.drydock.program.supervisor;
 
 import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
 import java.util.function.Consumer;
 
 /** The requests of {@code ptrace(2)}. Linux takes them only from the thread that attached. */
@@ -23,6 +24,7 @@ final class Ptrace {
             1 << EVENT_FORK | 1 << EVENT_VFORK | 1 << EVENT_CLONE | 1 << EVENT_EXEC | 1 << EVENT_SECCOMP;
 
     private final Scratch scratch = new Scratch(8 * REGISTERS);
+    private final LongBuffer words = scratch.bytes.asLongBuffer();
 
     /** Attaches to a process and stops it. From now on the kernel kills it when the calling thread ends in any way. */
     static void seize(int pid) {
@@ -46,15 +48,11 @@ final class Ptrace {
 
     void readRegisters(int tid, long[] registers) {
         Kernel.call(NUMBER, 12, tid, 0, scratch.address);
-        for (int i = 0; i < REGISTERS; i++) {
-            registers[i] = scratch.bytes.getLong(8 * i);
-        }
+        words.get(0, registers);
     }
 
     void writeRegisters(int tid, long[] registers) {
-        for (int i = 0; i < REGISTERS; i++) {
-            scratch.bytes.putLong(8 * i, registers[i]);
-        }
+        words.put(0, registers);
         Kernel.call(NUMBER, 13, tid, 0, scratch.address);
     }
 

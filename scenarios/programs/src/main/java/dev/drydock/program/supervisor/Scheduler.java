@@ -11,6 +11,7 @@ final class Scheduler {
 
     private final Tasks tasks;
     private final Clocks clocks;
+    private final TimerFiles timers;
     private final Streams streams;
     private final Signals signals;
     private final Futexes futexes;
@@ -24,9 +25,13 @@ final class Scheduler {
     /** Counts all that can end a wait: a thread has run, or bytes have gone into a pipe. */
     private long changes;
 
+    /** Since when busy loops have run without input or output; {@link Wait#FOREVER} if none runs. */
+    private long idleSince = Wait.FOREVER;
+
     Scheduler(
             Tasks tasks,
             Clocks clocks,
+            TimerFiles timers,
             Streams streams,
             Signals signals,
             Futexes futexes,
@@ -35,6 +40,7 @@ final class Scheduler {
             CycleCounter cycles) {
         this.tasks = tasks;
         this.clocks = clocks;
+        this.timers = timers;
         this.streams = streams;
         this.signals = signals;
         this.futexes = futexes;
@@ -44,7 +50,7 @@ final class Scheduler {
     }
 
     /** Runs threads until all wait, and returns the earliest deadline. */
-    OptionalLong settle() {
+    OptionalLong settle(boolean hasInput) {
         while (true) {
             streams.feed();
             changes += streams.moved ? 1 : 0;
@@ -54,14 +60,31 @@ final class Scheduler {
                 if (task != null) {
                     run(task);
                 } else if (!streams.moved) {
-                    Task first = firstToExpire();
-                    return first == null ? OptionalLong.empty() : OptionalLong.of(first.waiting.deadline);
+                    return deadline(!hasInput && streams.output.isSilent() && streams.errors.isSilent());
                 }
             } catch (Tasks.Gone gone) {
                 changes++;
                 futexes.threadEnded(gone.process);
             }
         }
+    }
+
+    private OptionalLong deadline(boolean idle) {
+        long asked = timers.due();
+        long slowed = Wait.FOREVER;
+        for (Task task : tasks.all()) {
+            if (task.busyLoop.isSlowedBy(task.waiting)) {
+                slowed = Math.min(slowed, task.waiting.deadline);
+            } else {
+                asked = Math.min(asked, task.waiting.deadline);
+            }
+        }
+        if (slowed == Wait.FOREVER) {
+            idleSince = Wait.FOREVER;
+            return asked == Wait.FOREVER ? OptionalLong.empty() : OptionalLong.of(asked);
+        }
+        idleSince = idle ? Math.min(idleSince, clocks.turn()) : clocks.turn();
+        return OptionalLong.of(Math.min(asked, slowed + BusyLoop.slack(clocks.turn() - idleSince)));
     }
 
     /** Chooses the next thread that can go on, in a circle. Deadlines come last, so no timeout overtakes work. */
@@ -86,7 +109,13 @@ final class Scheduler {
             wait.failedAt = changes;
         }
         Task first = firstToExpire();
-        if (first == null || first.waiting.deadline > clocks.turn()) {
+        long deadline = first == null ? Wait.FOREVER : first.waiting.deadline;
+        if (timers.due() <= Math.min(deadline, clocks.turn())) {
+            timers.fire();
+            streams.moved = true;
+            return null;
+        }
+        if (deadline > clocks.turn()) {
             return null;
         }
         ends(first, () -> {

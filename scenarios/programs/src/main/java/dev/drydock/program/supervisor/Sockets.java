@@ -41,6 +41,15 @@ final class Sockets {
         }
     }
 
+    /** Refuses a port, but pretends to bind to port 0, as Erlang does to learn the host's name. Nothing can reach that socket. */
+    static void bind(Task task) {
+        ByteBuffer start = task.memory().read(task.argument(1), 4);
+        if (start.getShort(0) == AF_UNIX || start.getShort(2) != 0) {
+            throw refusal(Call.BIND);
+        }
+        task.answer(0);
+    }
+
     static Ending refusal(Call call) {
         return Ending.refused("a network socket (" + call.word() + ")");
     }

@@ -38,7 +38,6 @@ final class Starter {
     private static final int CHDIR = 80;
     private static final int PERSONALITY = 135;
     private static final int PRCTL = 157;
-    private static final int CLOSE_RANGE = 436;
     private static final int ADDR_NO_RANDOMIZE = 0x40000;
     private static final int PR_SET_SECCOMP = 22;
     private static final int PR_SET_TSC = 26;
@@ -59,7 +58,7 @@ final class Starter {
         String file = launch.command().getFirst();
         attachToShell(streams);
         free = Kernel.must("mmap", tasks.injectMmap(task, instruction, ROOM_FOR_ARGUMENTS, READ_WRITE));
-        Kernel.must("close_range", inject(CLOSE_RANGE, 3, Integer.MAX_VALUE, 0));
+        Kernel.must("close_range", inject(Call.CLOSE_RANGE.number, 3, Integer.MAX_VALUE, 0));
         Path folder = launch.folder().toAbsolutePath();
         long entered = inject(CHDIR, put(folder.toString()));
         if (entered < 0) {

@@ -14,19 +14,23 @@ import java.util.Optional;
  * takes what is written from the program's memory, so they are never full.
  */
 final class Streams {
+    static final int COUNT = 3;
+
     final Lines output = new Lines("standard output");
     final Lines errors = new Lines("standard error");
 
-    /** True if the supervisor has put bytes into a pipe, which may end a wait that it has already looked at. */
+    /** True if the supervisor has put bytes into a pipe or fired a timer, which may end a wait that it has already looked at. */
     boolean moved;
 
     private final Kernel kernel;
     private final List<int[]> pipes = new ArrayList<>();
     private final Deque<byte[]> unsent = new ArrayDeque<>();
+    private Kernel.Status inputPipe;
     private Kernel.Status outputPipe;
     private Kernel.Status errorPipe;
     private int sentOfFirst;
     private long unsentBytes;
+    private boolean inputFoundEmpty;
 
     Streams(Kernel kernel) {
         this.kernel = kernel;
@@ -34,13 +38,46 @@ final class Streams {
 
     /** Opens the pipes, and returns the program's ends. Those stay open here too, so that no write finds a pipe broken. */
     int[] open() {
-        for (int i = 0; i < 3; i++) {
+        for (int i = 0; i < COUNT; i++) {
             pipes.add(kernel.pipe());
         }
         Kernel.makeNonBlocking(pipes.get(0)[1]);
+        inputPipe = kernel.status(pipes.get(0)[0]);
         outputPipe = kernel.status(pipes.get(1)[1]);
         errorPipe = kernel.status(pipes.get(2)[1]);
         return new int[] {pipes.get(0)[0], pipes.get(1)[1], pipes.get(2)[1]};
+    }
+
+    /** Returns the file behind a descriptor; null if it is closed. Most calls are for 0 to 2, so those are remembered. */
+    Kernel.Status file(Task task, int number) {
+        Kernel.Status[] known = task.process.standardFiles;
+        if (isStandard(number) && known[number] != null) {
+            return known[number];
+        }
+        try (Descriptor descriptor = new Descriptor(kernel, task, number)) {
+            Kernel.Status file = descriptor.isOpen() ? descriptor.status() : null;
+            if (isStandard(number)) {
+                known[number] = file;
+            }
+            return file;
+        }
+    }
+
+    private static boolean isStandard(int number) {
+        return number >= 0 && number < COUNT;
+    }
+
+    /** Returns the events that a descriptor has now. Standard input stays empty until it is fed. */
+    int events(Task task, int number, int wanted) {
+        Kernel.Status file = number == 0 && (wanted & Descriptor.POLLIN) != 0 ? file(task, number) : null;
+        if (file == null || !file.isSameFile(inputPipe)) {
+            try (Descriptor descriptor = new Descriptor(kernel, task, number)) {
+                return descriptor.events(wanted);
+            }
+        }
+        int events = inputFoundEmpty ? 0 : kernel.poll(pipes.get(0)[0], wanted);
+        inputFoundEmpty = events == 0;
+        return events;
     }
 
     Optional<Lines> writtenThrough(Kernel.Status pipe) {
@@ -69,6 +106,7 @@ final class Streams {
                 return;
             }
             moved = true;
+            inputFoundEmpty = false;
             unsentBytes -= count;
             sentOfFirst += (int) count;
             if (sentOfFirst == unsent.peek().length) {

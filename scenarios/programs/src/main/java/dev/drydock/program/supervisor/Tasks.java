@@ -168,6 +168,7 @@ final class Tasks {
         task.id = task.process.id;
         task.process.hasOwnMemory = true;
         task.process.threadsStarted = 0;
+        task.process.forgetStandardFiles();
     }
 
     private void note(Kernel.Report report) {

@@ -1,5 +1,7 @@
 package dev.drydock.program.supervisor;
 
+import java.util.Arrays;
+
 /** One process of the program. */
 final class TracedProcess {
     final int pid;
@@ -25,6 +27,9 @@ final class TracedProcess {
     /** The address of the data of its {@link ClockLibrary}, or 0. */
     long clockPage;
 
+    /** The files behind its descriptors 0 to 2, where they are known. */
+    final Kernel.Status[] standardFiles = new Kernel.Status[Streams.COUNT];
+
     private boolean gone;
 
     TracedProcess(Kernel kernel, int pid, int id, TracedProcess parent) {
@@ -34,6 +39,10 @@ final class TracedProcess {
         memory = new Memory(kernel, pid);
         pidfd = Kernel.pidfd(pid);
         clockPage = parent == null ? 0 : parent.clockPage;
+    }
+
+    void forgetStandardFiles() {
+        Arrays.fill(standardFiles, null);
     }
 
     /** Kills it; any thread may call this. */

@@ -27,10 +27,12 @@ final class Tracer {
         leftovers = new Leftovers(tasks);
         Futexes futexes = new Futexes(clocks);
         Signals signals = new Signals(tasks, ptrace, ids, clocks);
+        TimerFiles timers = new TimerFiles(kernel, tasks, clocks);
         Calls calls = new Calls(
                 new TimeCalls(clocks),
+                timers,
                 futexes,
-                new Polls(kernel, clocks),
+                new Polls(streams, clocks),
                 new Transfers(kernel, clocks, noise, streams),
                 signals,
                 new ChildCalls(tasks, ids, clocks),
@@ -38,7 +40,7 @@ final class Tracer {
                 new SystemFiles(kernel, tasks, noise),
                 leftovers);
         scheduler = new Scheduler(
-                tasks, clocks, streams, signals, futexes, calls, images, new CycleCounter(ptrace, clocks));
+                tasks, clocks, timers, streams, signals, futexes, calls, images, new CycleCounter(ptrace, clocks));
     }
 
     void start(Launch launch) {
@@ -55,7 +57,7 @@ final class Tracer {
             try {
                 clocks.beginTurn(sinceBoot, wallClock);
                 line.ifPresent(streams::give);
-                deadline = scheduler.settle();
+                deadline = scheduler.settle(line.isPresent());
             } catch (Ending ending) {
                 finish(ending);
             }

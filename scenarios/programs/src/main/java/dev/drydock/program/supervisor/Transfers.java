@@ -28,18 +28,16 @@ final class Transfers {
     }
 
     void read(Task task, Call call) {
-        try (Descriptor descriptor = new Descriptor(kernel, task, task.intArgument(0))) {
-            if (!descriptor.isOpen()) {
-                return;
-            }
-            Kernel.Status status = descriptor.status();
-            if (status.isRandom() && (call == Call.READ || call == Call.READV)) {
-                List<Piece> pieces = pieces(task, call);
-                pieces.forEach(piece -> task.memory().write(piece.address, noise.bytes(piece.length)));
-                task.answer(length(pieces));
-            } else if (!status.isStored() && (call != Call.READ || task.argument(2) != 0)) {
-                whenReady(task, call, descriptor, Descriptor.POLLIN);
-            }
+        Kernel.Status status = streams.file(task, task.intArgument(0));
+        if (status == null) {
+            return;
+        }
+        if (status.isRandom() && (call == Call.READ || call == Call.READV)) {
+            List<Piece> pieces = pieces(task, call);
+            pieces.forEach(piece -> task.memory().write(piece.address, noise.bytes(piece.length)));
+            task.answer(length(pieces));
+        } else if (!status.isStored() && (call != Call.READ || task.argument(2) != 0)) {
+            whenReady(task, call, Descriptor.POLLIN);
         }
     }
 
@@ -48,31 +46,32 @@ final class Transfers {
                 || (call == Call.SENDMSG && task.memory().readLong(task.argument(1)) != 0)) {
             throw Sockets.refusal(call);
         }
-        try (Descriptor descriptor = new Descriptor(kernel, task, task.intArgument(0))) {
-            if (!descriptor.isOpen()) {
-                return;
-            }
-            Kernel.Status status = descriptor.status();
-            if (!status.isPipeOrSocket()) {
-                return;
-            }
-            Optional<Lines> stream = streams.writtenThrough(status);
-            boolean plain = call == Call.WRITE || call == Call.WRITEV;
-            List<Piece> pieces = plain ? pieces(task, call) : List.of();
-            if (plain && stream.isPresent()) {
-                stream.get().add(gather(task, pieces));
-                task.busyLoop.progressed();
-                task.answer(length(pieces));
-            } else if (length(pieces) > Kernel.PAGE && !descriptor.isNonBlocking()) {
-                task.await(new LongWrite(task, gather(task, pieces)));
-            } else {
-                whenReady(task, call, descriptor, Descriptor.POLLOUT);
-            }
+        Kernel.Status status = streams.file(task, task.intArgument(0));
+        if (status == null || !status.isPipeOrSocket()) {
+            return;
+        }
+        Optional<Lines> stream = streams.writtenThrough(status);
+        boolean plain = call == Call.WRITE || call == Call.WRITEV;
+        List<Piece> pieces = plain ? pieces(task, call) : List.of();
+        if (plain && stream.isPresent()) {
+            stream.get().add(gather(task, pieces));
+            task.busyLoop.progressed();
+            task.answer(length(pieces));
+        } else if (length(pieces) > Kernel.PAGE && !isNonBlocking(task)) {
+            task.await(new LongWrite(task, gather(task, pieces)));
+        } else {
+            whenReady(task, call, Descriptor.POLLOUT);
         }
     }
 
-    private void whenReady(Task task, Call call, Descriptor descriptor, int event) {
-        if (descriptor.events(event) != 0) {
+    private boolean isNonBlocking(Task task) {
+        try (Descriptor descriptor = new Descriptor(kernel, task, task.intArgument(0))) {
+            return descriptor.isNonBlocking();
+        }
+    }
+
+    private void whenReady(Task task, Call call, int event) {
+        if (streams.events(task, task.intArgument(0), event) != 0) {
             task.busyLoop.progressed();
             return;
         }
@@ -81,11 +80,11 @@ final class Transfers {
             case RECVMSG, SENDMSG -> task.intArgument(2);
             default -> 0;
         };
-        boolean waits = (flags & MSG_DONTWAIT) == 0 && !descriptor.isNonBlocking();
+        boolean waits = (flags & MSG_DONTWAIT) == 0 && !isNonBlocking(task);
         task.await(new Wait(clocks.after(task, waits ? Wait.FOREVER : 0)) {
             @Override
             boolean attempt() {
-                return Descriptor.events(kernel, task, task.intArgument(0), event) != 0;
+                return streams.events(task, task.intArgument(0), event) != 0;
             }
 
             @Override

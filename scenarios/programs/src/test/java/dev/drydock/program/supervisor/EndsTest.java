@@ -97,11 +97,12 @@ class EndsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            import _socket as s; s.socket().bind(("127.0.0.1", 0))                | a network socket (bind)
+            import _socket as s; s.socket().bind(("127.0.0.1", 9))                | a network socket (bind)
+            import _socket as s; t = s.socket(); t.bind(("127.0.0.1", 0)); t.listen() | a network socket (listen)
             import _socket as s; s.socket(s.AF_UNIX).connect("nothing-here")      | a network socket (connect)
             import signal; signal.alarm(0); signal.alarm(5)                       | a timer signal (alarm)
             import signal; signal.setitimer(signal.ITIMER_REAL, 0.5)              | a timer signal (setitimer)
-            import ctypes; ctypes.CDLL(None).timerfd_create(1, 0)                 | the system call timerfd_create
+            import ctypes; ctypes.CDLL(None).inotify_init1(0)                     | the system call inotify_init1
             import ctypes as c; c.CDLL(None).syscall(202, c.byref(c.c_int()), 6, 0, 0) | futex operation 6
             import multiprocessing as m; m.get_context("fork").Semaphore(0).acquire() | a lock in memory that processes share (futex)
             """)
@@ -111,7 +112,8 @@ class EndsTest {
                         new Turn.End(
                                 Turn.Kind.REFUSED,
                                 "used " + thing
-                                        + ", which virtual time does not control. Do without it, or set nodes.program.time to real"));
+                                        + ", which virtual time does not control. Do without it,"
+                                        + " or use real time: --real-time for a Maelstrom test, or nodes.program.time in a scenario"));
     }
 
     @Test

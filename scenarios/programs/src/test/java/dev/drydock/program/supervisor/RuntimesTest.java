@@ -71,7 +71,7 @@ class RuntimesTest {
                 "-o",
                 program,
                 NODES.resolve("gossip.go").toString());
-        Gossip first = assertRepeats(20, program);
+        Gossip first = assertRepeats(2 * RUNS, program);
 
         assertThat(first.turns)
                 .as("turns, most of which would be those of Go's monitor")

@@ -86,7 +86,79 @@ class VirtualTimeTest {
                 "import os, select, time\nend = time.time() + 0.1\nwhile time.time() < end: " + body + "\nprint()");
 
         assertThat(session.finish()).hasSize(1);
-        assertThat(session.times.getFirst()).isBetween(99 * MILLI, 102 * MILLI);
+        assertThat(session.times.getFirst()).isBetween(99 * MILLI, 111 * MILLI);
+    }
+
+    @Test
+    void anIdleLoopGetsFewTurnsButSeesInputAndShortTimersSoon() {
+        try (Session session = Session.python(folder, """
+                import _thread, os, time
+                lines = []
+                _thread.start_new_thread(lambda: lines.append(input()), ())
+                while not lines: os.sched_yield()
+                print("seen")
+                end = time.time() + 0.008
+                while time.time() < end: os.sched_yield()
+                print("timer")
+                """)) {
+            session.at(0, Optional.empty());
+            for (int turns = 0; turns < 100; turns++) {
+                session.at(session.last.deadline().orElseThrow(), Optional.empty());
+            }
+            long given = session.now;
+            assertThat(given).isBetween(700 * MILLI, 1_000 * MILLI);
+
+            assertThat(session.give("go").finish()).containsExactly("seen", "timer");
+            assertThat(session.times.getFirst() - given).isLessThan(2 * MILLI);
+            assertThat(session.times.getLast() - session.times.getFirst()).isBetween(8 * MILLI, 10 * MILLI);
+        }
+    }
+
+    @Test
+    void timerFilesFollowTheSimulatorsTime() {
+        Session session = Session.python(folder, """
+                import ctypes, os, select, time
+                libc, Setting = ctypes.CDLL(None), ctypes.c_long * 4
+                def arm(timer, first, every=0, flags=0):
+                    return libc.timerfd_settime(timer, flags, Setting(every, 0, first, 0), None)
+                def count(timer): return os.read(timer, 8)[0]
+                timer, left, epoll = libc.timerfd_create(0, 0), Setting(), select.epoll()
+                arm(timer, 5, 2); print("first", count(timer))
+                time.sleep(6.5); libc.timerfd_gettime(timer, left); print("missed", count(timer), left[0], left[2])
+                time.sleep(2.5); arm(timer, 0); print("stopped", select.select([timer], [], [], 6)[0])
+                arm(timer, int(time.time()) + 10, flags=1); print("absolute", count(timer))
+                arm(timer, 1, flags=1); print("past", count(timer))
+                arm(timer, 1, 1); copy = os.dup(timer); os.close(timer)
+                epoll.register(copy, select.EPOLLIN); print("copied", len(epoll.poll()), arm(copy, -1))
+                os.close(copy); other = libc.eventfd(0, 0); epoll.register(other, select.EPOLLIN)
+                print("closed", epoll.poll(9), arm(other, 1), libc.timerfd_create(2, 0))
+                """);
+
+        assertThat(session.finish())
+                .containsExactly(
+                        "first 1",
+                        "missed 3 2 1",
+                        "stopped []",
+                        "absolute 1",
+                        "past 1",
+                        "copied 1 -1",
+                        "closed [] -1 -1");
+        assertThat(session.times.stream().map(time -> Math.round(time / 1e8)))
+                .containsExactly(50L, 115L, 200L, 300L, 300L, 310L, 400L);
+    }
+
+    @Test
+    void standardStreamsMayBeReplacedAfterTheirFirstUse() {
+        Session session = Session.python(folder, """
+                import os, select
+                print(select.select([0], [], [], 0)[0])
+                output, (near, far) = os.dup(1), os.pipe()
+                os.close(1); os.dup(far); os.write(1, b"inner")
+                select.select([0], [], [], 0)
+                os.dup2(near, 0); os.dup2(output, 1); print(os.read(0, 9))
+                """);
+
+        assertThat(session.finish()).containsExactly("[]", "b'inner'");
     }
 
     @Test
