@@ -175,7 +175,12 @@ final class Student {
         for (int place = 0; same && place < numbers.length; place++) {
             same = earlier.get(place) == numbers[place];
         }
-        return same ? earlier : Arrays.stream(numbers).boxed().toList();
+        if (same) {
+            return earlier;
+        }
+        Integer[] boxed = new Integer[numbers.length];
+        Arrays.setAll(boxed, place -> numbers[place]);
+        return List.of(boxed);
     }
 
     private RaftNode construct() {

@@ -24,7 +24,7 @@ import java.util.function.BooleanSupplier;
 /** The student's protocols as one check sees them, and the laws for which it has had evidence. */
 final class Bench {
     /** A few seconds' worth. A failure that needs a long log would otherwise be shortened for minutes. */
-    private static final long SHORTENING_STEPS = 400_000;
+    private static final long SHORTENING_STEPS = 150_000;
 
     private final Examination.Job job;
     private final Examiner.Host host;
