@@ -15,6 +15,9 @@ public final class FaultyProtocols implements Supplier<Map<String, ProtocolProvi
         for (LeaderPaxos.Flaw flaw : EnumSet.complementOf(EnumSet.of(LeaderPaxos.Flaw.NONE))) {
             all.put("leader-paxos " + Transcript.word(flaw.name()), new LeaderPaxos(flaw, false));
         }
+        for (Zab.Bug bug : EnumSet.complementOf(EnumSet.of(Zab.Bug.NONE))) {
+            all.put("zab " + Transcript.word(bug.name()), new Zab(bug));
+        }
         return all;
     }
 }

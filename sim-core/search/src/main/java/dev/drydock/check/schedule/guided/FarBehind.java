@@ -7,13 +7,15 @@ import java.util.List;
  * and long conflicting tails.
  */
 class FarBehind extends Phases {
-    /** A correct leader may send one entry for each heartbeat, so after more writes the wait for progress is too short. */
-    private static final int MOST_WRITES_FOR_PROGRESS = 40;
-
     private static final int MOST_HEARTBEATS = 6;
 
     private int leader;
     private int writes;
+
+    /** The timeouts that have sent something since any node last wrote or applied. */
+    private int fruitless;
+
+    private boolean isAtRest;
 
     FarBehind(Plan plan) {
         super(plan);
@@ -24,6 +26,7 @@ class FarBehind extends Phases {
         begin(dice.below(4));
         fallBehind(Mix.any(dice, 6, 12, 20, 70), chance(50));
         fallBehind(Mix.any(dice, 3, 6, 12), chance(50));
+        rest();
     }
 
     /** Elects a leader, which replicates this number of writes to all. */
@@ -59,12 +62,19 @@ class FarBehind extends Phases {
         serve(leader, members);
     }
 
+    /** Writes in a few large batches, whose deliveries a reduction can remove in one piece. */
     private void replicate(int count, List<Integer> nodes) {
-        int batch = Mix.any(dice, 1, 2, 5);
+        int batch = 1 + count / Mix.any(dice, 2, 4, 8);
         settle(nodes);
         for (int left = count; left > 0; left -= batch) {
+            int wanted = group.acknowledged() + Math.min(batch, left);
             write(leader, Math.min(batch, left));
             settle(nodes);
+            // Some leaders send only a few entries with each heartbeat.
+            for (int beats = 0; beats < 2 * batch && group.acknowledged() < wanted && fruitless++ < 2; beats++) {
+                beat(leader);
+                settle(nodes);
+            }
             cutOff();
         }
         writes += count;
@@ -90,8 +100,35 @@ class FarBehind extends Phases {
         return nodes.stream().anyMatch(node -> driver.observer.node(node).applied < driver.observer.highestApplied());
     }
 
+    /**
+     * Lets timers fire in order until all have caught up, or have clearly stopped doing so. A correct leader may need a
+     * heartbeat for each entry and follower, which is longer than a fair ending waits.
+     */
+    final void rest() {
+        if (!plan.limits().progress()) {
+            return;
+        }
+        int patience = writes * members.size();
+        int acknowledged = group.acknowledged();
+        write(clients.leader(leader), 1);
+        for (int left = 3 * patience; left > 0 && !isAtRest; left--) {
+            settle(members);
+            isAtRest = (group.acknowledged() > acknowledged && !lags(members))
+                    || fruitless > patience
+                    || !driver.fireNext(members::contains);
+            fruitless += did(Observer.SENT) ? 1 : 0;
+        }
+    }
+
+    @Override
+    final void stepped() {
+        if (did(Observer.WROTE | Observer.APPLIED)) {
+            fruitless = 0;
+        }
+    }
+
     @Override
     final boolean endsFairly() {
-        return writes <= MOST_WRITES_FOR_PROGRESS;
+        return isAtRest;
     }
 }

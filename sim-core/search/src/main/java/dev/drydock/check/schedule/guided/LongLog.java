@@ -15,5 +15,6 @@ final class LongLog extends FarBehind {
         begin(half);
         fallBehind(half, true);
         fallBehind(Mix.any(dice, 3, 6), chance(50));
+        rest();
     }
 }

@@ -116,14 +116,19 @@ abstract class Phases extends Generator {
                 .anyMatch(node -> node.term > 0 || node.role != Role.FOLLOWER);
     }
 
-    private boolean did(int news) {
+    /** Whether the latest event caused any of these bits of {@link Observer#news}. */
+    final boolean did(int news) {
         return (driver.observer.news() & news) != 0;
     }
 
     /** Sends a node writes of the first key, so that one read shows whether the latest was lost. */
     final void write(int node, int count) {
         for (int left = count; left > 0 && clients.ask(node, clients.newWrite()); left--) {
+            boolean waitsForTimer = left == 1 && !did(Observer.SENT | Observer.REDIRECTED);
             stepped();
+            if (waitsForTimer) {
+                beat(node);
+            }
         }
     }
 
