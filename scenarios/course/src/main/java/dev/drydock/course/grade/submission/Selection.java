@@ -55,6 +55,15 @@ public final class Selection {
         all.stream()
                 .filter(other -> !other.equals(best) && !best.uses(other))
                 .forEach(other -> ignored.add(other.ignoredFor(best)));
+        if (best.isSkeleton()) {
+            // The work may be in one of these, so the teacher should look.
+            ignored.addAll(few(contents.files().stream()
+                    .filter(file -> Submission.mayBeWhole(points, file.name()))
+                    .filter(file -> all.stream().noneMatch(each -> each.file().equals(file))
+                            && !points.sources().contains(file.name()))
+                    .map(file -> file.shown() + " (not recognised as a solution)")
+                    .toList()));
+        }
     }
 
     private static List<String> few(List<String> names) {

@@ -93,6 +93,8 @@ final class RosterTest {
                         WORK.replace("class Raft", "class Mine"),
                         "cy_4_14_Raft.java",
                         SKELETON,
+                        "di_5_15_a.zip",
+                        zip("Raft.java", SKELETON, "Mine.java", "\0"),
                         "notes.pdf",
                         "")))
                 .containsExactly(
@@ -101,6 +103,7 @@ final class RosterTest {
                         "ada #2 [lab_1_2_final.zip/src/Raft.java][][lab_1_2_final.zip/Raft.java (skeleton)]",
                         "bob #3 has only text.html.",
                         "cy #4 [Mine.java][][Raft.java (skeleton)]",
+                        "di #5 [a.zip/Raft.java][][a.zip/Mine.java (not recognised as a solution)]",
                         "notes.pdf (no folder or source file)");
         assertThat(rows(zip("lab_1_71_Raft.java", WORK, "lab_1_72_Raft.java", WORK, "lab_1_73_Raft.java", WORK)))
                 .hasSize(3);
