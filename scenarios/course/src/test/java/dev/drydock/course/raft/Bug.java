@@ -277,6 +277,39 @@ record Bug(String name, String check, String says, List<String> edits) {
                     "log.deleteFrom(index);",
                     ""),
             of(
+                    "only the first entry can conflict",
+                    "Store new entries",
+                    "another correct leader could have",
+                    "if (index <= log.lastIndex() &&",
+                    "if (index == request.prevLogIndex() + 1 && index <= log.lastIndex() &&"),
+            of(
+                    "a follower takes only its own leader's batches",
+                    "Store new entries",
+                    "and threw IllegalStateException: too many, at Raft.onAppendEntries",
+                    "log.from(prev + 1)",
+                    "log.from(prev + 1, 1)",
+                    EACH_ENTRY,
+                    "if (request.entries().size() > 1) { throw new IllegalStateException(\"too many\"); }"
+                            + EACH_ENTRY),
+            of(
+                    "lost entries are never sent again",
+                    "Lost messages",
+                    "no progress",
+                    VOTES,
+                    VOTES + "BitSet busy = new BitSet();",
+                    "log.from(prev + 1), commitIndex));",
+                    "busy.get(peer) ? List.of() : log.from(prev + 1), commitIndex)); if (prev < log.lastIndex()) { busy.set(peer); }",
+                    "if (result.success()) {",
+                    "if (!sent.entries().isEmpty()) { busy.clear(from); } if (result.success()) {",
+                    "votes.clear();",
+                    "votes.clear(); busy.clear();"),
+            of(
+                    "terms are compared as objects",
+                    "Long logs",
+                    "Granting Votes",
+                    "request.term() == currentTerm",
+                    "(Integer) request.term() == (Integer) currentTerm"),
+            of(
                     "nextIndex never goes back",
                     "Update nextIndex",
                     "must decrement nextIndex",
@@ -354,6 +387,21 @@ record Bug(String name, String check, String says, List<String> edits) {
                     "written to journals",
                     "saveLog(index);",
                     "saveLog(1);"));
+
+    /** Those whose scripts need so many entries that shortening them takes seconds. */
+    static final List<Bug> OF_LONG_LOGS = List.of(
+            of(
+                    "indices are compared as objects",
+                    "Long logs",
+                    "must decrement nextIndex",
+                    "sent.prevLogIndex() == nextIndex[from] - 1",
+                    "(Integer) sent.prevLogIndex() == (Integer) (nextIndex[from] - 1)"),
+            of(
+                    "a batch is the end of the log",
+                    "Long logs",
+                    "Sending Entries",
+                    "log.from(prev + 1)",
+                    "log.from(Math.max(prev + 1, log.lastIndex() - 49))"));
 
     private static Bug of(String name, String check, String says, String... edits) {
         return new Bug(name, check, says, List.of(edits));

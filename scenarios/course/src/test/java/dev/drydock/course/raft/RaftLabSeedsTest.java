@@ -2,32 +2,48 @@ package dev.drydock.course.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.testing.FixedSeeds;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Goal: points do not depend on the teacher's seed, nor on parts that a student has not begun. */
 @Tag("long")
 class RaftLabSeedsTest {
-    private static final Optional<Long> SEED = Optional.of(Long.getLong("drydock.seed", 1) + 1_000);
+    private static final Optional<Long> SEED = Optional.of(FixedSeeds.root() + 1_000);
 
     @TempDir
     private Path folder;
 
+    /** Here and below, what {@link RaftLabTest} leaves out comes first. */
+    static Stream<String> solutions() {
+        return share(List.of("eager", "patient", "plain"));
+    }
+
+    static Stream<Bug> bugs() {
+        return share(
+                Stream.concat(Bug.OF_LONG_LOGS.stream(), RaftLabTest.bugs()).toList());
+    }
+
+    private static <T> Stream<T> share(List<T> all) {
+        return all.stream().limit(FixedSeeds.ofLongSearch(all.size()));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"plain", "patient", "eager"})
+    @MethodSource("solutions")
     void aSolutionPassesEveryCheck(String name) throws IOException {
         assertThat(new Grading(Grading.solution(name), folder).losses(SEED)).isEmpty();
     }
 
     @ParameterizedTest
-    @MethodSource("dev.drydock.course.raft.RaftLabTest#bugs")
+    @MethodSource("bugs")
     void aMistakeLosesItsCheck(Bug bug) throws IOException {
         assertThat(new Grading(bug.source(), folder).check(bug.check(), SEED).isPassed())
                 .isFalse();
