@@ -86,7 +86,7 @@ final class LeaderRules {
                     rule,
                     "and raised matchIndex[" + peer + "] from " + was + " to " + now + ". Only a successful reply"
                             + " from n" + peer + " shows what it has stored");
-        } else if (now > Math.max(was, confirmed) || (now < confirmed && mustCount(peer, reply))) {
+        } else if (now > was ? now != confirmed : now < confirmed && mustCount(peer, reply)) {
             broke(
                     rule,
                     "and has matchIndex[" + peer + "] = " + now + " afterwards. The reply confirms the log up to"

@@ -36,6 +36,11 @@ final class SavingRules {
                             + ", but its disk " + (safe < disk.log().size() ? "has another" : "lacks") + " entry "
                             + (safe + 1)
                             + ". The leader counts that copy; call saveLog with the first index that has changed");
+        } else if (step.reply() != null && safe < disk.log().size()) {
+            findings.broke(
+                    Rule.SAVING_ENTRIES,
+                    step.got() + ", and replied, but its disk still has entry " + (safe + 1)
+                            + ", which it has deleted. A crash would bring that back; call saveLog after log.deleteFrom too");
         }
     }
 

@@ -338,6 +338,12 @@ record Bug(String name, String check, String says, List<String> edits) {
                     "Math.max(matchIndex[from], " + CONFIRMED + ")",
                     CONFIRMED),
             of(
+                    "a late reply confirms too little",
+                    "Update matchIndex",
+                    "The reply confirms the log up to",
+                    CONFIRMED,
+                    CONFIRMED + " - (sent.prevLogIndex() == nextIndex[from] - 1 ? 0 : 1)"),
+            of(
                     "a leader does not count itself",
                     "Commit what a majority has",
                     "must be committed by now",
@@ -381,6 +387,12 @@ record Bug(String name, String check, String says, List<String> edits) {
                     "saveTermAndVote(); // as a voter",
                     ""),
             of("a follower does not save its log", "Save the log", "but its disk lacks entry", "saveLog(index);", ""),
+            of(
+                    "a deletion is not saved",
+                    "Save the log",
+                    "which it has deleted",
+                    NO_MATCH,
+                    "log.deleteFrom(Math.min(index, log.lastIndex() + 1));" + NO_MATCH),
             of(
                     "the whole log is saved",
                     "Save only what has changed",
