@@ -151,11 +151,12 @@ final class LeaderRules {
             return "prevLogTerm must be log.termAt(prevLogIndex), which is " + after.termAt(prev);
         } else if (!after.reaches(lastNew)
                 || !after.log().subList(prev, lastNew).equals(request.entries())) {
-            return "The entries must be those of its log from prevLogIndex + 1 on, which is index " + (prev + 1)
-                    + ". They are " + request.entries() + ", but its log "
-                    + (after.lastIndex() == prev
-                            ? Step.end(after)
-                            : "has " + after.log().subList(prev, Math.min(lastNew, after.lastIndex())) + " there");
+            return "The entries must be those of its log from prevLogIndex + 1 on, which is index " + (prev + 1) + ". "
+                    + Step.difference(
+                            "The request",
+                            prev + 1,
+                            request.entries(),
+                            after.log().subList(prev, Math.min(lastNew, after.lastIndex())));
         }
         // Some leaders tell a follower no more than it can use.
         int least = Math.min(

@@ -1,6 +1,5 @@
 package dev.drydock.course.raft;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /** Judges how a step changes the log, and how a follower commits: the receiver of AppendEntries in Figure 2. */
@@ -139,13 +138,11 @@ final class LogRules {
             return;
         }
         List<Entry> added = request.entries().subList(Math.min(keep, lastNew) - prev, lastNew - prev);
-        if (!after.log().subList(keep, after.lastIndex()).equals(added)) {
-            List<Entry> wanted = new ArrayList<>(before.log().subList(prev, keep));
-            wanted.addAll(added);
+        List<Entry> stored = after.log().subList(keep, after.lastIndex());
+        if (!stored.equals(added)) {
             broke(
                     Rule.STORING_ENTRIES,
-                    "and replied true. From index " + (prev + 1) + " on, its log must now be " + wanted
-                            + ", but it is " + after.log().subList(prev, after.lastIndex()) + ". "
+                    "and replied true. " + Step.difference("Its log", keep + 1, stored, added) + ". "
                             + (conflicts
                                     ? "Its entry " + (keep + 1)
                                             + " had another term than the new one, so it must delete that"

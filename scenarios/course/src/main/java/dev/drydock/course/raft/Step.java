@@ -1,5 +1,8 @@
 package dev.drydock.course.raft;
 
+import java.util.Arrays;
+import java.util.List;
+
 /**
  * One call of a handler, as the rules see it.
  *
@@ -79,6 +82,13 @@ record Step(Server before, Object input, int from, Server after, Reply reply, Tu
 
     static String entries(int count) {
         return count == 0 ? "no entries" : count == 1 ? "1 entry" : count + " entries";
+    }
+
+    /** Names the first difference between two unequal parts of a log, which both begin at the index {@code first}. */
+    static String difference(String holder, int first, List<Entry> actual, List<Entry> wanted) {
+        int place = Arrays.mismatch(actual.toArray(), wanted.toArray());
+        return holder + " must have " + (place < wanted.size() ? wanted.get(place) : "no entry") + " at index "
+                + (first + place) + ", but has " + (place < actual.size() ? actual.get(place) : "none");
     }
 
     static String word(Role role) {
