@@ -27,6 +27,9 @@ import java.util.ServiceLoader;
  * take turns in one warm JVM, until an endless loop makes the grader replace it.
  */
 final class Solution implements AutoCloseable {
+    /** This child lives long enough for the optimizing compiler to pay off. */
+    private static final List<String> CHILD = List.of("-XX:TieredStopAtLevel=4", Solution.class.getName());
+
     private final Path folder;
     private final Path classes;
     private final Examination examination;
@@ -35,8 +38,7 @@ final class Solution implements AutoCloseable {
         Submission submission = Submission.find(points, folder);
         this.folder = folder;
         this.classes = Files.createTempDirectory("drydock-mutants");
-        this.examination =
-                new ChildExaminer(new Examination.Job(points, submission, classes), List.of(Solution.class.getName()));
+        this.examination = new ChildExaminer(new Examination.Job(points, submission, classes), CHILD);
     }
 
     /** Runs the child JVM. */
