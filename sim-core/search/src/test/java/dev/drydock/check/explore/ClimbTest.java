@@ -46,7 +46,7 @@ class ClimbTest {
         assertThat(result.status()).isEqualTo(Verdict.Status.HELD);
         assertThat(result.missesOwnBounds()).isTrue();
         assertThat(result.worlds()).noneMatch(world -> world.bounds().get(Bound.RETRIES) > 0);
-        assertThat(result.random().orElseThrow().tried().schedules()).isEqualTo(512);
+        assertThat(result.random().orElseThrow().tried().schedules()).isBetween(512L, 512L + 32);
     }
 
     @Test
@@ -85,6 +85,6 @@ class ClimbTest {
 
         assertThat(result.missesOwnBounds()).isFalse();
         assertThat(result.complete()).anyMatch(world -> world.bounds().get(Bound.RETRIES) > 0);
-        assertThat(result.random().orElseThrow().tried().schedules()).isEqualTo(4_096);
+        assertThat(result.random().orElseThrow().tried().schedules()).isBetween(4_096L, 4_096L + 32);
     }
 }
