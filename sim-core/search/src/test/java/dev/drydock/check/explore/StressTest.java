@@ -1,6 +1,7 @@
 package dev.drydock.check.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.check.explore.LeaderPaxos.Flaw;
 import dev.drydock.check.schedule.ClientLaws;
@@ -8,6 +9,7 @@ import dev.drydock.check.schedule.Failure;
 import dev.drydock.check.schedule.guided.Fault;
 import dev.drydock.check.schedule.guided.GuidedSearch;
 import dev.drydock.check.schedule.guided.Limits;
+import dev.drydock.check.schedule.guided.Strategy;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.SearchBounds;
 import dev.drydock.protocol.SearchBounds.Bound;
@@ -51,6 +53,14 @@ class StressTest {
 
         assertThat(stress(Flaw.FILTERS_RETRIES_ONLY_ON_ARRIVAL, limits, 512, 1).found())
                 .isEmpty();
+    }
+
+    @Test
+    void guidedAndStressStrategiesDoNotMix() {
+        LeaderPaxos provider = new LeaderPaxos(Flaw.NONE, false);
+        assertThatThrownBy(() ->
+                        new GuidedSearch<>(provider, provider.defaults(), Limits.of(3), 1, List.of(Strategy.values())))
+                .hasMessageStartingWith("a search must have either guided or stress strategies");
     }
 
     @Test

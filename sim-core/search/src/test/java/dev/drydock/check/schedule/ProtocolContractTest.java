@@ -118,7 +118,7 @@ class ProtocolContractTest {
 
     private static void assertFound(Case one) {
         ContractCheck check = new ProtocolContract<>(one.provider())
-                .checks().stream()
+                .withSchedules(20).checks().stream()
                         .filter(each -> each.name().equals(one.check()))
                         .findFirst()
                         .orElseThrow();
@@ -165,7 +165,8 @@ class ProtocolContractTest {
         assertThat(verdict.status()).isEqualTo(Verdict.Status.HELD);
         assertThat(verdict.detail())
                 .matches("kept; checked 30 schedules of 800 events, with [1-9][0-9,]* acknowledged writes \\(group"
-                        + " sizes: 1, 3, 4, 5\\), and 30 stress schedules, 30 guided schedules");
+                        + " sizes: 1, 3, 4, 5\\), and 30 schedules with changes of leaders, 30 guided schedules,"
+                        + " 6 schedules under stress");
         assertThatThrownBy(() -> new ProtocolContract<>(RIGHT).withSchedules(0))
                 .hasMessage("schedules must be at least 1, not 0");
     }
@@ -173,7 +174,7 @@ class ProtocolContractTest {
     @Test
     void aMistakeThatFewSchedulesMissIsFoundByDefault() {
         int[] groups = {0};
-        CopiesProvider rarelyWrong = running(right -> ++groups[0] > 1_000 ? new Copies(Mistake.READS_ANYWHERE) : right);
+        CopiesProvider rarelyWrong = running(right -> ++groups[0] > 200 ? new Copies(Mistake.READS_ANYWHERE) : right);
 
         assertThat(keepsItsLaws(new ProtocolContract<>(rarelyWrong).withSchedules(12))
                         .problem())

@@ -2,6 +2,7 @@ package dev.drydock.check.schedule.contract;
 
 import dev.drydock.check.explore.Watchdog;
 import dev.drydock.check.schedule.Odds;
+import dev.drydock.check.schedule.guided.Strategy;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.Message;
@@ -107,8 +108,8 @@ public final class ProtocolContract<S, M extends Message, O extends Record> {
     }
 
     /**
-     * Returns the same contract with this number of each kind of schedule for Keeps Its Laws, instead of 2,000. The other
-     * checks run a hundredth as many, and at least 12.
+     * Returns the same contract with this number of each kind of schedule for Keeps Its Laws, instead of 2,000, and a fifth
+     * as many of the long stress schedules. The other checks run a hundredth as many, and at least 12.
      *
      * @throws IllegalArgumentException if the number is less than 1
      */
@@ -132,8 +133,9 @@ public final class ProtocolContract<S, M extends Message, O extends Record> {
         Subject<S, M, O> subject = isRaft ? plain.withRaftLaws() : plain;
         Finding finding = new Schedules<>(subject, subject::protocol)
                 .random(plain.odds(), schedules, EVENTS)
-                .stress(schedules)
+                .stress("with changes of leaders", List.of(Strategy.LEADER_CHANGES), schedules)
                 .guided(schedules, false)
+                .stress("under stress", Strategy.stress(), schedules / 5)
                 .findingWithReads("of " + EVENTS + " events");
         if (!finding.isKept()) {
             return finding;

@@ -119,12 +119,18 @@ final class Schedules<S, M extends Message, O extends Record> {
         return this;
     }
 
-    /** Runs about this number of stress schedules, shared by the first two sizes. */
-    Schedules<S, M, O> stress(int schedules) {
-        List<Integer> two = sizes.stream().limit(2).toList();
-        int each = Math.ceilDiv(schedules, two.size());
-        two.forEach(size -> search(List.of(Strategy.LEADER_CHANGES), size, each, false));
-        more.add(CountText.grouped((long) each * two.size(), "stress schedule"));
+    /**
+     * Runs half this number of stress schedules in each of the first two sizes above one.
+     *
+     * @param what follows the number of schedules in the finding
+     */
+    Schedules<S, M, O> stress(String what, List<Strategy> strategies, int schedules) {
+        List<Integer> two = sizes.stream().filter(size -> size > 1).limit(2).toList();
+        int each = (schedules + 1) / 2;
+        two.forEach(size -> search(strategies, size, each, false));
+        if (each > 0 && !two.isEmpty()) {
+            more.add(CountText.grouped((long) each * two.size(), "schedule") + " " + what);
+        }
         return this;
     }
 

@@ -1,6 +1,5 @@
 package dev.drydock.check.schedule.guided;
 
-import dev.drydock.check.schedule.Action;
 import dev.drydock.check.schedule.Word;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,11 +13,8 @@ import java.util.function.BooleanSupplier;
  * events hardly ever line up like this, yet it is the shape of Figure 8 of the Raft paper, of a forgotten vote and of a reply
  * that is taken for one of a later term.
  */
-final class LeaderChanges extends Generator {
+final class LeaderChanges extends Phases {
     private static final int ATTEMPTS = 4;
-
-    /** The most steps after a timeout or the writes of a round, for each node. */
-    private static final int MOST_STEPS = 40;
 
     private final List<Integer> leaders = new ArrayList<>();
 
@@ -36,20 +32,34 @@ final class LeaderChanges extends Generator {
 
     @Override
     void run() {
+        if (dice.onceIn(16)) {
+            cutOffLeader();
+            return;
+        }
         for (int left = 4 + dice.below(3); left > 0; left--) {
             round();
         }
     }
 
-    private void round() {
-        if (faults.contains(Fault.CRASH) && !leaders.isEmpty() && dice.onceIn(3)) {
-            int node = dice.onceIn(2) ? anyNode() : decider;
-            troubles.stop(node);
-            driver.perform(new Action.Start(node));
+    /** Lets the others go on without a leader that may not notice, and then asks every node for a read. */
+    private void cutOffLeader() {
+        int leader = elect(others(List.of()));
+        serve(leader, members);
+        List<Integer> rest = others(List.of(leader));
+        if (!rest.isEmpty()) {
+            serve(elect(rest), rest);
         }
-        holdBack();
+        cutOff();
+        members.forEach(clients::readLatest);
+    }
+
+    private void round() {
+        if (!leaders.isEmpty() && dice.onceIn(3)) {
+            restart(dice.onceIn(2) ? anyNode() : decider);
+        }
+        hold(any -> true);
         int leader = nextLeader();
-        elect(leader);
+        campaign(leader);
         decider = lastSender;
         int writes = dice.onceIn(5) ? 0 : leaders.isEmpty() ? 1 + dice.below(4) : dice.onceIn(4) ? 2 : 1;
         for (int write = 0; write < writes; write++) {
@@ -72,16 +82,15 @@ final class LeaderChanges extends Generator {
     }
 
     private int nextLeader() {
-        List<Integer> others =
-                driver.nodes().stream().filter(node -> !reached.contains(node)).toList();
+        List<Integer> others = others(reached);
         if (leaders.size() > 1 && !dice.onceIn(leaders.size() == 2 ? 4 : 2)) {
             return leaders.get(leaders.size() - 2);
         }
-        return others.isEmpty() || dice.onceIn(6) ? anyNode() : pick(others);
+        return others.isEmpty() || dice.onceIn(6) ? anyNode() : others.getFirst();
     }
 
     /** Lets the timers of a node fire, and stops delivering as soon as it leads. */
-    private void elect(int node) {
+    private void campaign(int node) {
         Optional<Long> before = group.node(node).leads();
         if (before.isPresent() && dice.onceIn(4)) {
             return; // It may not know yet that it is deposed.
@@ -89,17 +98,17 @@ final class LeaderChanges extends Generator {
         BooleanSupplier elected = () -> group.node(node).leads().isPresent()
                 && !group.node(node).leads().equals(before);
         for (int attempt = 0; attempt < ATTEMPTS && !elected.getAsBoolean(); attempt++) {
-            List<Integer> voters = attempt == 0 && !dice.onceIn(3) ? with(node, group.size() / 2) : driver.nodes();
+            List<Integer> voters = attempt == 0 && !dice.onceIn(3) ? with(node, members.size() / 2) : members;
             if (attempt == ATTEMPTS - 1) {
                 // Followers may ignore candidates until their own timers have fired.
                 voters.stream().filter(other -> other != node).forEach(other -> driver.fireNext(any -> any == other));
-                holdBack();
+                hold(any -> true);
             }
             driver.fireNext(any -> any == node);
             exchange(
                     (from, to) -> voters.contains(from) && voters.contains(to) && (from == node || to == node),
                     elected);
-            if (before.isPresent() && group.node(node).leads().equals(before) && voters.size() == group.size()) {
+            if (before.isPresent() && group.node(node).leads().equals(before) && voters.size() == members.size()) {
                 return;
             }
         }
@@ -107,9 +116,9 @@ final class LeaderChanges extends Generator {
 
     /** Returns a leader and those who hear it: mostly one node less than a majority, or just a majority. */
     private List<Integer> audience(int leader) {
-        int half = group.size() / 2;
+        int half = members.size() / 2;
         List<Integer> nodes =
-                with(leader, dice.onceIn(2) ? half - 1 : dice.onceIn(3) ? dice.below(group.size()) : half);
+                with(leader, dice.onceIn(2) ? half - 1 : dice.onceIn(3) ? dice.below(members.size()) : half);
         if (nodes.size() > 1 && !leaders.isEmpty() && !nodes.contains(leaders.getLast()) && dice.onceIn(2)) {
             nodes.set(1, leaders.getLast());
         }
@@ -118,34 +127,19 @@ final class LeaderChanges extends Generator {
 
     /** Returns a node and this number of others. */
     private List<Integer> with(int node, int others) {
-        List<Integer> rest = new ArrayList<>(driver.nodes());
-        List<Integer> chosen = new ArrayList<>(List.of(rest.remove(/* index */ node - 1)));
-        while (chosen.size() <= others) {
-            chosen.add(rest.remove(/* index */ dice.below(rest.size())));
-        }
-        return chosen;
-    }
-
-    private int pick(List<Integer> nodes) {
-        return nodes.get(dice.below(nodes.size()));
-    }
-
-    /** Holds back all messages in flight. Channels that keep their order cannot let later ones pass. */
-    private void holdBack() {
-        driver.shelved = group.channels().ordered() ? 0 : group.waiting();
+        return new ArrayList<>(pick(1 + Math.max(0, others), List.of(node), List.of()));
     }
 
     /** Delivers the messages of this round on some links, until there are none or something has happened. */
     private void exchange(BiPredicate<Integer, Integer> links, BooleanSupplier done) {
-        for (int left = MOST_STEPS * group.size(); left > 0 && !done.getAsBoolean(); left--) {
-            if (!driver.syncOne(any -> true)) {
-                int sender = driver.deliverOldest(links);
-                if (sender == 0) {
-                    return;
-                }
-                lastSender = sender;
-            }
-        }
+        flow(
+                any -> true,
+                (from, to) -> {
+                    boolean passes = links.test(from, to);
+                    lastSender = passes ? from : lastSender;
+                    return passes;
+                },
+                done);
     }
 
     /** Delivers what earlier rounds have sent to a node. */

@@ -22,7 +22,7 @@ public enum Strategy {
     HELD_REPLIES(Family.STRESS, 12, HeldReplies::new),
     FAR_BEHIND(Family.STRESS, 4, FarBehind::new),
     LONG_LOG(Family.STRESS, 1, LongLog::new),
-    LEADER_CHANGES(Family.STRESS, 0, LeaderChanges::new);
+    LEADER_CHANGES(Family.STRESS, 24, LeaderChanges::new);
 
     /** How a schedule begins and ends. The rate of a strategy is relative to the others of its family. */
     enum Family {
