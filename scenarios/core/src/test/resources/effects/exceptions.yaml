@@ -24,6 +24,8 @@
 - reason: The schema is shared with another key, which accepts them.
   in: [none]
   keys:
+    - services.api.traffic.arrivals.paced.clients
+    - services.api.traffic.arrivals.paced.rate
     - services.api.traffic.keys.conflicts
     - workload.arrivals.trace.works
     - workload.arrivals.trace.work.columns

@@ -170,7 +170,7 @@
     - batch: { rate: 9/s -> 5/s, size: { min: 1 -> 3, max: 4 -> 9 } }
     - batch: { rate: 9/s, size: { geometric: 2 -> 5 } }
     - closed: { clients: 2 -> 3, think: 100ms -> 50ms }
-    - paced: { clients: 1 -> 3, rate: 20/s -> 30/s }
+    - paced: { clients: 3 -> 4, rate: 20/s -> 30/s }
     - { trace: { file: table.csv -> other.csv, time: a -> b, unit: 1s -> 2s }, scale: -> 0.5 }
     - trace: { file: commas.csv, time: a, unit: 100us, decimal: comma -> point }
     - trace: { file: k6.csv, series: -> grpc_req_duration, spread: even -> none }

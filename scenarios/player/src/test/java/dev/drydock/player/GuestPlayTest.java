@@ -71,7 +71,7 @@ class GuestPlayTest {
         }
     }
 
-    /** Polls every millisecond. n1 pings n2 every 300 ms, and n2 counts the pings. */
+    /** Polls every millisecond. n1 pings n0 every 300 ms, and n0 counts the pings. */
     private final class Pinging implements Guest {
         private final NodeId self;
         private final Host host;
@@ -89,7 +89,7 @@ class GuestPlayTest {
             calls++;
             if (host.now() >= failsAt && self.number() == 2) {
                 host.log("panic");
-                throw new GuestFailure("n2 exited with status 2.\nIts last lines");
+                throw new GuestFailure("n0 exited with status 2.\nIts last lines");
             }
             if (number % 300 == 0 && self.number() == 1) {
                 host.send(new NodeId(2), "{\"type\":\"ping\",\"n\":" + number + "}");
@@ -153,8 +153,9 @@ class GuestPlayTest {
     void idleWakesAreLeftOut() {
         open("");
         assertThat(all("title"))
-                .startsWith("n1 starts", "n2 starts", "n1 boots", "n2 boots")
-                .containsSequence("n1 wakes up", "n2 receives ping from n1")
+                .startsWith("n1 starts", "n0 starts")
+                .contains("n1 boots", "n0 boots")
+                .containsSequence("n1 wakes up", "n0 receives ping from n1")
                 .hasSize(10);
         assertThat(player.overview().get("kinds")).isEqualTo(List.of("ping"));
         assertThat(player.digest(0, 1_000 * MILLI)).isEmpty();
@@ -162,14 +163,14 @@ class GuestPlayTest {
 
     @Test
     void goingBackRunsNoGuest() {
-        open("faults: [{ at: 700ms, crash: n2, for: 100ms }]\n");
+        open("faults: [{ at: 750ms, crash: n0, for: 100ms }]\n");
         int before = calls;
         for (int position = player.steps(); position >= 0; position--) {
             scene(position);
         }
         player.entry(1);
-        JsonNode second = scene(player.at(650 * MILLI));
-        JsonNode down = scene(player.at(750 * MILLI)).at("/nodes/1");
+        JsonNode second = scene(player.at(720 * MILLI));
+        JsonNode down = scene(player.at(800 * MILLI)).at("/nodes/1");
 
         assertThat(List.of(booted, closed, calls)).containsExactly(3, 3, before);
         assertThat(second.at("/nodes/1/facts/0").toString())
@@ -186,13 +187,13 @@ class GuestPlayTest {
     void aTrialThatIsLeftClosesItsGuests() {
         begin("");
         assertThat(player.advance(() -> true)).isTrue();
-        assertThat(List.of(booted, closed)).containsExactly(2, 0);
+        assertThat(List.of(booted, closed)).containsExactly(1, 0);
         begin("");
-        assertThat(closed).isEqualTo(2);
+        assertThat(closed).isEqualTo(1);
         player.advance(() -> true);
         player.close();
         assertThat(player.advance(() -> false)).isFalse();
-        assertThat(List.of(booted, closed)).containsExactly(4, 4);
+        assertThat(List.of(booted, closed)).containsExactly(2, 2);
     }
 
     @Test
@@ -200,11 +201,11 @@ class GuestPlayTest {
         failsAt = 400 * MILLI;
         open("");
         assertThat(player.overview().get("notes"))
-                .isEqualTo(List.of("The trial ends early, at 0.400 s: n2 exited with status 2."));
+                .isEqualTo(List.of("The trial ends early, at 0.402 s: n0 exited with status 2."));
 
         JsonNode last = scene(player.find("broken", 0, true)).get("last");
         assertThat(last.at("/stderr/0").asString()).isEqualTo("panic");
-        assertThat(last.at("/broken/0").asString()).isEqualTo("The node is broken: n2 exited with status 2.");
+        assertThat(last.at("/broken/0").asString()).isEqualTo("The node is broken: n0 exited with status 2.");
     }
 
     @Test

@@ -25,7 +25,6 @@ final class SceneText {
 
     SceneText(TextStyle style) {
         this.style = style;
-
         this.guest = new GuestLines(style);
     }
 

@@ -67,7 +67,7 @@ class ProgramLogsTest {
 
     @Test
     void aRunKeepsTheLogsAlsoOfAStoredTrial() throws IOException {
-        Path log = out.resolve("node-logs/trial-1/n1.log");
+        Path log = out.resolve("node-logs/trial-1/n0.log");
         Done first = run("echo", "--log-stderr");
         List<String> lines = Files.readAllLines(log);
 
@@ -75,7 +75,7 @@ class ProgramLogsTest {
         assertThat(lines.get(1)).matches(" +[0-9.]+ s  I am n0 \\\\u001b\\[2J");
         assertThat(lines.get(2)).endsWith(" s  echoing");
         assertThat(first.err())
-                .contains("n1  I am n0", "Standard error of the nodes:")
+                .contains("n0  I am n0", "Standard error of the nodes:")
                 .doesNotContain("\u001b");
 
         Path own = Files.writeString(out.resolve("node-logs/trial-1/n7.log"), "mine");
@@ -84,15 +84,15 @@ class ProgramLogsTest {
         assertThat(own).hasContent("mine");
 
         Done replayed = Done.drydock("replay", out, "--allow-programs", "--log-stderr");
-        assertThat(replayed.out()).containsPattern("n1 +stderr +I am n0").doesNotContain("\u001b", "WAKE");
+        assertThat(replayed.out()).containsPattern("n0 +stderr +I am n0").doesNotContain("\u001b", "WAKE");
     }
 
     @Test
     void aProgramThatExitsLeavesItsLogAndCanBePlayed() throws IOException {
         assertThat(run("exit").status()).isEqualTo(Exit.FAILED);
-        assertThat(out.resolve("node-logs/stopped/n1.log")).content().endsWith("giving up\n");
+        assertThat(out.resolve("node-logs/stopped/n0.log")).content().endsWith("giving up\n");
 
-        byte[] typed = "next broken\nshow n1\n".getBytes(StandardCharsets.UTF_8);
+        byte[] typed = "next broken\nshow n0\n".getBytes(StandardCharsets.UTF_8);
         Done played = Done.of(
                 new CommandLine(new PlayCommand(new ByteArrayInputStream(typed))),
                 scenario("exit"),

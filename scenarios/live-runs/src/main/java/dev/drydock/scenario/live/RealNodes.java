@@ -119,7 +119,7 @@ record RealNodes(String system, boolean linked, String linkRemedy) {
                 !supports(traits),
                 "the fault '" + fault.text() + "'",
                 linked
-                        ? "use crash, restart, rollingRestart, pause, slow, partition, isolate, oneWay, topology or network"
+                        ? "use crash, restart, rollingRestart, pause, slow, partition, split, isolate, oneWay, topology or network"
                         : "use crash, restart, rollingRestart, pause or slow" + proxyRemedy(traits));
         traits.realRefusal().ifPresent(this::refuse);
     }

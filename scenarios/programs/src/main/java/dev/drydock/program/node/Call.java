@@ -14,7 +14,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** A request to a program. */
 record Call(RequestId id, Rpc rpc) {
-
     /** Requests that prepare a node come from c0, and have the sequence number 0, which no client uses. */
     private static final RequestId SETUP = new RequestId(0, 0);
 

@@ -21,7 +21,7 @@ final class Numbers {
     /** The letter that becomes -1. */
     private static final char FIRST = '-';
 
-    /** Clients count their values from 1, and no trial gets this far. */
+    /** No trial counts its values this far. */
     private static final int NEVER_WRITTEN = 999_999_999;
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
