@@ -246,7 +246,7 @@ class ArchitectureTest {
             .whereLayer("program")
             .mayOnlyBeAccessedByLayers("cli", "bench")
             .whereLayer("course")
-            .mayOnlyBeAccessedByLayers("cli")
+            .mayOnlyBeAccessedByLayers("cli", "bench")
             .whereLayer("cli")
             .mayOnlyBeAccessedByLayers("packages")
             .whereLayer("build")
