@@ -86,7 +86,7 @@ final class Calm extends FairRun {
     }
 
     /** Sends a node the request of a new client. */
-    ClientRequest ask(int node, Command command) {
+    ClientRequest send(int node, Command command) {
         ClientRequest request = driver.clients.newRequest(command);
         request(node, request);
         return request;

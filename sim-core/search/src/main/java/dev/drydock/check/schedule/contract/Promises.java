@@ -65,7 +65,7 @@ final class Promises<S, M extends Message, O extends Record> {
                     }
                     // A write that takes effect again undoes a later one.
                     calm.writes();
-                    ClientRequest first = calm.ask(calm.lastAsked(), driver.clients.newWrite());
+                    ClientRequest first = calm.send(calm.lastAsked(), driver.clients.newWrite());
                     calm.writes();
                     driver.nodes().forEach(node -> driver.perform(new Action.Ask(node, first)));
                     calm.reads();
@@ -99,7 +99,7 @@ final class Promises<S, M extends Message, O extends Record> {
         }
         calm.rest(0);
         int server = driver.group.leader().orElse(calm.lastAsked());
-        Action.Ask ask = new Action.Ask(server, calm.ask(server, driver.clients.newWrite()));
+        Action.Ask ask = new Action.Ask(server, calm.send(server, driver.clients.newWrite()));
         String done = Transcript.of(ask.request().id()) + ": done";
         for (int steps = 0; !answers(driver).contains(done); steps++) {
             if (steps < LAG && !lagging.isEmpty()) {
@@ -216,7 +216,7 @@ final class Promises<S, M extends Message, O extends Record> {
     private void requireAnswer(Driver<S, M> driver, int node, Command command, IntSupplier served) {
         int before = served.getAsInt();
         Calm calm = new Calm(driver);
-        RequestId id = calm.ask(node, command).id();
+        RequestId id = calm.send(node, command).id();
         calm.settle();
         // Some protocols wait a little before they send.
         for (int timers = 0; timers < Calm.ROUNDS && answer(driver, id).isEmpty(); timers++) {
