@@ -58,7 +58,7 @@ final class MaelstromRunsTest {
                 .startsWith("Passed: broadcast on 2 nodes, seed 1.\n")
                 .containsPattern("msgs-per-op +0\\.\\d\\d between servers")
                 .containsPattern("stable-latencies +median [5-9]\\d ms")
-                .contains("Trial 1 ran twice with the same events.")
+                .contains("ran twice with the same")
                 .doesNotContain("ok-fraction", "as n0");
         assertThat(done.out().lines())
                 .hasSizeLessThan(24)

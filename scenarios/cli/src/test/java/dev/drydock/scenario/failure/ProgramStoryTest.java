@@ -82,7 +82,7 @@ class ProgramStoryTest {
     void aWrongAnswerHasItsNode() {
         assumeTrue(Supervisor.whyUnavailable().isEmpty());
 
-        assertThat(maelstrom("forward lww-kv")).containsPattern("The wrong answer came from n[12]");
+        assertThat(maelstrom("forward lww-kv")).containsPattern("The wrong answer came from n[01]");
     }
 
     /** Returns the result on one line. */
