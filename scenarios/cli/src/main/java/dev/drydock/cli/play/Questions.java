@@ -76,7 +76,8 @@ final class Questions {
     void show(TypedLine line, Map<?, ?> scene) {
         List<?> nodes = (List<?>) scene.get("nodes");
         List<?> shown = nodes.stream()
-                .filter(node -> line.size() < 2 || line.word(1).equals(((Map<?, ?>) node).get("name")))
+                .filter(node ->
+                        line.size() < 2 || player.naming().of(line.word(1)).equals(((Map<?, ?>) node).get("name")))
                 .toList();
         if (shown.isEmpty()) {
             throw new InputException("there is no " + line.word(1) + "; the nodes are "

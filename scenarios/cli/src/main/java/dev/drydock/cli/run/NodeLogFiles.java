@@ -1,6 +1,7 @@
 package dev.drydock.cli.run;
 
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.record.NodeNaming;
 import dev.drydock.record.TraceEvent;
 import dev.drydock.record.files.NodeLogFolder;
 import dev.drydock.record.files.RecordFileException;
@@ -41,6 +42,9 @@ record NodeLogFiles(NodeLogs logs, List<Variant> variants) {
             }
             log.tail().forEach(line -> text.append(stamped(line, "")).append('\n'));
             folder.write(nodeName(node), nodeName(node) + " in " + trial() + ", with simulated time", text.toString());
+            if (nodeName(node).equals(NodeNaming.N0)) {
+                folder.write("n" + node, "n0: a copy of n0.log, for scripts that expect this name", text.toString());
+            }
         });
     }
 

@@ -1,6 +1,7 @@
 package dev.drydock.cli.run;
 
 import dev.drydock.cli.given.Time;
+import dev.drydock.record.NodeNaming;
 import dev.drydock.record.TraceEvent;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,11 @@ final class TraceFilter implements Predicate<TraceEvent> {
         TraceFilter filter = new TraceFilter();
         filter.onlyLogs = logs;
         return filter;
+    }
+
+    /** Lets {@code --node} name a program's n0 by its position too. */
+    void resolve(NodeNaming names) {
+        nodes.replaceAll(names::of);
     }
 
     /** Returns true if events are to be printed. */

@@ -103,6 +103,7 @@ record TrialReplay(
             BooleanSupplier unwanted) {
         checkVariant(variants.size());
         Variant chosen = variants.get(variant - 1);
+        filter.resolve(RunPrograms.naming(chosen.scenario()));
         if (history.isPresent()
                 && chosen.scenario()
                         .trial(protocols)

@@ -81,9 +81,10 @@ class ProgramLogsTest {
         Path own = Files.writeString(out.resolve("node-logs/trial-1/n7.log"), "mine");
         assertThat(run("echo").err()).doesNotContain("I am n0");
         assertThat(log).content().contains("echoing");
+        assertThat(log.resolveSibling("n1.log")).content().contains("a copy of n0.log", "echoing");
         assertThat(own).hasContent("mine");
 
-        Done replayed = Done.drydock("replay", out, "--allow-programs", "--log-stderr");
+        Done replayed = Done.drydock("replay", out, "--allow-programs", "--log-stderr", "--node", "n1");
         assertThat(replayed.out()).containsPattern("n0 +stderr +I am n0").doesNotContain("\u001b", "WAKE");
     }
 
@@ -92,14 +93,14 @@ class ProgramLogsTest {
         assertThat(run("exit").status()).isEqualTo(Exit.FAILED);
         assertThat(out.resolve("node-logs/stopped/n0.log")).content().endsWith("giving up\n");
 
-        byte[] typed = "next broken\nshow n0\n".getBytes(StandardCharsets.UTF_8);
+        byte[] typed = "next broken\nshow n0\nshow n1\n".getBytes(StandardCharsets.UTF_8);
         Done played = Done.of(
                 new CommandLine(new PlayCommand(new ByteArrayInputStream(typed))),
                 scenario("exit"),
                 "--allow-programs");
         assertThat(played.out())
                 .contains("The trial ends early", "    | I am n0 \\u001b[2J\n", " s | giving up\n", "node_id: n0")
-                .doesNotContain("\u001b", "term", "WAKE");
+                .doesNotContain("\u001b", "term", "WAKE", "there is no");
 
         run("echo");
         assertThat(out.resolve("node-logs/stopped")).doesNotExist();
