@@ -163,7 +163,7 @@ class ReferenceTest {
 
     @Test
     void everyExampleOfAFaultIsCorrect() throws IOException {
-        assertThat(examplesTried("faults: []", "operator: []")).isEqualTo(17);
+        assertThat(examplesTried("faults: []", "operator: []")).isEqualTo(18);
     }
 
     @Test
