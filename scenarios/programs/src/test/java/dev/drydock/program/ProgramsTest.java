@@ -101,6 +101,24 @@ class ProgramsTest {
     }
 
     @Test
+    void theSmallerHalfUsuallyHoldsTheNodeThatActsLikeALeader() {
+        RunRecord run = FakePrograms.initialised((node, message) -> {
+                    if (node.id.equals("n2")) {
+                        node.print("{'src':'n2','dest':'n1','body':{'type':'beat'}}");
+                    }
+                })
+                .run(
+                        "nodes.group.count=5",
+                        "nodes.program.runTwice=false",
+                        "faults=[{ from: 600ms, every: 10ms, split: [majority], for: 5ms }]");
+
+        assertThat(run.variants().getFirst().trials().getFirst().faults())
+                .hasSize(40)
+                .filteredOn(band -> band.disruption().sides().getFirst().contains("n2"))
+                .hasSizeBetween(28, 39);
+    }
+
+    @Test
     void separateStoresAreNotLinearizable() {
         assertThat(status(FakePrograms.initialised(this::serve).run(), "linearizable"))
                 .isEqualTo(Verdict.Status.BROKEN);

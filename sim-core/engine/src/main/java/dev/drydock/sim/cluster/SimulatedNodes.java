@@ -9,6 +9,7 @@ import dev.drydock.sim.network.Network;
 import dev.drydock.sim.node.Membership;
 import dev.drydock.sim.node.SimNode;
 import dev.drydock.sim.workload.SlowFaults;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -57,6 +58,17 @@ public final class SimulatedNodes implements MachineMeans.Group {
     @Override
     public String name(NodeId node) {
         return nodes.get(node.number() - 1).name();
+    }
+
+    /** A guest acts like a leader if it has sent half as many messages again as the median node. */
+    @Override
+    public Optional<NodeId> presumedLeader() {
+        List<NodeId> byMessages = ids.stream()
+                .sorted(Comparator.comparingLong(id -> node(id).guestMessages()))
+                .toList();
+        long median = node(byMessages.get(ids.size() / 2)).guestMessages();
+        return leader().or(
+                        () -> Optional.of(byMessages.getLast()).filter(id -> node(id).guestMessages() > 1.5 * median));
     }
 
     private SimNode<?, ?> node(NodeId id) {

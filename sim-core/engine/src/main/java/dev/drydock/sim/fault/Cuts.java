@@ -4,6 +4,7 @@ import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.balance.Randomness;
 import dev.drydock.record.Disruption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
@@ -36,6 +37,13 @@ final class Cuts {
         faults.group().nodes().forEach(node -> order.add(random.nextInt(order.size() + 1), node));
         if (shape == SplitShape.MAJORITIES_RING && order.size() > 2) {
             return ring(order, faults, random);
+        }
+        // A leader that keeps some followers but loses its majority shows many bugs, and a test has few partitions.
+        if (shape == SplitShape.MAJORITY) {
+            faults.group()
+                    .presumedLeader()
+                    .filter(any -> random.nextInt(4) > 0)
+                    .ifPresent(leader -> Collections.swap(order, 0, order.indexOf(leader)));
         }
         int few = switch (shape) {
             case ONE, MAJORITIES_RING -> 1;

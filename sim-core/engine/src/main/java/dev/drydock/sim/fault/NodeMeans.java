@@ -54,6 +54,11 @@ public interface NodeMeans {
     /** Returns the running leader with the highest term. */
     Optional<NodeId> leader();
 
+    /** Returns the leader, or the node that acts like one among guests that report none. */
+    default Optional<NodeId> presumedLeader() {
+        return leader();
+    }
+
     /** True if a node may be a member of the group. */
     boolean isMember(NodeId node);
 

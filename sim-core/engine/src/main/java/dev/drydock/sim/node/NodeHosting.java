@@ -20,6 +20,8 @@ final class NodeHosting implements Hosting, ClientTrace {
     private final Tracing tracing;
     private final List<Runnable> closers = new ArrayList<>();
 
+    long messagesSent;
+
     NodeHosting(Simulation simulation, SimNode<?, ?> node, NodeClock clock, Tracing tracing) {
         this.tracing = tracing;
         this.simulation = simulation;
@@ -44,6 +46,7 @@ final class NodeHosting implements Hosting, ClientTrace {
 
     @Override
     public void sent(NodeId to, String content) {
+        messagesSent++;
         output(tracing.naming().of(to), content);
     }
 

@@ -369,6 +369,11 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         }
     }
 
+    /** Returns how many messages its guest has sent to nodes and services; 0 without a guest. */
+    public long guestMessages() {
+        return hosting == null ? 0 : hosting.messagesSent;
+    }
+
     /** Releases what its guest holds, such as a process. */
     public void closeGuest() {
         if (hosting != null) {
