@@ -165,12 +165,38 @@ table_programs() {
   local sources=scenarios/programs/src/test/resources/gossip
   go build -o "$work/gossip" "$sources/gossip.go"
   "$JAVA_HOME/bin/javac" -d "$work/classes" "$sources/GossipNode.java"
-  process_heading 'nodes, for 140 simulated seconds'
+  process_heading 'nodes'
   gossip_row '5 in Python' '[/usr/bin/python3, gossip.py]'
   gossip_row '5 in Node.js' '[node, gossip.mjs]'
   gossip_row '5 in Go' "[$work/gossip]"
   gossip_row '5 in Java' "[$JAVA_HOME/bin/java, -cp, $work/classes, GossipNode]"
   gossip_row '25 in Go' "[$work/gossip]" --set nodes.group.count=25
+}
+
+# glomers_row TITLE WORKLOAD NODES SECONDS ARGUMENT...: Maelstrom waits 10 s more before final reads.
+glomers_row() {
+  local length=$4
+  [[ ! $2 =~ broadcast|g-counter|kafka ]] || length=$((length + 10))
+  rm -rf "$work/run"
+  process_row "$1 | $length" 1 maelstrom test -w "$2" --node-count "$3" --time-limit "${@:4}" --out "$work/run" --bin "$work/glomers" "$2"
+}
+
+table_glomers() {
+  local busy=(--concurrency 2n --rate 1000) total=(--availability total) cut=(--nemesis partition)
+  go build -o "$work/glomers" "$here/glomers.go"
+  heading exercise 'real length, s' 'wall time, s' 'processor time, s' 'peak memory, MiB'
+  glomers_row 1 echo 1 10
+  glomers_row 2 unique-ids 3 30 --rate 1000 "${total[@]}" "${cut[@]}"
+  glomers_row 3a broadcast 1 20 --rate 10
+  glomers_row 3b broadcast 5 20 --rate 10
+  glomers_row 3c broadcast 5 20 --rate 10 "${cut[@]}"
+  glomers_row '3d, 3e' broadcast 25 20 --rate 100 --latency 100
+  glomers_row 4 g-counter 3 20 --rate 100 "${cut[@]}"
+  glomers_row 5a kafka 1 20 "${busy[@]}"
+  glomers_row '5b, 5c' kafka 2 20 "${busy[@]}"
+  glomers_row 6a txn-rw-register 1 20 "${busy[@]}" "${total[@]}" --consistency-models read-uncommitted
+  glomers_row 6b txn-rw-register 2 20 "${busy[@]}" "${total[@]}" --consistency-models read-uncommitted "${cut[@]}"
+  glomers_row 6c txn-rw-register 2 20 "${busy[@]}" "${total[@]}" --consistency-models read-committed
 }
 
 build_page() {
