@@ -79,7 +79,7 @@ public record Points(
     }
 
     /**
-     * Returns the checks with these numbers or names, and those of such parts.
+     * Returns the checks with these numbers or names, and those of such parts. A word that is no name may list several, with commas.
      *
      * @throws InputException if a word fits none
      */
@@ -93,7 +93,9 @@ public record Points(
                         .filter(check -> isWhole || word.equals(check.number()) || word.equalsIgnoreCase(check.name()))
                         .forEach(named::add);
             }
-            if (named.size() == before) {
+            if (named.size() == before && word.contains(",")) {
+                named.addAll(named(List.of(word.split("\\s*,\\s*", -1))));
+            } else if (named.size() == before) {
                 List<String> names =
                         new ArrayList<>(parts.stream().map(Part::title).toList());
                 checks().forEach(check -> names.add(check.name()));

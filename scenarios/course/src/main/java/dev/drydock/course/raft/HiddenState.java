@@ -109,12 +109,15 @@ final class HiddenState {
                     guilty.remove(field);
                 }
             }
-            throw new InputException("servers must not share a static field or keep it across a crash, but "
-                    + handler.get() + " decides differently if they do so with " + some(names(guilty)) + ". "
-                    + (guilty.stream().allMatch(field -> RaftNode.class.isAssignableFrom(field.getDeclaringClass()))
-                            ? "Remove 'static', also from the methods that use it"
-                            : "Keep that data in a field of Raft that is not static")
-                    + ". Only currentTerm, votedFor and log survive a crash");
+            throw new InputException(
+                    "servers must not share a static field or keep it across a crash, but the decisions of "
+                            + handler.get() + " depend on the static " + some(names(guilty)) + ". "
+                            + (guilty.stream()
+                                            .allMatch(
+                                                    field -> RaftNode.class.isAssignableFrom(field.getDeclaringClass()))
+                                    ? "Remove 'static', also from the methods that use it"
+                                    : "Keep that data in a field of Raft that is not static")
+                            + ". Only currentTerm, votedFor and log survive a crash");
         } else if (!variables.isEmpty()) {
             warnings.add("Each server has its own copy of the static " + some(variables) + ", and a crash resets it.");
         }

@@ -33,7 +33,8 @@ final class SavingRules {
                     step.got() + ", and "
                             + (step.acceptsEntries() ? "confirmed" : "sent an AppendEntries for")
                             + " its log up to index " + vouched
-                            + ", but its disk " + (safe < disk.log().size() ? "has another" : "lacks") + " entry "
+                            + ", but its disk "
+                            + (safe < disk.log().size() ? "has a different entry at index " : "lacks entry ")
                             + (safe + 1)
                             + ". The leader counts that copy; call saveLog with the first index that has changed");
         } else if (step.reply() != null && safe < disk.log().size()) {

@@ -64,8 +64,9 @@ final class PointsTest {
         assertThat(points.named(List.of("second", "1.1")))
                 .extracting(Check::number)
                 .containsExactly("1.1", "2.1");
+        assertThat(points.named(List.of("second, 1.1"))).isEqualTo(points.named(List.of("1.1", "2.1")));
         assertThat(points.withNeeds(points.named(List.of("2")))).isEqualTo(points.checks());
-        assertThatThrownBy(() -> points.named(List.of("9"))).hasMessageEndingWith("from 1.1 to 2.1");
+        assertThatThrownBy(() -> points.named(List.of("1.1,9"))).hasMessageEndingWith("from 1.1 to 2.1");
     }
 
     @Test

@@ -99,6 +99,30 @@ class StudentClassTest {
     }
 
     @Test
+    void runsClassesThatNameEachOtherByTheirPackages() throws IOException {
+        Files.writeString(Files.createDirectory(folder.resolve("util")).resolve("Config.java"), """
+                package edu.util;
+                public class Config {
+                    public record Peer(long id) {}
+                    public static String show(Object any) { return any instanceof Peer(long id) ? "edu.util.Config " + id : ""; }
+                }
+                """);
+        String source = "package edu; import static edu.util.Config.*; import edu.util.Config.Peer;"
+                + small(
+                                "edu.Mine self = this; Peer peer = new edu.util.Config.Peer(7);",
+                                "throw new IllegalStateException(show(peer));")
+                        .replace("class Raft", "class Mine");
+        assertThat(new Grading(source, folder).check("Start an election").reason())
+                .contains("edu.util.Config 7")
+                .doesNotContain("interim");
+        assertThat(examiner(source.replace("Config.Peer;", "Config.Pear;"))
+                        .build()
+                        .reason())
+                .contains(" Raft.java:1: error")
+                .doesNotContain("interim");
+    }
+
+    @Test
     void acceptsWhatIsOnlyPrintedOrMakesNoDifference() throws IOException {
         String members = """
                 static boolean debug = true; static int lines; static final Map<Integer, Integer> HALVES = new HashMap<>();
@@ -132,7 +156,7 @@ class StudentClassTest {
                 MEMBERS + "static int lines; static final int[] DONE = new int[9];",
                 "apply(++lastApplied);",
                 "lines++; if (++lastApplied > DONE[id]) { apply(++DONE[id]); }");
-        assertThat(examiner(source).build().reason()).contains("with Raft.DONE. Remove 'static'");
+        assertThat(examiner(source).build().reason()).contains("the static Raft.DONE. Remove 'static'");
     }
 
     /** Each row has a habit, the refusal, and the code that follows its advice. All mended rows are built as one class. */
@@ -140,7 +164,7 @@ class StudentClassTest {
     void refusesHiddenStateWithAdviceThatWorks() throws IOException {
         String rows = """
                 static Set<Integer> seen = new HashSet<>(); | if (seen.add(id)) currentTerm++; \
-                | with Raft.seen. Remove 'static' \
+                | the static Raft.seen. Remove 'static' \
                 | Set<Integer> seen = new HashSet<>(); | if (seen.add(id)) currentTerm++;
                 enum One { ONLY; int count; } | currentTerm += One.ONLY.count++; \
                 | Raft.One.ONLY. Keep that data in a field of Raft \

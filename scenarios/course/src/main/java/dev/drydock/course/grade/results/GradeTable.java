@@ -100,21 +100,25 @@ public record GradeTable(Points points, List<Check> checks, List<Grade> grades) 
      * Returns the table, and why submissions were not built.
      *
      * @param notes sentences about what was not graded
-     * @param reports says where the details are
+     * @param reports says where the details are, with NAME for the folder of a submission
      */
     public String text(TextStyle style, List<String> notes, String reports) {
         int longest =
                 grades.stream().mapToInt(grade -> label(grade).length()).max().orElse(0);
         String name = "%-" + Math.clamp(longest, "submission".length(), LONGEST_NAME) + "s %7s";
+        // A status takes the place of the parts' points.
+        int widest =
+                grades.stream().mapToInt(grade -> status(grade).length()).max().orElse(0);
+        String cell = " %" + Math.max(7, (widest + 1) / parts().size()) + "s";
         StringBuilder header = new StringBuilder(String.format(name, "submission", "points"));
-        parts().forEach(part -> header.append(String.format(" %7s", "part " + part.number())));
+        parts().forEach(part -> header.append(String.format(cell, "part " + part.number())));
         List<String> rows = new ArrayList<>();
         List<String> remarks = new ArrayList<>(notes);
         for (Grade grade : grades) {
             StringBuilder row = new StringBuilder(String.format(
                     name, style.shown(label(grade)), Score.text(grade.total().earned())));
             if (status(grade).equals("graded")) {
-                parts().forEach(part -> row.append(String.format(" %7s", earned(grade, part))));
+                parts().forEach(part -> row.append(String.format(cell, earned(grade, part))));
             } else {
                 row.append("  ").append(status(grade));
             }
@@ -144,8 +148,19 @@ public record GradeTable(Points points, List<Check> checks, List<Grade> grades) 
                         .toList());
         screen.add(Need.ESSENTIAL, style.bold(Listing.lines(headline(), style).stripTrailing()))
                 .last();
-        screen.add(Need.ESSENTIAL, Listing.lines(reports, style)).joined().last();
+        screen.add(Need.ESSENTIAL, Listing.lines(reports + style.shown(folderHint()), style))
+                .joined()
+                .last();
         return screen.render();
+    }
+
+    /** Says how to find the folder of a row, unless each has the row's label as its name. */
+    private String folderHint() {
+        return grades.stream()
+                .filter(grade -> !label(grade).equals(grade.name()))
+                .findFirst()
+                .map(grade -> ", where NAME contains the row's id: " + grade.name() + " for " + label(grade) + ".")
+                .orElse("");
     }
 
     /** Returns the student's name, with what a learning platform adds. */

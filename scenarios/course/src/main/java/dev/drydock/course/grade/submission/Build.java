@@ -74,16 +74,19 @@ public final class Build {
         List<String> arguments = new ArrayList<>(List.of("-d", classes.toString(), "-sourcepath", staged.toString()));
         arguments.addAll(List.of("-cp", StudentClasses.forCompiler(), "--release", "21", "-encoding", "UTF-8"));
         arguments.addAll(List.of("-g", "-proc:none", "-nowarn", "-Xmaxerrs", "10"));
+        String packageName = InterimPackage.of(submission);
+        Path sources = Files.createDirectories(staged.resolve(packageName));
         for (Map.Entry<String, StudentFile> source : submission.files().entrySet()) {
             try {
                 source.getValue().read();
             } catch (UnreadableFile unreadable) {
                 return Outcome.failed(source.getValue().shown() + ": " + unreadable.getMessage() + ".");
             }
-            arguments.add(staged.resolve(source.getKey()).toString());
+            arguments.add(sources.resolve(source.getKey()).toString());
         }
-        for (Map.Entry<String, String> source : submission.javaTexts().entrySet()) {
-            Files.writeString(staged.resolve(source.getKey()), source.getValue());
+        for (Map.Entry<String, String> source :
+                submission.javaTexts(packageName).entrySet()) {
+            Files.writeString(sources.resolve(source.getKey()), source.getValue());
         }
         List<String> listed = new ArrayList<>();
         for (String provider : points.providers()) {
@@ -93,14 +96,16 @@ public final class Build {
         String text = result.text();
         for (Map.Entry<String, StudentFile> source : submission.all().entrySet()) {
             text = text.replace(
-                    staged.resolve(source.getKey()).toString(),
+                    sources.resolve(source.getKey()).toString(),
                     source.getValue().shown());
         }
         if (result.status() == 0) {
+            InterimPackage.removeFromClasses(classes);
             Path services = Files.createDirectories(classes.resolve("META-INF/services"));
             Files.write(services.resolve(ProtocolProvider.class.getName()), listed);
         }
-        return outcome(new Tool.Result(result.status(), text.replace(staged + File.separator, "")));
+        return outcome(
+                new Tool.Result(result.status(), InterimPackage.removeFrom(text.replace(staged + File.separator, ""))));
     }
 
     /** A provider in Drydock's jars cannot see the student's classes, but the class loader of its subclass can. */

@@ -16,6 +16,7 @@ final class JavaSource {
     private static final String OURS = "dev.drydock.";
     private static final String WORD = "\\p{javaJavaIdentifierPart}++";
     private static final String DOTTED = "[\\p{javaJavaIdentifierPart}.]+";
+    private static final Pattern NAME = Pattern.compile(DOTTED);
     private static final Pattern NOT_CODE = Pattern.compile(
             "(?s)//[^\\r\\n]*+|/\\*.*?\\*/|\"\"\".*?\"\"\"|\"(?:[^\"\\\\\\n]|\\\\.)*+\"|'(?:[^'\\\\\\n]|\\\\.)*+'");
     private static final Pattern PACKAGE = Pattern.compile("\\bpackage\\s+(" + DOTTED + ")\\s*;");
@@ -82,6 +83,26 @@ final class JavaSource {
         return imported().filter(name -> !name.startsWith(OURS));
     }
 
+    /** Returns the full names of its top-level types, if it has a package that is not Drydock's. */
+    Stream<String> fullNames() {
+        String from = packageName();
+        return from.isEmpty() || from.startsWith(OURS)
+                ? Stream.empty()
+                : types.keySet().stream().map(type -> from + "." + type);
+    }
+
+    /** Returns those of these full names that its code uses. */
+    Stream<String> used(Set<String> fullNames) {
+        return NAME.matcher(code).results().flatMap(name -> typeIn(name.group(), fullNames).stream());
+    }
+
+    /** Returns the type with which a name such as {@code edu.Config.BATCH} begins. */
+    private static Optional<String> typeIn(String name, Set<String> fullNames) {
+        return fullNames.stream()
+                .filter(type -> name.startsWith(type) && (name.equals(type) || name.charAt(type.length()) == '.'))
+                .findFirst();
+    }
+
     private Stream<String> imported() {
         return IMPORT.matcher(code).results().map(line -> line.group(1));
     }
@@ -108,12 +129,14 @@ final class JavaSource {
     }
 
     /**
-     * Moves sources into the default package, and names their classes as the lab expects.
+     * Moves sources into one package, and names their classes as the lab expects.
      *
      * @param texts by the names that their files get
      * @param required the files whose main type must have the file's name
+     * @param target empty for the default package
      */
-    static Map<String, String> fitted(Map<String, String> texts, Collection<String> required) {
+    static Map<String, String> fitted(Map<String, String> texts, Collection<String> required, String target) {
+        Set<String> fullNames = new TreeSet<>();
         Set<String> packages = new TreeSet<>();
         Map<String, String> renamed = new LinkedHashMap<>();
         texts.forEach((file, text) -> {
@@ -121,16 +144,27 @@ final class JavaSource {
             if (!source.packageName().startsWith(OURS)) {
                 packages.add(source.packageName());
             }
+            source.fullNames().forEach(fullNames::add);
             if (required.contains(file) && !source.declares(FileNames.stem(file))) {
                 source.mainType().ifPresent(type -> renamed.put(type, FileNames.stem(file)));
             }
         });
+        String header = target.isEmpty() ? "" : "package " + target + ";";
         Map<String, String> fitted = new LinkedHashMap<>(texts);
-        fitted.replaceAll((file, text) -> new JavaSource(text)
-                .edited(PACKAGE, line -> Optional.of(""))
-                .edited(IMPORT, line -> Optional.of("").filter(any -> packages.contains(line.group(1))))
-                .edited(Pattern.compile("\\.?" + WORD), word -> Optional.ofNullable(renamed.get(word.group())))
-                .text);
+        fitted.replaceAll((file, text) -> header
+                + new JavaSource(text)
+                        .edited(PACKAGE, line -> Optional.of(""))
+                        .edited(IMPORT, line -> Optional.of("").filter(any -> packages.contains(line.group(1))))
+                        .edited(
+                                NAME,
+                                name -> typeIn(name.group(), fullNames).map(type -> {
+                                    String simple = type.substring(type.lastIndexOf('.') + 1);
+                                    return (target.isEmpty() ? "" : target + ".")
+                                            + renamed.getOrDefault(simple, simple)
+                                            + name.group().substring(type.length());
+                                }))
+                        .edited(Pattern.compile("\\.?" + WORD), word -> Optional.ofNullable(renamed.get(word.group())))
+                        .text);
         return fitted;
     }
 

@@ -20,7 +20,7 @@ public record ProgramCopy(Submission original, Map<String, Path> files, Map<Stri
             Map<String, String> texts = new TreeMap<>();
             // A command that names the class without a package needs it in the default package.
             if (program.file().endsWith(".java") && program.run().contains(FileNames.stem(program.file()))) {
-                Map<String, String> fitted = submission.javaTexts();
+                Map<String, String> fitted = submission.javaTexts("");
                 if (!main.text().equals(Optional.ofNullable(fitted.get(program.file())))) {
                     fitted.forEach((name, text) -> texts.put(main.folder() + name, text));
                 }

@@ -95,7 +95,7 @@ public final class Selection {
         return Submission.of(points, files, helpers());
     }
 
-    /** Other folders count only if their package is imported, because a class of another lab could hide one of this lab's. */
+    /** Other folders count only if their package is imported or named, because a class of another lab could hide one of this lab's. */
     private Map<String, StudentFile> helpers() {
         Map<StudentFile, JavaSource> rest = new LinkedHashMap<>();
         contents.files().stream()
@@ -105,6 +105,8 @@ public final class Selection {
                         .thenComparing(file -> !hasPlainName(file))
                         .thenComparingInt(file -> -FileNames.copy(file.name())))
                 .forEach(file -> file.text().ifPresent(text -> rest.put(file, new JavaSource(text))));
+        Set<String> fullNames = new TreeSet<>(
+                rest.values().stream().flatMap(JavaSource::fullNames).toList());
         Map<String, StudentFile> helpers = new LinkedHashMap<>();
         List<StudentFile> next = rest.keySet().stream().filter(this::isBeside).toList();
         while (!next.isEmpty()) {
@@ -112,6 +114,7 @@ public final class Selection {
             for (StudentFile file : next) {
                 JavaSource source = rest.remove(file);
                 source.otherPackages().forEach(packages::add);
+                source.used(fullNames).forEach(type -> packages.add(type.substring(0, type.lastIndexOf('.'))));
                 String name = hasPlainName(file)
                         ? file.name()
                         : source.mainType().map(type -> type + ".java").orElse(FileNames.original(file.name()));

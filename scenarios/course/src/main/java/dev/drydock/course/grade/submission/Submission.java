@@ -77,11 +77,11 @@ public record Submission(
         return all;
     }
 
-    /** Returns those that can be read, in the default package and with the classes that the file of points names. */
-    Map<String, String> javaTexts() {
+    /** Returns those that can be read, in one package and with the classes that the file of points names. */
+    Map<String, String> javaTexts(String packageName) {
         Map<String, String> texts = new LinkedHashMap<>();
         all().forEach((name, file) -> file.text().ifPresent(text -> texts.put(name, text)));
-        return JavaSource.fitted(texts, files.keySet());
+        return JavaSource.fitted(texts, files.keySet(), packageName);
     }
 
     /** Returns true for a file that may be all of a submission. Any archive is one, so that its student gets a row. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.course.grade.Author;
 import dev.drydock.course.grade.Points;
+import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -210,6 +211,15 @@ final class RosterTest {
             assertThat(copies.getFirst().files().get("util.py")).hasContent("new");
             assertThat(copies.getLast().texts())
                     .containsEntry("Node.java", "\nclass Node { Node() { say(\"Main\"); } }");
+        }
+    }
+
+    @Test
+    void aFileThatCannotBeWrittenIsNotTheStudentsFault() throws IOException {
+        try (Scratch scratch = new Scratch()) {
+            Files.createDirectory(scratch.store(InputStream.nullInputStream()).resolveSibling("2"));
+            List<Upload> uploads = List.of(new Upload("Raft.java", 0, to -> to.store(InputStream.nullInputStream())));
+            assertThatThrownBy(() -> new Contents(uploads, scratch, folder)).isInstanceOf(EnvironmentException.class);
         }
     }
 }
