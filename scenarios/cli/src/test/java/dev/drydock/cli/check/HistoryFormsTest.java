@@ -153,6 +153,9 @@ class HistoryFormsTest {
         assertThat(check(PUT + missed.replace("MORE", "\"error\":\"leader not found\""))
                         .out())
                 .contains(": linearizable", "\"leader not found\" in line 2 counts as an unknown outcome");
+        assertThat(check((PUT + missed.replace("MORE", "\"error\":\"busy\"") + "{}").replace('\n', ' '))
+                        .out())
+                .contains("\"busy\" in entry 2", "such as that of entry 3");
         assertThat(check(PUT + missed.replace("MORE", "\"error\":\"timed out\""))
                         .out())
                 .doesNotContain("An error");

@@ -36,8 +36,9 @@ final class EventDecoder {
             if (log.size() > 0) {
                 log.notes.add(
                         "records",
-                        () -> "This ignores records without a process, type or function, such as that of line "
-                                + draft.line + ".");
+                        "This ignores records without a process, type or function, such as that of ",
+                        draft.recordPlace(),
+                        ".");
             }
             return;
         }

@@ -51,7 +51,7 @@ final class EventLog {
 
     /** Counts a record of the file, before its events are added. */
     void count(RawOperation draft) {
-        records++;
+        draft.entry = ++records;
         sharesLines |= draft.line == lastLine;
         lastLine = draft.line;
     }

@@ -54,7 +54,7 @@ final class Outcomes {
     }
 
     private EventType withProblem(RawOperation draft, String problem) {
-        String where = ReadingNotes.brief(problem) + " in line " + draft.line;
+        String example = "An error such as " + ReadingNotes.brief(problem) + " in ";
         FailureReason reason = errors.of(problem);
         if (reason.isObservation() && InputAndOutput.isCas(draft)) {
             draft.error = problem;
@@ -63,15 +63,16 @@ final class Outcomes {
         if ((reason == FailureReason.NO_KEY || EMPTY.matcher(problem).find())
                 && draft.function != null
                 && READS.matcher(draft.function.name()).matches()) {
-            notes.add(
-                    "not found", () -> "An error such as " + where + draft.syntax.words(" counts as the answer nil."));
+            notes.add("not found", example, draft.recordPlace(), draft.syntax.words(" counts as the answer nil."));
             draft.value = EdnValue.Scalar.NIL;
             return EventType.OK;
         }
         if (!NO_ANSWER.matcher(problem).find()) {
             notes.add(
                     "errors",
-                    () -> "An error such as " + where + " counts as an unknown outcome, which fits any order; if it is"
+                    example,
+                    draft.recordPlace(),
+                    " counts as an unknown outcome, which fits any order; if it is"
                             + " an answer, record it as a result, or with the status fail.");
         }
         return EventType.INFO;

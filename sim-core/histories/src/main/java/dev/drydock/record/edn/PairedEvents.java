@@ -132,7 +132,7 @@ final class PairedEvents {
                 chronology.timed,
                 log.ofTransactions,
                 chronology.ties,
-                log.notes.all(log.syntax),
+                log.notes.all(log.syntax, log.unit()),
                 log.processNames,
                 log.syntax);
     }

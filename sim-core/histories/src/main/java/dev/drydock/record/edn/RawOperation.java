@@ -8,6 +8,7 @@ final class RawOperation {
     Syntax syntax = Syntax.EDN;
     int line;
     int column;
+    int entry;
     EdnValue process;
     EdnValue type;
     EdnValue function;
@@ -81,6 +82,10 @@ final class RawOperation {
 
     TextPlace place() {
         return new TextPlace(line, column);
+    }
+
+    RecordPlace recordPlace() {
+        return new RecordPlace(line, index, entry);
     }
 
     TextPlace functionPlace() {

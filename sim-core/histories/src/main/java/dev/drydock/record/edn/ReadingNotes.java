@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -24,14 +25,20 @@ final class ReadingNotes {
                     + "|thread|logger|trace|span|test|run)(s|id|name)?|level|severity|caller|latency.*|duration.*|elapsed.*"
                     + "|exception|stacktrace|debug|final|msg|message|comment|note|metadata|attempts?|retries");
 
-    private final Map<String, String> sentences = new LinkedHashMap<>();
+    private final Map<String, Function<PlaceUnit, String>> sentences = new LinkedHashMap<>();
     private final Set<String> seen = new LinkedHashSet<>();
     private final List<String> fields = new ArrayList<>();
 
     void add(String topic, Supplier<String> sentence) {
         if (!sentences.containsKey(topic)) {
-            sentences.put(topic, sentence.get());
+            String text = sentence.get();
+            sentences.put(topic, unit -> text);
         }
+    }
+
+    /** Adds a sentence that has the place of a record between two texts. */
+    void add(String topic, String before, RecordPlace place, String after) {
+        sentences.putIfAbsent(topic, unit -> before + place.in(unit) + after);
     }
 
     /** Notes a field of a client's operation that was not used. */
@@ -49,8 +56,9 @@ final class ReadingNotes {
         return ShortText.cut(text, LONGEST);
     }
 
-    List<String> all(Syntax syntax) {
-        List<String> all = new ArrayList<>(sentences.values());
+    List<String> all(Syntax syntax, PlaceUnit unit) {
+        List<String> all = new ArrayList<>();
+        sentences.values().forEach(sentence -> all.add(sentence.apply(unit)));
         if (!fields.isEmpty()) {
             all.add("This ignores the " + CountText.noun(fields.size(), "field") + " "
                     + String.join(", ", fields.subList(0, Math.min(fields.size(), MOST_FIELDS)))

@@ -20,8 +20,8 @@ final class TransactionReading implements Vocabulary {
     private int events;
     private boolean beyondRegisters;
 
-    /** The first line whose status is only "not ok", without an error; 0 for none. */
-    private int refused;
+    /** The first record whose status is only "not ok", without an error; null for none. */
+    private RecordPlace refused;
 
     /** Returns true once there is an append, or a transaction with several steps. */
     boolean isBeyondRegisters() {
@@ -47,7 +47,7 @@ final class TransactionReading implements Vocabulary {
     /** Stores the steps of the next event, and leaves it as it is. */
     void add(RawOperation draft, EventType type) throws HistoryFormatException {
         if (type == EventType.OK && draft.value != null && draft.value.isRefusal()) {
-            refused = refused == 0 ? draft.line : refused;
+            refused = refused == null ? draft.recordPlace() : refused;
         } else if (type == EventType.INVOKE || type == EventType.OK) {
             if (draft.value == null || !(draft.value.bare() instanceof EdnValue.Sequence list)) {
                 throw notOne(draft);
@@ -114,11 +114,12 @@ final class TransactionReading implements Vocabulary {
     RecordedTransactions transactions(EventLog log) throws HistoryFormatException {
         PairedEvents paired = new PairedEvents(log);
         RecordedTransactions.Rows rows = new RecordedTransactions.Rows();
-        if (refused > 0) {
+        if (refused != null) {
             log.notes.add(
                     "not ok",
-                    () -> "A transaction that is only \"not ok\", as in line " + refused
-                            + ", may have committed; give it the status fail if it was certainly rolled back.");
+                    "A transaction that is only \"not ok\", as in ",
+                    refused,
+                    ", may have committed; give it the status fail if it was certainly rolled back.");
         }
         HistorySource source = paired.visit((begun, ended, pair) -> {
             boolean committed = pair.outcome() == Outcome.OK
