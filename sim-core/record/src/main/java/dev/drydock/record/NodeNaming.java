@@ -1,6 +1,7 @@
 package dev.drydock.record;
 
 import dev.drydock.protocol.NodeId;
+import java.util.Comparator;
 
 /**
  * The names that people see for the nodes of a group. Nodes are numbered from 1, but programs for Maelstrom count from n0,
@@ -11,6 +12,10 @@ import dev.drydock.protocol.NodeId;
 public record NodeNaming(int zero) {
     public static final NodeNaming FROM_ONE = new NodeNaming(0);
     public static final String N0 = "n0";
+
+    /** The order of names in a list: n0, n2, n10. */
+    public static final Comparator<String> ORDER =
+            Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
 
     /** Returns the name of the node with a number, from 1. */
     public String of(int number) {

@@ -79,13 +79,21 @@ record TestText(TestOptions test, RunRecord run, TextStyle style) {
                 .findFirst()
                 .filter(failure -> failure.first().isPresent());
         screen.add(Need.MAIN, wrong.flatMap(this::diagram).orElse(""));
-        screen.add(Need.ESSENTIAL, lines(wrong.flatMap(failure -> Strictness.of(failure, test.kind())).stream()));
+        screen.add(Need.ESSENTIAL, lines(wrong.stream().flatMap(this::rules)));
         screen.add(Need.ESSENTIAL, wrong.isPresent() || !isChecked() ? "" : numbers());
         screen.add(Need.ESSENTIAL, lines(Stream.concat(remarks(), idle.stream())));
         ShortStory.of(run).ifPresent(story -> add(screen, story, folder));
         screen.add(Need.ESSENTIAL, lines(keys(example.isEmpty()).stream()));
         screen.add(Need.ESSENTIAL, commands(wrong) + folder.map(TestText::where).orElse(""));
         return screen.render();
+    }
+
+    /** Returns what this test demands beyond what a user of Maelstrom expects. */
+    private Stream<String> rules(Failure failure) {
+        return Stream.concat(
+                Strictness.of(failure, test.kind()).stream(),
+                Stream.of("A node that the nemesis kills restarts without its memory, and must still answer correctly.")
+                        .filter(any -> test.nemeses.contains(TestOptions.Nemesis.KILL)));
     }
 
     private String headline() {

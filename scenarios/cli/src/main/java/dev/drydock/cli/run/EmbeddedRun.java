@@ -1,12 +1,17 @@
 package dev.drydock.cli.run;
 
 import dev.drydock.cli.terminal.Console;
+import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.guest.GuestFailure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TraceEvent;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.files.RunFolder;
+import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.run.ReplayedTrial;
 import dev.drydock.scenario.run.ScenarioRun;
+import dev.drydock.scenario.run.StoppedTrial;
+import dev.drydock.scenario.run.TrialSeeds;
 import dev.drydock.verdict.RunVerdict;
 import java.util.List;
 import java.util.Optional;
@@ -49,28 +54,49 @@ public final class EmbeddedRun {
     public int run(List<String> words) {
         CommandLine inner = new CommandLine(this).setExpandAtFiles(false);
         inner.setOut(outer.getOut()).setErr(outer.getErr()).parseArgs(words.toArray(String[]::new));
-        return new SimulatedRun(inner.getCommandSpec(), options).run((given, read) -> {
-            scenario = read;
-            return read;
-        });
+        try {
+            return new SimulatedRun(inner.getCommandSpec(), options).run((given, read) -> {
+                scenario = read;
+                return read;
+            });
+        } catch (InputException problem) {
+            Throwable cause = problem instanceof FailedNode ? problem.getCause() : problem;
+            if (events.isPresent()
+                    && cause instanceof StoppedTrial stopped
+                    && GuestFailure.in(cause).isPresent()) {
+                printEvents(stopped.trial(), Optional.empty());
+            }
+            throw problem;
+        }
     }
 
     void print(RunRecord record, RunFolder folder) {
         if (events.isPresent() && !record.interrupted()) {
             List<TrialRecord> trials = record.variants().getFirst().trials();
-            printEvents(trials.stream().filter(RunVerdict::isBroken).findFirst().orElse(trials.getFirst()));
+            TrialRecord shown =
+                    trials.stream().filter(RunVerdict::isBroken).findFirst().orElse(trials.getFirst());
+            printEvents(shown.number(), Optional.of(shown));
         }
         results.accept(record, Optional.ofNullable(folder));
     }
 
-    private void printEvents(TrialRecord trial) {
-        Console.note(outer, "Messages of trial " + trial.number() + ":");
+    /** @param first the record of the trial; empty if a node stopped it */
+    private void printEvents(int number, Optional<TrialRecord> first) {
+        Console.note(outer, "Messages of trial " + number + ":");
         TracePrinter printer = new TracePrinter(outer.getErr(), events.orElseThrow());
-        TrialRecord again = ReplayedTrial.run(
-                        scenario.loaded().scenario().trial(scenario.protocols()), trial.seed(), trial.number(), printer)
-                .record();
+        Scenario tested = scenario.loaded().scenario();
+        Optional<TrialRecord> again = Optional.empty();
+        try {
+            again = Optional.of(ReplayedTrial.run(
+                            tested.trial(scenario.protocols()), TrialSeeds.of(tested.seed(), number), number, printer)
+                    .record());
+        } catch (InputException problem) {
+            if (first.isPresent() || GuestFailure.in(problem).isEmpty()) {
+                throw problem;
+            }
+        }
         printer.finish("the trace of drydock replay");
-        if (!again.traceHash().equals(trial.traceHash())) {
+        if (!again.map(TrialRecord::traceHash).equals(first.map(TrialRecord::traceHash))) {
             Console.note(outer, "These messages are of a second run of the trial, which differed from the first.");
         }
         outer.getErr().flush();

@@ -109,6 +109,12 @@ final class MaelstromRunsTest {
                 .containsPattern("send +-> c\\d +\\{.*\"generate_ok\"")
                 .containsPattern(ofService)
                 .doesNotContain("ClientRequest[", "Answered[", "<- service");
+        if (option.endsWith("send")) {
+            assertThat(Done.drydock("replay", folder.resolve("run"), "--allow-programs", "--until", "1s")
+                            .out())
+                    .containsPattern("request +-> n\\d +generate")
+                    .doesNotContain("ClientRequest[", "Answered[");
+        }
     }
 
     @ParameterizedTest
@@ -135,11 +141,7 @@ final class MaelstromRunsTest {
 
         assertThat(done.status()).as(done.out()).isEqualTo(1);
         assertThat(done.out())
-                .contains(
-                        "Failed: broadcast on 2 nodes",
-                        "is missing in the final read",
-                        "n0",
-                        "only if the very last read")
+                .contains("Failed: broadcast on 2 nodes", "is missing in the final read", "n0")
                 .doesNotContain("stable-latencies", "n2");
         assertThat(done.err() + done.out()).containsOnlyOnce("Failed:");
     }
@@ -159,6 +161,17 @@ final class MaelstromRunsTest {
     void aServiceRepliesToTheClientWhoseRequestWasForwarded() {
         assertThat(test("forward lin-kv --rate 50 --latency 10").status()).isZero();
         assertThat(test("forward lww-kv --rate 50 --latency 10").status()).isEqualTo(1);
+    }
+
+    @Test
+    void aCrashKeepsTheLogOfMessages() {
+        // It lacks the argument that says where to forward.
+        Done done = test("forward --rate 20 --log-net-send");
+
+        assertThat(done.status()).isEqualTo(1);
+        assertThat(done.out())
+                .containsSubsequence("Messages of trial 1:", "init_ok", "Failed:", "IndexError")
+                .doesNotContain("differed");
     }
 
     @Test

@@ -144,6 +144,32 @@ final class TestTextTest {
                 .contains("Failed:", "Maelstrom lets such a read pass", "must read as null");
     }
 
+    private static String hoard(Map<JsonNode, JsonNode> store, JsonNode body) {
+        if (!body.has("message")) {
+            return "'type':'read_ok','messages':" + store.keySet();
+        }
+        store.put(body.get("message"), body);
+        return "'type':'broadcast_ok'";
+    }
+
+    @Test
+    void finalReadsAreCalledStricterOnlyIfMaelstromMayPassThem() {
+        String line = "-w broadcast --node-count 2 --rate 20";
+        assertThat(test(line + " --nemesis kill", TestTextTest::hoard))
+                .contains("Failed:", "restarts without its memory")
+                .doesNotContain("Maelstrom");
+        assertThat(test(line + " --concurrency 1", TestTextTest::hoard))
+                .contains("Maelstrom may miss this")
+                .doesNotContain("memory");
+        assertThat(test(
+                        line,
+                        (store, body) -> store.size() > 5 && !body.has("message")
+                                ? "'type':'error','code':11"
+                                : hoard(store, body)))
+                .contains("n0 and n1 never answered", "Maelstrom ignores a final read");
+        assertThat(test(line, (store, body) -> "'type':'error','code':11")).doesNotContain("Maelstrom ignores");
+    }
+
     @Test
     void aPassSaysWhatHeld() {
         assertThat(test("--node-count 1", TestTextTest::serve)).contains("are linearizable.");

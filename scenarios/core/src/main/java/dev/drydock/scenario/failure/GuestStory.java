@@ -89,8 +89,9 @@ public record GuestStory(Scenario scenario, Protocols protocols, TrialRecord tri
         Plot whole = new Plot(scenario.seed(), trial.number(), count(), again.requests, again.faults, List.of())
                 .until(Math.min(scenario.durationNanos() - 1, suspects.settled()));
 
-        // One wrong read of a register has several names, depending on the writes around it.
-        String wanted = check.equals(Checks.LINEARIZABLE) ? "" : symptom();
+        // One wrong read of a register has several names, depending on the writes around it. So has a lost value,
+        // depending on the nodes that are left.
+        String wanted = check.equals(Checks.LINEARIZABLE) || check.equals(Checks.CONVERGED) ? "" : symptom();
         Shortening shortening =
                 new Shortening(file, check, wanted, program.isPresent() ? RUNS_OF_PROGRAMS : RUNS_OF_LIBRARIES, stop);
         return shortening
@@ -218,10 +219,14 @@ public record GuestStory(Scenario scenario, Protocols protocols, TrialRecord tri
                 StoryWords.steps(best, names),
                 violation(best.verdict()),
                 minimal,
-                (minimal
-                                ? "Without any one of its requests or faults, the check does not fail"
-                                        + (shortening.hasSmallerFailure() ? " in this way." : ".")
-                                : "It is shortened, but not every request and fault was shown to be needed.")
+                (plot.requests().isEmpty()
+                                        && plot.faults().isEmpty()
+                                        && RunPrograms.of(scenario).isPresent()
+                                ? "The final reads alone fail the check."
+                                : minimal
+                                        ? "Without any one of its requests or faults, the check does not fail"
+                                                + (shortening.hasSmallerFailure() ? " in this way." : ".")
+                                        : "It is shortened, but not every request and fault was shown to be needed.")
                         + " The trial may have had other causes too, so repeat it after a repair.",
                 script(plot.trial(), StoryWords.moment(best), best.text()),
                 asked);

@@ -7,26 +7,31 @@ import dev.drydock.record.Conflict;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.TrialRecord;
+import dev.drydock.record.Verdict;
 import dev.drydock.record.workload.WorkloadCheck;
 import dev.drydock.record.workload.WorkloadMeasures;
 import dev.drydock.report.wording.Failure;
 import java.util.Optional;
 
-/** Says where a failure rests on a check that is stricter than Maelstrom's, and how to mend the node. */
+/** Says where a failure rests on a check that is stricter than Maelstrom's, and which rule the node must meet. */
 public final class Strictness {
     private Strictness() {}
 
-    /** Returns the sentences; empty if Maelstrom has the same check. */
+    /** Returns the sentences; empty if Maelstrom would not let it pass either. */
     public static Optional<String> of(Failure failure, WorkloadKind kind) {
-        return failure.first().map(trial -> switch (failure.what()) {
+        return failure.first().filter(Strictness::servesEveryKind).map(trial -> switch (failure.what()) {
             case Checks.PROGRESS ->
                 when(
                         trial.measures().getOrDefault(WorkloadMeasures.SUCCESS_SHARE, 0.0) > 0,
-                        "Maelstrom does not check that requests keep succeeding. Give each wait for another node a timeout, and retry.");
+                        "Maelstrom does not check that requests keep succeeding. Here, they must, except during a fault and shortly after it.");
             case Checks.CONVERGED ->
-                when(
-                        trial.measures().getOrDefault(WorkloadMeasures.LOST_VALUES, 0.0) > 0,
-                        "Maelstrom notices this only if the very last read lacks the value. Send each value again until its receiver acknowledges it.");
+                switch (failure.violation().orElseThrow().symptom()) {
+                    case WorkloadCheck.PARTLY_SPREAD ->
+                        "Maelstrom may miss this, because only its very last read must have every value. Here, the final read of every node must.";
+                    case WorkloadCheck.UNREAD ->
+                        "Maelstrom ignores a final read that fails. Here, every node must answer its final read with read_ok.";
+                    default -> null;
+                };
             case Checks.LINEARIZABLE ->
                 when(
                         restsOnError(trial),
@@ -34,16 +39,22 @@ public final class Strictness {
             case Checks.LOGGED ->
                 when(
                         failure.violation().orElseThrow().symptom().equals(WorkloadCheck.COMMITTED_TOO_FAR),
-                        "Maelstrom does not check committed offsets. List only offsets that a client has committed.");
+                        "Maelstrom does not check committed offsets. Here, a listed offset must not exceed what clients have committed.");
             case Checks.CONSISTENT ->
                 when(
                         kind == WorkloadKind.TXN_RW_REGISTER
                                 && failure.anomaly()
                                         .filter(anomaly -> anomaly.code().equals("garbage-read"))
                                         .isPresent(),
-                        "Maelstrom lets such a read pass. A key without a value must read as null, not as 0.");
+                        "Maelstrom lets such a read pass. Here, a key must read as null or as a value that was written to it.");
             default -> null;
         });
+    }
+
+    /** Maelstrom passes no test in which some kind of request never succeeds. */
+    private static boolean servesEveryKind(TrialRecord trial) {
+        return trial.verdicts().stream()
+                .noneMatch(verdict -> verdict.name().equals(Checks.SERVED) && verdict.status() != Verdict.Status.HELD);
     }
 
     private static String when(boolean applies, String sentences) {

@@ -3,6 +3,7 @@ package dev.drydock.sim.cluster;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.protocol.workload.WorkloadCommand;
+import dev.drydock.record.NodeNaming;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.workload.WorkloadCheck;
 import dev.drydock.record.workload.WorkloadOperation;
@@ -120,6 +121,7 @@ final class FinalReads {
         List<String> away = cluster.nodes.stream()
                 .filter(node -> !node.isRunning() && node.ownHalt().isEmpty())
                 .map(SimNode::name)
+                .sorted(NodeNaming.ORDER)
                 .toList();
         if (!away.isEmpty()) {
             return Optional.of("the scenario leaves " + WorkloadCheck.listed(away) + " down or frozen");
@@ -147,6 +149,7 @@ final class FinalReads {
                         .orElse(why);
             }
         }
+        silent.sort(NodeNaming.ORDER);
         return silent.isEmpty()
                 ? Optional.empty()
                 : Optional.of(WorkloadCheck.listed(silent) + " never answered "

@@ -69,6 +69,6 @@ final class GuestWorkload {
                 .check()
                 .map(check -> reads == null
                         ? check.verdict(Optional.empty(), Optional.empty())
-                        : check.verdict(reads.silence(), reads.obstacle()));
+                        : check.verdict(reads.silence(), reads.obstacle(), cluster.store.protocol.runsPrograms()));
     }
 }

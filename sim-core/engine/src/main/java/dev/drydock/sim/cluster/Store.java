@@ -80,6 +80,9 @@ final class Store<S, M extends Message> {
         this.spec = spec;
         this.protocol = protocol;
         tracing.nameNodes(spec.group().naming());
+        if (protocol.runsPrograms()) {
+            tracing.wordDetails(ProgramTrace::text);
+        }
         instance = watched(protocol.create());
         simulation = world.main();
         recorder = new SharedRecorder(spec, simulation, tracing, this::lastDisturbance);

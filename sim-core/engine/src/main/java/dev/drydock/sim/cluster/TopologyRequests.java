@@ -4,6 +4,7 @@ import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Note;
 import dev.drydock.protocol.Reply;
 import dev.drydock.protocol.workload.Topology;
+import dev.drydock.record.NodeNaming;
 import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.record.TraceEvent.What;
 import dev.drydock.record.workload.WorkloadCheck;
@@ -76,6 +77,7 @@ final class TopologyRequests implements ForwardingObserver.Listener {
         List<String> names = nodes.stream()
                 .filter(node -> refused.get(node.index()))
                 .map(SimNode::name)
+                .sorted(NodeNaming.ORDER)
                 .toList();
         return names.isEmpty() ? Optional.empty() : Optional.of(WorkloadCheck.listed(names) + " refused the topology");
     }

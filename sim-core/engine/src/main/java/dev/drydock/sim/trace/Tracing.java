@@ -7,6 +7,7 @@ import dev.drydock.record.TraceEvent;
 import dev.drydock.record.TraceEvent.What;
 import dev.drydock.sim.Simulation;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Collects the events of a run: always in its hash, and in a trace if there is a listener. */
 public final class Tracing {
@@ -17,6 +18,7 @@ public final class Tracing {
     private TraceHash hash = new TraceHash();
     private int shard = 1;
     private NodeNaming naming = NodeNaming.FROM_ONE;
+    private Function<Object, String> wording = String::valueOf;
     private Consumer<GuestOutput> outputs = output -> {};
     private Consumer<TraceEvent> logs = line -> {};
 
@@ -51,6 +53,11 @@ public final class Tracing {
     /** Sets the names of the nodes. Call it before they are created. */
     public void nameNodes(NodeNaming names) {
         naming = names;
+    }
+
+    /** Sets what converts the details of events to text. */
+    public void wordDetails(Function<Object, String> words) {
+        wording = words;
     }
 
     /** Returns the names of the nodes. */
@@ -132,7 +139,7 @@ public final class Tracing {
     public void tell(What what, String node, String peer, Object detail) {
         if (sink != null) {
             sink.accept(
-                    new TraceEvent(simulation.now(), naming.of(node), what, naming.of(peer), String.valueOf(detail)));
+                    new TraceEvent(simulation.now(), naming.of(node), what, naming.of(peer), wording.apply(detail)));
         }
     }
 }

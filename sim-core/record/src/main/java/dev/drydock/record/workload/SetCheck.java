@@ -141,6 +141,13 @@ final class SetCheck extends WorkloadCheck {
     }
 
     @Override
+    boolean hasCompleteRead() {
+        List<WorkloadOperation> complete = new ArrayList<>(finalReads);
+        values.forEach((number, value) -> complete.removeAll(lacking(number, value)));
+        return !complete.isEmpty();
+    }
+
+    @Override
     Optional<String> mismatch() {
         List<Long> lost = lost();
         if (lost.isEmpty()) {

@@ -6,6 +6,7 @@ import dev.drydock.protocol.workload.WorkloadKind;
 import dev.drydock.record.Checks;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.IsolationLevel;
+import dev.drydock.record.NodeNaming;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.Violation;
@@ -19,6 +20,12 @@ import java.util.Optional;
 public abstract class WorkloadCheck {
     /** The symptom of a listed offset that lies beyond what clients have committed. */
     public static final String COMMITTED_TOO_FAR = "committed too far";
+
+    /** The symptom of programs of which some end with every value, and others do not. */
+    public static final String PARTLY_SPREAD = "missing at some nodes";
+
+    /** The symptom of programs whose only mistake is a final read without a result. */
+    public static final String UNREAD = "unanswered final read";
 
     /** A text of a node is cut to this length in a sentence. */
     static final int LONGEST_TEXT = 60;
@@ -93,9 +100,7 @@ public abstract class WorkloadCheck {
                     operation);
         } else if (ok && operation.last() && name.equals(Checks.CONVERGED)) {
             finalReads.add(operation);
-            finalReads.sort(Comparator.comparing(
-                    WorkloadOperation::node,
-                    Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder())));
+            finalReads.sort(Comparator.comparing(WorkloadOperation::node, NodeNaming.ORDER));
         }
         take(operation);
     }
@@ -108,11 +113,20 @@ public abstract class WorkloadCheck {
      *     their fault if they lack something
      */
     public final Verdict verdict(Optional<String> silence, Optional<String> obstacle) {
+        return verdict(silence, obstacle, false);
+    }
+
+    /** Like the other method. For programs, it names the symptoms that Maelstrom may overlook in final reads. */
+    public final Verdict verdict(Optional<String> silence, Optional<String> obstacle, boolean ofPrograms) {
         if (wrong != null) {
             return Verdict.broken(name, wrong + extent(), violation);
         }
         List<String> lacks = new ArrayList<>();
         mismatch().ifPresent(lacks::add);
+        if (ofPrograms && name.equals(Checks.CONVERGED)) {
+            violation =
+                    Violation.of(lacks.isEmpty() ? UNREAD : hasCompleteRead() ? PARTLY_SPREAD : "", violation.nanos());
+        }
         silence.ifPresent(lacks::add);
         if (!lacks.isEmpty()) {
             String all = String.join("; ", lacks);
@@ -159,6 +173,11 @@ public abstract class WorkloadCheck {
     /** Says how the {@link #finalReads} differ from what clients have added; empty if they do not. */
     Optional<String> mismatch() {
         return Optional.empty();
+    }
+
+    /** Returns true if the final reads are of sets, and one of them lacks nothing. */
+    boolean hasCompleteRead() {
+        return false;
     }
 
     /** Returns a clause, with its semicolon, on how many answers were wrong. */
