@@ -55,7 +55,7 @@ final class Polls {
         });
     }
 
-    /** Leaves the call to the streams once it would return at once. */
+    /** Leaves the call to the kernel once it would return at once. */
     void epollWait(Task task, Call call) {
         long nanos = call == Call.EPOLL_PWAIT2
                 ? Clocks.readTime(task.memory(), task.argument(3), 1)
