@@ -59,7 +59,7 @@ final class Snapshot {
         try {
             parts = shape.reader().apply(object);
         } catch (ConcurrentModificationException stale) {
-            // The student's code cannot read this sublist any more either.
+            // The student's code can no longer read this sublist either.
             all.add(new Saved(object, JavaShapes.VALUE, new Object[0]));
             return;
         }

@@ -115,7 +115,7 @@ public final class Tape implements Witness {
         return naming;
     }
 
-    /** Returns the name of a node, from 1; 0 stands for a client. */
+    /** Returns the name of a node, from 1; 0 means a client. */
     public String name(int node) {
         return node == 0 ? "a client" : naming.of(node);
     }
