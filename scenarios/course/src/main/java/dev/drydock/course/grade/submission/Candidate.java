@@ -110,7 +110,14 @@ record Candidate(StudentFile file, String wanted, Fit fit, String text, boolean 
 
     /** Returns its name, and why another was graded. */
     String ignoredFor(Candidate graded) {
+        if (isSkeleton) {
+            return file.shown() + " (skeleton)";
+        } else if (file.age() > graded.file.age()) {
+            return file.shown() + " (older)";
+        }
         return file.shown()
-                + (isSkeleton ? " (skeleton)" : file.age() > graded.file.age() ? " (older)" : " (another copy)");
+                + (dense(text).equals(dense(graded.text))
+                        ? " (the same code)"
+                        : " (different code; check which is meant)");
     }
 }

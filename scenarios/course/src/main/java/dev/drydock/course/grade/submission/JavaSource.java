@@ -1,7 +1,9 @@
 package dev.drydock.course.grade.submission;
 
+import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -9,6 +11,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The outline of a Java file, which need not compile. Edits keep its line numbers. */
@@ -139,8 +142,9 @@ final class JavaSource {
         Set<String> fullNames = new TreeSet<>();
         Set<String> packages = new TreeSet<>();
         Map<String, String> renamed = new LinkedHashMap<>();
-        texts.forEach((file, text) -> {
-            JavaSource source = new JavaSource(text);
+        Map<String, JavaSource> sources = new LinkedHashMap<>();
+        texts.forEach((file, text) -> sources.put(file, new JavaSource(text)));
+        sources.forEach((file, source) -> {
             if (!source.packageName().startsWith(OURS)) {
                 packages.add(source.packageName());
             }
@@ -152,7 +156,8 @@ final class JavaSource {
         String header = target.isEmpty() ? "" : "package " + target + ";";
         Map<String, String> fitted = new LinkedHashMap<>(texts);
         fitted.replaceAll((file, text) -> header
-                + new JavaSource(text)
+                + sources.get(file).importsHiddenBy(sources.values())
+                + sources.get(file)
                         .edited(PACKAGE, line -> Optional.of(""))
                         .edited(IMPORT, line -> Optional.of("").filter(any -> packages.contains(line.group(1))))
                         .edited(
@@ -166,6 +171,40 @@ final class JavaSource {
                         .edited(Pattern.compile("\\.?" + WORD), word -> Optional.ofNullable(renamed.get(word.group())))
                         .text);
         return fitted;
+    }
+
+    /** Imports by name each class that it imports with a star, and that a class of another package would hide after the move. */
+    private String importsHiddenBy(Collection<JavaSource> others) {
+        List<String> starred = IMPORT.matcher(code)
+                .results()
+                .filter(line -> line.group(2).equals("*"))
+                .map(line -> line.group(1))
+                .toList();
+        return others.stream()
+                .flatMap(other -> other.types.keySet().stream().filter(type -> !sees(other, type)))
+                .filter(type -> !declares(type) && mentions(code, type))
+                .flatMap(type -> starred.stream().map(from -> from + "." + type))
+                .filter(JavaSource::isPublicClass)
+                .map(type -> "import " + type + ";")
+                .collect(Collectors.joining());
+    }
+
+    private boolean sees(JavaSource other, String type) {
+        return other.packageName().equals(packageName())
+                || (mentions(other.types.get(type), "public")
+                        && IMPORT.matcher(code)
+                                .results()
+                                .anyMatch(line -> line.group(1).equals(other.packageName())
+                                        && List.of("*", type).contains(line.group(2))));
+    }
+
+    private static boolean isPublicClass(String name) {
+        try {
+            return Modifier.isPublic(Class.forName(name, false, JavaSource.class.getClassLoader())
+                    .getModifiers());
+        } catch (ClassNotFoundException none) {
+            return false;
+        }
     }
 
     private JavaSource edited(Pattern pattern, Function<MatchResult, Optional<String>> replacement) {

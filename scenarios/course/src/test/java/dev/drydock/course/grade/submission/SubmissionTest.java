@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,20 @@ final class SubmissionTest {
 
     private static Points points(List<String> sources, List<Points.Program> programs) {
         return new Points(Path.of(Points.FILE), "Lab", "", sources, List.of(), programs, null, List.of());
+    }
+
+    @Test
+    void aClassOfAnotherPackageHidesTheLabsOnlyWhereItIsImported() {
+        for (String imported : List.of("Util", "Log")) {
+            String raft =
+                    "package a; import dev.drydock.course.raft.*; import b." + imported + "; class Raft { Log log; }";
+            Map<String, String> texts = Map.of("Raft.java", raft, "Log.java", "package b; public class Log {}");
+
+            assertThat(JavaSource.fitted(texts, List.of("Raft.java"), "")
+                            .get("Raft.java")
+                            .contains("import dev.drydock.course.raft.Log;"))
+                    .isEqualTo(imported.equals("Util"));
+        }
     }
 
     private void create(String names) throws IOException {
