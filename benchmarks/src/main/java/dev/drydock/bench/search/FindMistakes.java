@@ -69,8 +69,10 @@ public final class FindMistakes<S, M extends Message, O extends Record> {
             if (Files.isDirectory(Path.of(source))) {
                 printSeeded(source);
             } else {
-                Supplier<?> faulty =
-                        (Supplier<?>) Class.forName(source).getConstructor().newInstance();
+                Supplier<?> faulty = Class.forName(source)
+                        .asSubclass(Supplier.class)
+                        .getConstructor()
+                        .newInstance();
                 ((Map<?, ?>) faulty.get())
                         .forEach((name, provider) -> printSizes(name, (ProtocolProvider<?, ?, ?>) provider));
             }
