@@ -103,7 +103,7 @@ drydock_kind='-XX:TieredStopAtLevel=4 -XX:FreqInlineSize=100 -XX:InlineSmallCode
 case "$* " in
   'run '* | 'compare '* | 'replay '* | 'view '* | 'check '*--timeout*) ;;
   'explore '*) drydock_kind="-XX:TieredStopAtLevel=4 $(drydock_huge_pages)" ;;
-  # Its time goes to system calls and switches between processes, which the better compiler does not shorten.
+  # Here the better compiler costs more processor time than it saves.
   'maelstrom '*) drydock_kind="-XX:TieredStopAtLevel=1 $(drydock_huge_pages)" ;;
   'check '*)
     drydock_kind='-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5 -XX:Tier3BackEdgeThreshold=2000 -XX:-UsePerfData'
