@@ -1,6 +1,5 @@
 package dev.drydock.check.schedule.guided;
 
-
 /**
  * Continues a schedule round by round. In each, one node is in charge: it is elected if the protocol has leaders, gets a
  * few requests, and reaches only some of the others. All else that it sends is lost or arrives rounds later. So few
