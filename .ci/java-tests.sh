@@ -48,9 +48,9 @@ long_class() {
   echo "${classes[16#${hash:0:7} % ${#classes[@]}]}"
 }
 
-# Searches over many seeds make a tenth of their tries: whole, a single class can take half an hour.
+# Searches over many seeds make 2 % of their tries: whole, a single class can take hours.
 long_tests() {
-  long_class | tests_of long -Dgroups=long -Dexcluded.test.groups=none "-Dsurefire.jvm.args=@$PWD/.mvn/jvm.config -Xmx1g -Ddrydock.long.percent=10"
+  long_class | tests_of long -Dgroups=long -Dexcluded.test.groups=none "-Dsurefire.jvm.args=@$PWD/.mvn/jvm.config -Xmx1g -Ddrydock.long.percent=2"
 }
 
 one_long_class() {

@@ -91,8 +91,9 @@ final class ManySavesTest {
         }
     }
 
+    /** With less than a tenth, the warm-up would be too short. */
     private static int share(int count) {
-        return Math.max(1, count * Integer.getInteger(FixedSeeds.PERCENT, 100) / 100);
+        return Math.max(count / 10, FixedSeeds.ofLongSearch(count));
     }
 
     private static String spread(boolean isEven) {

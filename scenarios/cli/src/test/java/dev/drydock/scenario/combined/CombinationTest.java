@@ -39,7 +39,10 @@ class CombinationTest {
     @Test
     @Tag("long")
     void featuresWorkTogetherInManyMoreScenarios() throws IOException {
-        assertThat(check(FixedSeeds.root() << Integer.SIZE, FixedSeeds.ofLongSearch(5_000)))
+        // Fewer scenarios may not use every rule.
+        int count = Math.max(500, FixedSeeds.ofLongSearch(5_000));
+
+        assertThat(check(FixedSeeds.root() << Integer.SIZE, count))
                 .as("rules of accepted scenarios")
                 .containsAll(grammar().rules());
     }
