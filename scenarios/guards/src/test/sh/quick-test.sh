@@ -23,7 +23,7 @@ for file in $(slow_classes && long_classes); do
   [ -n "$(group_of "$file")" ] || fail "$file must be among the tests of a group in .ci/groups"
 done
 for tag in $(git grep -hoE '@(\w+\.)*Tag\("\w+"\)' -- '*/src/test/java/*' | cut -d'"' -f2 | sort -u); do
-  is_among "$tag" "simulation process browser docker long" || fail "a test has the tag $tag, which .ci/groups.sh does not know"
+  is_among "$tag" "simulation process browser docker long timed" || fail "a test has the tag $tag, which .ci/groups.sh does not know"
 done
 for file in $(git grep -lE '^(public )?@interface' -- '*/src/test/java/*'); do
   [[ $file == */WithDocker.java ]] || ! grep -q 'Tag(' "$file" || fail "slow_classes in .ci/groups.sh must know the annotation $file"
