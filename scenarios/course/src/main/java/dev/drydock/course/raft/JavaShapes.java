@@ -60,7 +60,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collector;
 import java.util.stream.IntStream;
 
-/** The shapes of Java's classes, whose fields are closed to reflection, and of the lab's. */
+/** The shapes of all classes that are not the student's. Their fields are never read. */
 @SuppressWarnings({"unchecked", "JavaUtilDate"}) // Parts go back to where they came from, and students use Date.
 final class JavaShapes {
     private static final Object[] NOTHING = {};

@@ -1,5 +1,6 @@
 package dev.drydock.course.raft;
 
+import dev.drydock.jvm.rewrite.RestorableCode;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -65,8 +66,9 @@ record Shape(Kind kind, List<Field> fields, Function<Object, Object[]> reader, B
         return object == null || object instanceof Integer ? JavaShapes.VALUE : ALL.get(object.getClass());
     }
 
+    /** Fields also lead to classes of the surrounding program: Maven and IDEs put their own in {@code System.out}. */
     private static boolean isStudents(Class<?> type) {
-        return !type.isArray() && !type.getModule().isNamed() && !type.getName().startsWith("dev.drydock.");
+        return !type.isArray() && RestorableCode.isCopy(type);
     }
 
     /** The fields may be static. */

@@ -149,6 +149,23 @@ class StudentClassTest {
         assertThat(logger.getHandlers()).hasSize(1);
     }
 
+    /** Maven and IDEs replace System.out with such a class. This one is loaded as it is, not as a student's. */
+    @Test
+    void doesNotLookIntoAnOutputOfTheSurroundingProgram() throws IOException, ReflectiveOperationException {
+        Files.writeString(folder.resolve("Raft.java"), small("""
+                public static class Console extends java.io.PrintStream {
+                    final ThreadLocal<String> test = new ThreadLocal<>();
+                    public Console() { super(nullOutputStream()); }
+                }
+                """, ""));
+        Build.run(Grading.POINTS, Submission.find(Grading.POINTS, folder), folder.resolve("build"));
+        try (URLClassLoader loader = StudentClasses.loader(folder.resolve("build"))) {
+            List<?> fields =
+                    List.of(loader.loadClass("Raft$Console").getConstructor().newInstance());
+            assertThat(new Snapshot(fields, Shape.of(fields)).canChange()).isFalse();
+        }
+    }
+
     @Test
     void refusesAStaticFieldThatMattersOnlyAfterACrashWithCommittedEntries() throws IOException {
         String source = Grading.edited(
@@ -181,6 +198,9 @@ class StudentClassTest {
                 StringJoiner words = new StringJoiner(","); | words.add("a"); \
                 | the StringJoiner in Raft.words. Make it a local variable \
                 | List<String> words = new ArrayList<>(); | words.add("a"); words.forEach(new StringJoiner(",")::add);
+                IntSummaryStatistics sizes = new IntSummaryStatistics(); | sizes.accept(id); \
+                | the IntSummaryStatistics in Raft.sizes. Make it a local variable \
+                | List<Integer> sizes = new ArrayList<>(); | sizes.add(id); sizes.forEach(new IntSummaryStatistics()::accept);
                 """;
         StringBuilder members = new StringBuilder("static boolean debug;");
         StringBuilder inHandler = new StringBuilder();

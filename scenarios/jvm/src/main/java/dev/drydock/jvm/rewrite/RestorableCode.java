@@ -59,6 +59,11 @@ public final class RestorableCode {
         }
     }
 
+    /** Returns true for a class that was loaded as a rewritten copy, and for its lambdas. */
+    public static boolean isCopy(Class<?> type) {
+        return type.getClassLoader() instanceof RewritingLoader;
+    }
+
     /** Returns the class that was asked for, and then those that it leads to. */
     public List<Class<?>> classes() {
         return List.copyOf(classes);
