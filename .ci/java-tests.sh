@@ -1,9 +1,28 @@
 # shellcheck shell=bash
-# Sourced by .ci/run: the tests in Java that the README's command leaves out.
+# Sourced by .ci/run: the README's test command, and the tests in Java that it leaves out.
 # shellcheck disable=SC2154,SC2317 # .ci/run sets the variables, and functions are called by name.
 
 slow_tags='simulation | process | browser | docker'
 slow_title="tests with many trials, processes, browsers or Docker"
+
+# Every Java file of this commit has passed Error Prone and the format check. Any later commit that has passed CI can replace it.
+linted=28ea98fc5
+
+# Prints a regular expression for the paths of the files to lint: the changed ones, or all if a linter changed or that commit is missing.
+files_to_lint() {
+  if git diff --quiet -G'error-prone|analysis|palantir|spotless' "$linted" -- pom.xml 2>/dev/null; then
+    echo ".*/($({ git diff --name-only --no-renames "$linted" -- && git ls-files --others --exclude-standard; } |
+      sed -n 's#.*/\(.*\)\.java$#\1#p' | sort -u | paste -sd'|'))[.]java"
+  else
+    echo '.*'
+  fi
+}
+
+readme_command() {
+  local files
+  files=$(files_to_lint)
+  ./mvnw -B -ntp verify "-DspotlessFiles=$files" "-Danalysis.excluded=-XepExcludedPaths:.*/generated-sources/.*|(?!$files).*"
+}
 
 # maven_tests SUFFIX OPTION...: the suffix keeps the reports apart.
 # The page is the one that was built before. Tests that stop a program need signals, which a caller may have turned off.
