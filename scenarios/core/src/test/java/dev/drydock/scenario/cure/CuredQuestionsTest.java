@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.record.Cures;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.testing.FixedSeeds;
 import dev.drydock.verdict.RunVerdict;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,12 +26,12 @@ class CuredQuestionsTest {
 
     @Test
     void theSmallBudgetCuresMost() throws IOException {
-        assertThat(uncured(CureBudget.SMALL)).hasSizeLessThanOrEqualTo(scaled(10));
+        assertThat(uncured(CureBudget.SMALL)).hasSizeLessThanOrEqualTo(FixedSeeds.ofLongSearch(10));
     }
 
     @Test
     void theLargeBudgetCuresNearlyAll() throws IOException {
-        assertThat(uncured(CureBudget.LARGE)).hasSizeLessThanOrEqualTo(scaled(5));
+        assertThat(uncured(CureBudget.LARGE)).hasSizeLessThanOrEqualTo(FixedSeeds.ofLongSearch(5));
     }
 
     private static List<Path> uncured(CureBudget budget) throws IOException {
@@ -64,12 +65,8 @@ class CuredQuestionsTest {
             List<Path> all = files.filter(file -> file.getFileName().toString().matches(pattern))
                     .sorted()
                     .toList();
-            return all.subList(0, scaled(all.size()));
+            return all.stream().limit(FixedSeeds.ofLongSearch(all.size())).toList();
         }
-    }
-
-    private static int scaled(int count) {
-        return Math.ceilDiv(count * Integer.getInteger("drydock.long.percent", 100), 100);
     }
 
     private static void print(Path file, Cures found) {
