@@ -2,6 +2,7 @@ package dev.drydock.sim.fault;
 
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.balance.Randomness;
+import dev.drydock.protocol.hash.Shuffle;
 import dev.drydock.record.Disruption;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,8 +34,7 @@ final class Cuts {
 
     /** Cuts the nodes, in a random order, into a shape. */
     static Runnable split(SplitShape shape, ActiveFaults faults, Randomness random) {
-        List<NodeId> order = new ArrayList<>();
-        faults.group().nodes().forEach(node -> order.add(random.nextInt(order.size() + 1), node));
+        List<NodeId> order = Shuffle.of(faults.group().nodes(), random::nextInt);
         if (shape == SplitShape.MAJORITIES_RING && order.size() > 2) {
             return ring(order, faults, random);
         }

@@ -117,7 +117,7 @@ final class Calm extends FairRun {
     @Override
     protected void settle() {
         if (delayNanos == 0) {
-            for (int steps = 0; driver.syncOne(any -> true) || driver.deliverOldest(); steps++) {
+            for (int steps = 0; driver.advance(any -> true, (from, to) -> true); steps++) {
                 checkEnds(steps);
             }
             return;

@@ -30,9 +30,6 @@ final class Bursts extends Generator {
 
     private int former;
 
-    /** The number of the oldest messages in flight that are left over from earlier bursts. */
-    private int old;
-
     Bursts(Plan plan) {
         super(plan);
         moved = Mix.any(dice, 35, 55, 75);
@@ -64,7 +61,7 @@ final class Bursts extends Generator {
         for (int count = isAsked ? Mix.any(dice, 1, 1, 1, 2, 3) : 0; count > 0; count--) {
             clients.actAt(node);
         }
-        boolean timesOut = group.waiting() == old;
+        boolean timesOut = group.waiting() == driver.shelved();
         boolean[] audience = audience(timesOut ? narrowed / 4 : narrowed);
         // A node that is behind may need several attempts to be elected.
         for (int tries = moves && timesOut ? Mix.any(dice, 1, 3) : 1; tries > 0; tries--) {
@@ -130,8 +127,8 @@ final class Bursts extends Generator {
                 left--;
             }
         }
-        int place = old;
-        for (int left = group.waiting() - old; left > 0 && place < group.waiting(); left--) {
+        int place = driver.shelved();
+        for (int left = group.waiting() - place; left > 0 && place < group.waiting(); left--) {
             Envelope<?> message = group.messages().get(place);
             int to = message.to().number();
             if (to > group.size() || !audience[to] || !audience[message.from().number()] || !deliver(place)) {
@@ -144,12 +141,7 @@ final class Bursts extends Generator {
     /** Delivers some of the old messages for a node. */
     private void recall(int receiver) {
         int percent = Mix.any(dice, 30, 100);
-        for (int place = 0; place < Math.min(old, group.waiting()); place++) {
-            if (group.messages().get(place).to().number() == receiver && chance(percent) && deliver(place)) {
-                place--;
-                old--;
-            }
-        }
+        driver.release(receiver, place -> chance(percent) && deliver(place));
     }
 
     private boolean deliver(int place) {
@@ -165,12 +157,12 @@ final class Bursts extends Generator {
         for (int left = group.waiting() - most; left > 0 && group.waiting() > 0; left--) {
             int place = dice.below(group.waiting());
             if (faults.contains(Fault.LOSS)) {
-                driver.inflict(Fault.LOSS, group.meeting(Action.Fate.LOSE, place));
+                driver.lose(place);
             } else if (group.waiting() > KEPT * group.size()) {
                 driver.deliver(place);
             }
         }
-        old = group.waiting();
+        driver.shelve();
     }
 
     /** Restarts the node of the burst, the others that it has reached, or any one. */

@@ -335,12 +335,7 @@ public final class Clients {
 
     /** Returns a node that takes itself for the leader, rightly or not; or else the one that answered last. */
     int leader(int first) {
-        for (int step = 0; step < group.size(); step++) {
-            int node = 1 + (first - 1 + step) % group.size();
-            if (group.node(node).leads().isPresent()) {
-                return node;
-            }
-        }
-        return server;
+        int leader = driver.firstFrom(first, node -> group.node(node).leads().isPresent());
+        return leader > 0 ? leader : server;
     }
 }

@@ -57,7 +57,7 @@ public final class Driver<S, M extends Message> {
     final Map<Fault, Long> faults = new EnumMap<>(Fault.class);
 
     /** The number of the oldest messages in flight that are set aside for later. */
-    int shelved;
+    private int shelved;
 
     /** Null unless the schedule is guided. */
     Sightings sightings;
@@ -163,11 +163,13 @@ public final class Driver<S, M extends Message> {
         }
     }
 
-    /** Performs an event that is a fault of this kind. */
-    void inflict(Fault fault, Event event) {
-        if (perform(event)) {
+    /** Performs an event that is a fault of this kind; returns false if it is not possible. */
+    boolean inflict(Fault fault, Event event) {
+        boolean done = perform(event);
+        if (done) {
             count(fault);
         }
+        return done;
     }
 
     void count(Fault fault) {
@@ -219,6 +221,17 @@ public final class Driver<S, M extends Message> {
         return 1 + dice.below(group.size());
     }
 
+    /** Returns the first such node from this one on, with n1 after the last; 0 if there is none. */
+    int firstFrom(int first, IntPredicate which) {
+        for (int step = 0; step < group.size(); step++) {
+            int node = 1 + (first - 1 + step) % group.size();
+            if (which.test(node)) {
+                return node;
+            }
+        }
+        return 0;
+    }
+
     /** Whether a node exists and runs. */
     public boolean isUp(int node) {
         return node <= group.size() && group.isUp(node);
@@ -238,6 +251,33 @@ public final class Driver<S, M extends Message> {
         nodes().forEach(node -> perform(new Action.Crash(node)));
     }
 
+    /** Sets all messages in flight aside for later. */
+    void shelve() {
+        shelved = group.waiting();
+    }
+
+    void unshelve() {
+        shelved = 0;
+    }
+
+    int shelved() {
+        return shelved;
+    }
+
+    /** Passes the index of each shelved message for a node to code that returns whether it has delivered it. */
+    void release(int node, IntPredicate delivers) {
+        for (int place = 0; place < shelved; place++) {
+            if (group.messages().get(place).to().number() == node && delivers.test(place)) {
+                place--;
+            }
+        }
+    }
+
+    /** Loses the message at an index; returns whether that was possible. */
+    boolean lose(int place) {
+        return inflict(Fault.LOSS, group.meeting(Action.Fate.LOSE, place));
+    }
+
     /** Delivers the message at an index; returns whether that was possible. */
     boolean deliver(int place) {
         int before = shelved;
@@ -250,41 +290,36 @@ public final class Driver<S, M extends Message> {
 
     /** Delivers the oldest message whose receiver runs; returns whether there was one. */
     public boolean deliverOldest() {
-        return deliverOldest((from, to) -> true) > 0;
+        return deliverOldest((from, to) -> true);
     }
 
-    /** Delivers the oldest such message on these links that is not {@link #shelved}; returns its sender, or 0. */
-    int deliverOldest(BiPredicate<Integer, Integer> links) {
+    /** Delivers the oldest such message on these links that is not {@link #shelved}. */
+    private boolean deliverOldest(BiPredicate<Integer, Integer> links) {
         List<Envelope<M>> messages = group.messages();
         for (int place = shelved; place < messages.size(); place++) {
             int from = messages.get(place).from().number();
             int to = messages.get(place).to().number();
             if (isUp(to) && links.test(from, to)) {
-                return deliver(place) ? from : 0;
-            }
-        }
-        return 0;
-    }
-
-    /** Finishes a write of one of these nodes; returns whether there was one. */
-    public boolean syncOne(IntPredicate disks) {
-        for (int node = 1; node <= group.size(); node++) {
-            if (group.node(node).awaitsSync() && disks.test(node)) {
-                return perform(new Action.Sync(node));
+                return deliver(place);
             }
         }
         return false;
     }
 
-    /** Delivers up to this number of messages, oldest first, and finishes writes in between. */
-    void settle(int most) {
-        boolean isBusy = true;
-        for (int left = most; left > 0 && isBusy; left--) {
-            isBusy = deliver(0);
-            for (int node = 1; node <= group.size() && slowDisks; node++) {
-                isBusy |= perform(new Action.Sync(node));
-            }
-        }
+    /** Finishes a write of one of these nodes; returns whether there was one. */
+    public boolean syncOne(IntPredicate disks) {
+        int writer = writerFrom(1, disks);
+        return writer > 0 && perform(new Action.Sync(writer));
+    }
+
+    /** Like {@link #firstFrom}, among the nodes that have a write to finish. */
+    int writerFrom(int first, IntPredicate disks) {
+        return firstFrom(first, node -> group.node(node).awaitsSync() && disks.test(node));
+    }
+
+    /** Finishes a write of these nodes, or else delivers the oldest message on these links; returns whether it did. */
+    public boolean advance(IntPredicate disks, BiPredicate<Integer, Integer> links) {
+        return syncOne(disks) || deliverOldest(links);
     }
 
     /** Returns the timeout of these nodes that is due first. */

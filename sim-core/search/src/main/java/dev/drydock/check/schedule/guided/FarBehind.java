@@ -92,7 +92,7 @@ class FarBehind extends Phases {
             beat(leader);
             write(leader, beats == 0 ? dice.below(2) : 0);
             settle(members);
-            driver.shelved = 0;
+            driver.unshelve();
         }
     }
 

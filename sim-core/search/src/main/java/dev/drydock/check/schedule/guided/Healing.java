@@ -30,17 +30,28 @@ final class Healing {
     static void readAfterStress(Driver<?, ?> driver) {
         Group<?, ?> group = driver.group;
         driver.perform(new Action.StartAll());
-        driver.settle(SETTLING);
+        drain(driver);
         int answered = group.answeredReads();
         int first = driver.dice.below(group.size());
         for (int tries = 0; tries < 3 && group.answeredReads() == answered; tries++) {
             if (tries > 0 || driver.dice.below(2) == 0) {
                 driver.fireUntilActive(1 + (first + tries) % group.size());
-                driver.settle(SETTLING);
+                drain(driver);
             }
             for (int node = 1; node <= group.size(); node++) {
                 driver.clients.readAll(node);
-                driver.settle(SETTLING);
+                drain(driver);
+            }
+        }
+    }
+
+    /** Delivers messages oldest first, shelved ones too, and lets each disk finish one write after each. */
+    private static void drain(Driver<?, ?> driver) {
+        boolean isBusy = true;
+        for (int left = SETTLING; left > 0 && isBusy; left--) {
+            isBusy = driver.deliver(0);
+            for (int node = 1; node <= driver.group.size() && driver.hasSlowDisks(); node++) {
+                isBusy |= driver.perform(new Action.Sync(node));
             }
         }
     }
@@ -50,7 +61,7 @@ final class Healing {
         Traffic traffic = new Traffic(driver, mix);
         Timers timers = new Timers(driver, mix);
         traffic.setAside();
-        driver.shelved = 0;
+        driver.unshelve();
         driver.perform(new Action.StartAll());
         traffic.settle(traffic.everyone());
         int answered = driver.group.answeredReads();

@@ -63,7 +63,7 @@ final class HeldReplies extends Phases {
         List<Integer> reached = voters.subList(0, majority - early.size() + 1);
         ask(leader, Mix.any(dice, 1, 2));
         settle(reached);
-        driver.shelved = 0;
+        driver.unshelve();
         flow(reached::contains, (from, to) -> to == leader, () -> false);
         cutOff();
         return reached;

@@ -73,7 +73,7 @@ final class LeaderChanges extends Phases {
         exchange(
                 (from, to) -> reached.contains(from) && reached.contains(to) && (answers || to != leader), () -> false);
         if (!dice.onceIn(4)) {
-            releaseTo(leader);
+            driver.release(leader, driver::deliver);
         }
         if (!leaders.isEmpty() && dice.onceIn(2)) {
             clients.ask(dice.onceIn(3) ? anyNode() : leaders.getLast(), Word.read());
@@ -140,14 +140,5 @@ final class LeaderChanges extends Phases {
                     return passes;
                 },
                 done);
-    }
-
-    /** Delivers what earlier rounds have sent to a node. */
-    private void releaseTo(int node) {
-        for (int place = 0; place < driver.shelved; place++) {
-            if (group.messages().get(place).to().number() == node && driver.deliver(place)) {
-                place--;
-            }
-        }
     }
 }

@@ -1,6 +1,5 @@
 package dev.drydock.check.schedule.guided;
 
-import dev.drydock.check.schedule.Action;
 import java.util.List;
 
 /**
@@ -36,7 +35,7 @@ final class LossUnderLeader extends Phases {
         for (int left = STEPS * group.size(); left > 0 && group.waiting() > 0; left--) {
             boolean isRequest = group.messages().getFirst().from().number() == leader;
             if (allows(Fault.LOSS) && chance(isRequest ? lostRequests : lostReplies)) {
-                driver.inflict(Fault.LOSS, group.meeting(Action.Fate.LOSE, 0));
+                driver.lose(0);
             } else {
                 driver.deliver(0);
             }

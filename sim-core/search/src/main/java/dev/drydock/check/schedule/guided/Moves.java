@@ -21,7 +21,7 @@ final class Moves extends Continuation {
     private void phase() {
         int events = length();
         int end = driver.events.size() + events;
-        driver.shelved = 0;
+        driver.unshelve();
         if (mix.has(Fault.PARTITION) && dice.below(2) == 0) {
             traffic.partition(dice.below(2) == 0 ? server() : someNode());
         }
@@ -164,15 +164,10 @@ final class Moves extends Continuation {
     /** Returns a node for a request: usually one that takes itself for the leader, rightly or not. */
     private int server() {
         int first = anyNode();
-        if (dice.below(5) > 0) {
-            for (int step = 0; step < group.size(); step++) {
-                int node = 1 + (first + step) % group.size();
-                if (group.node(node).leads().isPresent()) {
-                    return node;
-                }
-            }
-        }
-        return first;
+        int leader = dice.below(5) > 0
+                ? driver.firstFrom(first + 1, node -> group.node(node).leads().isPresent())
+                : 0;
+        return leader > 0 ? leader : first;
     }
 
     /** Returns the node that acted last, or any. */

@@ -52,7 +52,7 @@ final class Operations extends Continuation {
         driver.perform(new Action.Start(node));
         boolean[] heard = traffic.majority(node);
         boolean[] reached = reads || dice.below(2) == 0 ? heard : traffic.everyone();
-        int old = group.waiting();
+        driver.shelve();
         int served = served();
         if (reads) {
             clients.readLatest(node);
@@ -61,11 +61,10 @@ final class Operations extends Continuation {
         }
         int steps = reads || dice.below(4) > 0 ? MOST_STEPS_PER_NODE * group.size() : dice.below(3 * group.size());
         for (int retries = 2; steps > 0 && served() == served; steps--) {
-            int place = chance(late) ? lateReply(node, old) : -1;
-            place = place < 0 ? next(node, old, heard, reached) : place;
-            if (place >= 0 && driver.perform(group.meeting(Action.Fate.DELIVER, place))) {
-                old -= place < old ? 1 : 0;
-            } else if (!finishesWrites(reached) && (retries-- == 0 || timers.fire(node) == 0)) {
+            int place = chance(late) ? lateReply(node) : -1;
+            place = place < 0 ? next(node, heard, reached) : place;
+            boolean delivered = place >= 0 && driver.deliver(place);
+            if (!delivered && !finishesWrites(reached) && (retries-- == 0 || timers.fire(node) == 0)) {
                 break;
             }
         }
@@ -76,11 +75,11 @@ final class Operations extends Continuation {
         return group.acknowledged() + group.answeredReads();
     }
 
-    /** Returns the index of one of the first messages in flight that is for a node; -1 if none is. */
-    private int lateReply(int node, int first) {
+    /** Returns the index of a shelved message that is for a node; -1 if none is. */
+    private int lateReply(int node) {
         List<? extends Envelope<?>> messages = group.messages();
         List<Integer> places = new ArrayList<>();
-        for (int place = 0; place < Math.min(first, messages.size()); place++) {
+        for (int place = 0; place < driver.shelved(); place++) {
             if (messages.get(place).to().number() == node) {
                 places.add(place);
             }
@@ -89,9 +88,9 @@ final class Operations extends Continuation {
     }
 
     /** Returns the index of the oldest message of this operation that can arrive; -1 if none can. */
-    private int next(int node, int from, boolean[] heard, boolean[] reached) {
+    private int next(int node, boolean[] heard, boolean[] reached) {
         List<? extends Envelope<?>> messages = group.messages();
-        for (int place = from; place < messages.size(); place++) {
+        for (int place = driver.shelved(); place < messages.size(); place++) {
             int to = messages.get(place).to().number();
             if (to <= group.size()
                     && reached[to]

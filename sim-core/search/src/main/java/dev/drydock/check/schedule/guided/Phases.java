@@ -4,7 +4,7 @@ import dev.drydock.check.schedule.Action;
 import dev.drydock.check.schedule.Envelope;
 import dev.drydock.check.schedule.Event;
 import dev.drydock.protocol.Role;
-import java.util.ArrayList;
+import dev.drydock.protocol.hash.Shuffle;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
@@ -44,13 +44,7 @@ abstract class Phases extends Generator {
 
     /** Returns the other members, in random order. */
     final List<Integer> others(List<Integer> nodes) {
-        List<Integer> rest = new ArrayList<>();
-        for (int node : members) {
-            if (!nodes.contains(node)) {
-                rest.add(dice.below(rest.size() + 1), node);
-            }
-        }
-        return rest;
+        return Shuffle.of(members.stream().filter(node -> !nodes.contains(node)).toList(), dice::below);
     }
 
     /** Returns up to this number of members: the first choice, then the second, then any. */
@@ -157,7 +151,7 @@ abstract class Phases extends Generator {
     /** Finishes writes and delivers messages, until none is left or a condition holds after a step. */
     final void flow(IntPredicate disks, BiPredicate<Integer, Integer> links, BooleanSupplier isOver) {
         int left = MOST_STEPS * group.size();
-        while (left-- > 0 && (driver.syncOne(disks) || driver.deliverOldest(links) > 0)) {
+        while (left-- > 0 && driver.advance(disks, links)) {
             boolean over = isOver.getAsBoolean();
             stepped();
             if (over) {
@@ -171,7 +165,7 @@ abstract class Phases extends Generator {
 
     /** Loses the messages that are not held yet, or holds them too if none may be lost. */
     final void cutOff() {
-        if (driver.shelved == 0 && allows(Fault.LOSS)) {
+        if (driver.shelved() == 0 && allows(Fault.LOSS)) {
             driver.inflict(Fault.LOSS, new Event.DropAll());
         } else {
             hold(node -> false);
@@ -181,12 +175,14 @@ abstract class Phases extends Generator {
     /** Like {@link #cutOff}, but keeps the messages for some receivers. Later ones overtake them, if channels allow it. */
     final void hold(IntPredicate receivers) {
         List<? extends Envelope<?>> messages = group.messages();
-        for (int place = messages.size() - 1; place >= driver.shelved && allows(Fault.LOSS); place--) {
+        for (int place = messages.size() - 1; place >= driver.shelved() && allows(Fault.LOSS); place--) {
             if (!receivers.test(messages.get(place).to().number())) {
-                driver.inflict(Fault.LOSS, group.meeting(Action.Fate.LOSE, place));
+                driver.lose(place);
             }
         }
-        driver.shelved = group.channels().ordered() ? 0 : group.waiting();
+        if (!group.channels().ordered()) {
+            driver.shelve();
+        }
     }
 
     final void restart(int node) {

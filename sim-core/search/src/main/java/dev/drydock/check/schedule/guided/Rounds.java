@@ -132,7 +132,7 @@ final class Rounds extends Continuation {
 
     /** Asks a node to read before it has heard of what is in flight. */
     private void readAt(int node) {
-        driver.shelved = group.waiting();
+        driver.shelve();
         if (mix.has(Fault.CLOCK_JUMP) && dice.below(2) == 0) {
             troubles.jumpClock(node);
         }

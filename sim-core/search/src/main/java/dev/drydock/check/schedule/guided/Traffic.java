@@ -142,17 +142,13 @@ final class Traffic {
         if (mix.has(Fault.LOSS) && (group.waiting() > CROWD || dice.below(100) >= mix.shelving)) {
             loseAll();
         }
-        driver.shelved = group.waiting();
+        driver.shelve();
     }
 
     /** Delivers some of the messages for a node that were set aside; returns whether there were any. */
     boolean release(int node) {
         int before = driver.events.size();
-        for (int place = 0; place < driver.shelved && group.isUp(node); place++) {
-            if (group.messages().get(place).to().number() == node && dice.below(4) > 0 && driver.deliver(place)) {
-                place--;
-            }
-        }
+        driver.release(node, place -> group.isUp(node) && dice.below(4) > 0 && driver.deliver(place));
         return driver.events.size() > before;
     }
 
@@ -174,7 +170,7 @@ final class Traffic {
     private boolean advance(boolean[] among) {
         List<? extends Envelope<?>> messages = group.messages();
         int count = 0;
-        for (int place = driver.shelved; place < messages.size() && count < places.length; place++) {
+        for (int place = driver.shelved(); place < messages.size() && count < places.length; place++) {
             int from = messages.get(place).from().number();
             int to = messages.get(place).to().number();
             if (to <= group.size()
@@ -185,7 +181,8 @@ final class Traffic {
                 places[count++] = place;
             }
         }
-        int writer = driver.hasSlowDisks() ? writer(among) : 0;
+        int writer =
+                driver.hasSlowDisks() ? driver.writerFrom(driver.anyNode(), node -> among[node] && node != stalled) : 0;
         if (writer > 0 && (count == 0 || dice.below(3) > 0)) {
             return driver.perform(new Action.Sync(writer));
         }
@@ -202,18 +199,6 @@ final class Traffic {
             }
         }
         return driver.deliver(place);
-    }
-
-    /** Returns a random node whose disk has work to finish; 0 if there is none. */
-    private int writer(boolean[] among) {
-        int first = dice.below(group.size());
-        for (int step = 0; step < group.size(); step++) {
-            int node = 1 + (first + step) % group.size();
-            if (among[node] && node != stalled && group.node(node).awaitsSync()) {
-                return node;
-            }
-        }
-        return 0;
     }
 
     /** Loses one message or all. */

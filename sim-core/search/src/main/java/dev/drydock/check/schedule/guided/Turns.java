@@ -277,7 +277,7 @@ final class Turns extends Generator {
             boolean isCrowdedOut = place < messages.size() - CROWD;
             if (isCut && late.size() < MOST_LATE && chance(strayed)) {
                 delay(message);
-            } else if (((isCut && cutsLose) || (isCrowdedOut && faults.contains(Fault.LOSS))) && lose(place)) {
+            } else if (((isCut && cutsLose) || (isCrowdedOut && faults.contains(Fault.LOSS))) && driver.lose(place)) {
                 return advance();
             } else if (group.isUp(to) && (isCrowdedOut || (!isCut && pausedUntil[to] <= turn))) {
                 ready[count++] = place;
@@ -294,7 +294,7 @@ final class Turns extends Generator {
     }
 
     private void move(int place, Envelope<?> message) {
-        if (chance(lost) && lose(place)) {
+        if (chance(lost) && driver.lose(place)) {
             return;
         }
         boolean isCopied = chance(duplicated);
@@ -320,24 +320,9 @@ final class Turns extends Generator {
         return false;
     }
 
-    private boolean lose(int place) {
-        boolean isLost = driver.perform(group.meeting(Action.Fate.LOSE, place));
-        if (isLost) {
-            driver.count(Fault.LOSS);
-        }
-        return isLost;
-    }
-
     private boolean finishWrite() {
-        int first = dice.below(group.size());
-        for (int step = 0; step < group.size(); step++) {
-            int node = 1 + (first + step) % group.size();
-            if (Math.max(stalledUntil[node], pausedUntil[node]) <= turn
-                    && group.node(node).awaitsSync()) {
-                return driver.perform(new Action.Sync(node));
-            }
-        }
-        return false;
+        int writer = driver.writerFrom(anyNode(), node -> Math.max(stalledUntil[node], pausedUntil[node]) <= turn);
+        return writer > 0 && driver.perform(new Action.Sync(writer));
     }
 
     /** Fires a timer on a node that is not paused, usually the first that is due; returns whether there is one. */
