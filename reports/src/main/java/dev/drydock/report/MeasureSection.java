@@ -34,6 +34,8 @@ import j2html.tags.DomContent;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Section with every measure of every variant. */
@@ -61,7 +63,10 @@ final class MeasureSection {
     }
 
     private static DomContent meanings(RunRecord run) {
+        Set<String> shown =
+                all(run).stream().map(summary -> summary.measure().name()).collect(Collectors.toSet());
         List<Measure> explained = Variants.measures(run).stream()
+                .filter(measure -> shown.contains(measure.name()))
                 .filter(MeasureSection::isExplained)
                 .toList();
         return details(
@@ -72,8 +77,7 @@ final class MeasureSection {
 
     /** Returns false if the title of a measure says everything. */
     private static boolean isExplained(Measure measure) {
-        return PlaceMeasures.placeOf(measure.name()).isEmpty()
-                && ShardMeasures.ofMachine(measure.name()).isEmpty()
+        return ShardMeasures.ofMachine(measure.name()).isEmpty()
                 && !measure.is(Traits.Kind.LATENCY)
                 && !measure.is(Traits.Kind.MESSAGES);
     }
@@ -84,7 +88,9 @@ final class MeasureSection {
 
     /** The measures of places have a section of their own. */
     private static Stream<MeasureSummary> listed(VariantRecord variant) {
+        List<String> aliases = Variants.aliases(variant);
         return variant.summary().stream()
+                .filter(summary -> !aliases.contains(summary.measure().name()))
                 .filter(summary ->
                         PlaceMeasures.placeOf(summary.measure().name()).isEmpty());
     }

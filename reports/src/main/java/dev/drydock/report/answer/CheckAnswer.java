@@ -19,15 +19,26 @@ import java.util.stream.Stream;
 /** States the checks that answer a scenario, with what they looked at. */
 final class CheckAnswer {
     private static final Map<String, String> HELD = Map.of(
-            Checks.LINEARIZABLE, "every history was linearizable",
-            Checks.ECHOED, "every text came back unchanged",
-            Checks.UNIQUE, "every id was unique",
-            Checks.CONVERGED, "every node ended with what clients added",
-            Checks.LOGGED, "every log kept its messages, in order and without gaps",
-            Checks.CONSISTENT, "no history contradicted the level of consistency",
-            Checks.INVARIANTS, "every invariant held",
-            Checks.PROGRESS, "clients made progress after the faults",
-            Checks.COMPLETE, "everything that was planned happened");
+            Checks.LINEARIZABLE,
+            "every history was linearizable",
+            Checks.ECHOED,
+            "every text came back unchanged",
+            Checks.UNIQUE,
+            "every id was unique",
+            Checks.CONVERGED,
+            "every node ended with what clients added",
+            Checks.LOGGED,
+            "every log kept its messages, in order and without gaps",
+            Checks.CONSISTENT,
+            "no history contradicted the level of consistency",
+            Checks.SERVED,
+            "each kind of request succeeded",
+            Checks.INVARIANTS,
+            "every invariant held",
+            Checks.PROGRESS,
+            "clients made progress after the faults",
+            Checks.COMPLETE,
+            "everything that was planned happened");
 
     private CheckAnswer() {}
 

@@ -101,6 +101,7 @@ public final class FailureAnswer {
             case Checks.CONVERGED -> "the check of convergence failed";
             case Checks.LOGGED -> "the check of the logs failed";
             case Checks.CONSISTENT -> "the transactions broke their level of consistency";
+
             case ClientProgress.NAME -> "clients made no progress";
             case Checks.CATCHES_UP -> "a node did not catch up (" + Checks.CATCHES_UP + ")";
             case Checks.CAPACITY -> "a node did more than its resources allow";

@@ -77,8 +77,12 @@ public final class UtilisationSection implements PageSection {
     /** Roles come first, because the mean of a node mixes trials in which it led with those in which it followed. */
     private static List<Block> ofOne(VariantRecord variant, List<NodeResource> used) {
         Block.Table roles = table(variant, used, Stream.of(NodeResource.LEADER, NodeResource.FOLLOWER));
-        Block.Table nodes =
-                table(variant, used, Stream.iterate(1, node -> node + 1).map(node -> "n" + node));
+        Block.Table nodes = table(
+                variant,
+                used,
+                used.stream()
+                        .flatMap(resource -> Variants.nodes(variant, resource).stream())
+                        .distinct());
         if (roles.rows().isEmpty() || nodes.rows().isEmpty()) {
             return List.of(roles.rows().isEmpty() ? nodes : roles);
         }

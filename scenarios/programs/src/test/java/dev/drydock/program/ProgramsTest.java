@@ -8,9 +8,12 @@ import dev.drydock.program.FakePrograms.Node;
 import dev.drydock.program.child.Turn;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.guest.GuestFailure;
+import dev.drydock.record.NodeResource;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.scenario.run.ScenarioRun;
+import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -160,6 +163,22 @@ class ProgramsTest {
         List<String> askedN1 = calls(programs.node("n1"));
         assertThat(askedN1).isNotEmpty();
         assertThat(calls(programs.node("n0"))).isNotEmpty().doesNotContainAnyElementsOf(askedN1);
+    }
+
+    @Test
+    void theMeasuresOfN0HaveItsNameAndStillItsNumber() {
+        VariantRecord variant = FakePrograms.initialised(this::forwardToN0)
+                .run("nodes.cpu.perMessage=1ms", "expect=[utilisation.cpu.n0 > 0%, utilisation.cpu.n3 > 0%]")
+                .variants()
+                .getFirst();
+
+        assertThat(variant.expectations()).hasSize(2).allMatch(each -> each.status() == Verdict.Status.HELD);
+        assertThat(Variants.nodes(variant, NodeResource.CPU)).containsExactly("n0", "n1", "n2");
+        assertThat(Variants.aliases(variant)).contains("utilisation.cpu.n3");
+        Map<String, Double> measures = variant.trials().getFirst().measures();
+        assertThat(measures.get("utilisation.cpu.n0"))
+                .isEqualTo(measures.get("utilisation.cpu.n3"))
+                .isGreaterThan(measures.get("utilisation.cpu.n1"));
     }
 
     private static List<String> calls(Node node) {

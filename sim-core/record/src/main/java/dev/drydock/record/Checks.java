@@ -43,15 +43,15 @@ public final class Checks {
     /** Of guests: the first trial ran twice with the same events. It is never broken, only undecided. */
     public static final String REPEATABLE = "repeatable";
 
-    /** Of programs: each kind of request succeeded at least once. It is never broken, only undecided. */
+    /** Of programs: each kind of request succeeded at least once. Otherwise it is undecided, and fails only as an expectation. */
     public static final String SERVED = "served";
 
     /** The law of guests that all running nodes reach the same state; it counts as an invariant. */
     public static final String CATCHES_UP = "Catches Up";
 
     /** Those that {@code expect} and {@code answer} accept. */
-    public static final List<String> EXPECTABLE =
-            List.of(LINEARIZABLE, PROGRESS, COMPLETE, INVARIANTS, ECHOED, UNIQUE, CONVERGED, LOGGED, CONSISTENT);
+    public static final List<String> EXPECTABLE = List.of(
+            LINEARIZABLE, PROGRESS, COMPLETE, INVARIANTS, ECHOED, UNIQUE, CONVERGED, LOGGED, CONSISTENT, SERVED);
 
     private static final List<String> NO_INVARIANTS = List.of(
             LINEARIZABLE,

@@ -90,7 +90,7 @@ public enum NodeResource {
     static Optional<Measure> ofNode(String name) {
         for (NodeResource each : values()) {
             String node = name.startsWith(each.prefix) ? name.substring(each.prefix.length()) : "";
-            if (!node.isEmpty() && node.matches("n[1-9][0-9]*")) {
+            if (node.matches("n(0|[1-9][0-9]*)")) {
                 return Optional.of(each.declare(node, node, "").with(traits -> traits.group("Utilisation by node")));
             }
         }

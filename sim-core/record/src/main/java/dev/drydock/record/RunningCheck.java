@@ -15,6 +15,11 @@ public interface RunningCheck {
      */
     void add(List<Operation> next, List<Operation> later);
 
+    /** Checks a whole history, in place of its pieces. */
+    default void addWhole(List<Operation> all) {
+        add(all, List.of());
+    }
+
     /** Returns the verdict on all operations, after the last piece. */
     Verdict verdict();
 

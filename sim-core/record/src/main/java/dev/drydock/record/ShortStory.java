@@ -1,6 +1,5 @@
 package dev.drydock.record;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,16 +11,9 @@ import java.util.Optional;
  * @param minimal true if no step can be left out
  * @param claim says that in a sentence
  * @param script the text of a file that {@code drydock play} opens: commands, or a scenario
- * @param askedNode the node that gave the wrong answer in the failed trial, which a history does not show; empty if unknown
  */
 public record ShortStory(
-        String summary,
-        List<Step> steps,
-        String violation,
-        boolean minimal,
-        String claim,
-        String script,
-        String askedNode) {
+        String summary, List<Step> steps, String violation, boolean minimal, String claim, String script) {
     /** The name of its section. */
     public static final String SECTION = "short-story";
 
@@ -37,11 +29,6 @@ public record ShortStory(
 
     public ShortStory {
         steps = List.copyOf(steps);
-    }
-
-    public ShortStory(
-            String summary, List<Step> steps, String violation, boolean minimal, String claim, String script) {
-        this(summary, steps, violation, minimal, claim, script, "");
     }
 
     /** Returns the reason why a failure has no story. */
@@ -74,8 +61,7 @@ public record ShortStory(
                     violation.text(),
                     section.title().equals(MINIMAL),
                     claim.text(),
-                    script.text(),
-                    blocks.getLast() instanceof Block.Note node ? node.text() : ""));
+                    script.text()));
         }
         return Optional.of(new ShortStory(first.text(), List.of(), "", false, "", ""));
     }
@@ -101,7 +87,7 @@ public record ShortStory(
 
     /** Returns it with a further sentence in its summary. */
     public ShortStory withRemark(String sentence) {
-        return new ShortStory(summary + " " + sentence, steps, violation, minimal, claim, script, askedNode);
+        return new ShortStory(summary + " " + sentence, steps, violation, minimal, claim, script);
     }
 
     /** Returns the form in which a run stores it. */
@@ -112,18 +98,9 @@ public record ShortStory(
                         .map(step -> List.of(Cell.of(step.command()), Cell.of(step.text())))
                         .toList());
         Block first = new Block.Sentence(summary);
-        List<Block> blocks = new ArrayList<>(
-                isTold()
-                        ? List.of(
-                                first,
-                                table,
-                                new Block.Sentence(violation),
-                                new Block.Note(claim),
-                                new Block.Code(script))
-                        : List.of(first));
-        if (!askedNode.isEmpty()) {
-            blocks.add(new Block.Note(askedNode));
-        }
+        List<Block> blocks = isTold()
+                ? List.of(first, table, new Block.Sentence(violation), new Block.Note(claim), new Block.Code(script))
+                : List.of(first);
         return new Section(SECTION, minimal ? MINIMAL : SHORTENED, 0, blocks);
     }
 }

@@ -196,13 +196,8 @@ public record Bottleneck(Kind kind, String who, double utilisation, Optional<Cau
                 kind == Kind.PROCESSOR || kind == Kind.CARD ? leader : 0);
         boolean led =
                 Variants.summary(variant, resource.measure(NodeResource.LEADER)).isPresent();
-        List<String> candidates =
-                new ArrayList<>(led ? List.of(NodeResource.LEADER, NodeResource.FOLLOWER) : List.of());
-        for (int node = 1;
-                !led && Variants.summary(variant, resource.measure("n" + node)).isPresent();
-                node++) {
-            candidates.add("n" + node);
-        }
+        List<String> candidates = new ArrayList<>(
+                led ? List.of(NodeResource.LEADER, NodeResource.FOLLOWER) : Variants.nodes(variant, resource));
         candidates.removeIf(who -> Math.abs(busy(variant, resource, who) - most) > ALIKE * most);
         return at(
                 variant,

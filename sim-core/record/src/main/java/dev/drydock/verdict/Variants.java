@@ -6,6 +6,8 @@ import dev.drydock.record.FaultBand;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
+import dev.drydock.record.NodeNaming;
+import dev.drydock.record.NodeResource;
 import dev.drydock.record.Population;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
@@ -13,12 +15,14 @@ import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.QueueMeasures;
 import dev.drydock.record.course.Staleness;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Queries on the variants of a run. */
 public final class Variants {
@@ -69,6 +73,25 @@ public final class Variants {
         return variant.summary().stream()
                 .filter(summary -> summary.measure().name().equals(measure))
                 .findFirst();
+    }
+
+    /** Returns the names of the nodes that have a measure of a resource, without the second name of n0. */
+    public static List<String> nodes(VariantRecord variant, NodeResource resource) {
+        int first = summary(variant, resource.measure(NodeNaming.N0)).isPresent() ? 0 : 1;
+        List<String> names = new ArrayList<>();
+        while (summary(variant, resource.measure("n" + (names.size() + 1))).isPresent()) {
+            names.add("n" + (first + names.size()));
+        }
+        return names;
+    }
+
+    /** Returns the measures that only repeat those of n0 under its number. */
+    public static List<String> aliases(VariantRecord variant) {
+        return Stream.of(NodeResource.values())
+                .filter(resource ->
+                        summary(variant, resource.measure(NodeNaming.N0)).isPresent())
+                .map(resource -> resource.measure("n" + nodes(variant, resource).size()))
+                .toList();
     }
 
     public static Optional<Verdict> verdict(VariantRecord variant, String check) {

@@ -2,6 +2,7 @@ package dev.drydock.cli.maelstrom;
 
 import dev.drydock.cli.maelstrom.TestOptions.Nemesis;
 import dev.drydock.protocol.workload.WorkloadKind;
+import dev.drydock.record.Checks;
 import dev.drydock.record.workload.WorkloadCheck;
 import dev.drydock.record.workload.WorkloadMeasures;
 import dev.drydock.scenario.text.YamlPrinter;
@@ -105,6 +106,7 @@ final class TestScenario {
     private void expectations() {
         line("expect:");
         line("  - " + WorkloadCheck.nameFor(test.kind()));
+        line("  - " + Checks.SERVED);
         Optional<BigDecimal> least = test.availability().filter(share -> share.signum() > 0);
         least.ifPresent(share -> line("  - " + WorkloadMeasures.SUCCESS_SHARE + " >= "
                 + share.movePointRight(2).stripTrailingZeros().toPlainString() + "%"));

@@ -33,6 +33,7 @@ import dev.drydock.verdict.LeftOut;
 import dev.drydock.verdict.RunVerdict;
 import dev.drydock.verdict.Variants;
 import java.nio.file.Files;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -53,16 +54,9 @@ record TestText(TestOptions test, RunRecord run, TextStyle style) {
         if (RunVerdict.status(run) == Verdict.Status.BROKEN) {
             return Verdict.Status.BROKEN;
         }
-        return RunVerdict.isAsExpected(run)
-                        && unserved(run).isEmpty()
-                        && !RunVerdict.expectations(run).isEmpty()
+        return RunVerdict.isAsExpected(run) && !RunVerdict.expectations(run).isEmpty()
                 ? Verdict.Status.HELD
                 : Verdict.Status.UNDECIDED;
-    }
-
-    private static Optional<Verdict> unserved(RunRecord run) {
-        return Variants.verdict(run.variants().getFirst(), Checks.SERVED)
-                .filter(each -> each.status() != Verdict.Status.HELD);
     }
 
     /** @param idle a sentence for each option that had no effect */
@@ -117,27 +111,28 @@ record TestText(TestOptions test, RunRecord run, TextStyle style) {
             boolean lacksCause = failures.stream().noneMatch(this::isOfSuccesses)
                     && (mostAreLost()
                             || failures.stream().anyMatch(each -> each.what().equals(Checks.PROGRESS)));
+            // A kind of request that never succeeds explains a lack of progress, but adds nothing to these.
+            boolean isExplained = failures.stream().anyMatch(each -> each.isOfAnswers() || isOfSuccesses(each));
             return Stream.concat(
-                    failures.stream().map(this::sentence),
+                    failures.stream()
+                            .filter(each -> !(isExplained && each.what().equals(Checks.SERVED)))
+                            .sorted(Comparator.comparing(each -> !each.what().equals(Checks.SERVED)))
+                            .map(this::sentence),
                     losses().filter(any -> lacksCause).map(Words::sentence).stream());
         } else if (test.rate == 0) {
             return Stream.of("With --rate 0 there are no requests, so no answer was checked.");
         }
         String own = WorkloadCheck.nameFor(test.kind());
         return Stream.of(
-                        unserved(run)
-                                .map(each -> each.detail()
-                                        + ". Maelstrom fails a test unless each kind of request succeeds at least once")
-                                .or(() -> Variants.verdict(only(), own).map(this::finding))
-                                .stream(),
+                        Variants.verdict(only(), own).map(this::finding).stream(),
                         only().verdicts().stream()
                                 .filter(each -> each.status() != Verdict.Status.HELD)
-                                .filter(each -> !List.of(own, Checks.REPEATABLE, Checks.SERVED)
-                                        .contains(each.name()))
+                                .filter(each -> !List.of(own, Checks.REPEATABLE).contains(each.name()))
                                 .map(each -> "the check " + each.name() + " is undecided: "
                                         + each.detail().replaceFirst("^not checked: ", "")),
                         only().expectations().stream()
-                                .filter(each -> !each.text().equals(own) && each.status() != Verdict.Status.HELD)
+                                .filter(each -> !List.of(own, Checks.SERVED).contains(each.text())
+                                        && each.status() != Verdict.Status.HELD)
                                 .map(Expectation::detail),
                         losses().stream(),
                         faults().stream())
@@ -224,19 +219,16 @@ record TestText(TestOptions test, RunRecord run, TextStyle style) {
                                     ? "No request succeeded"
                                     : "Fewer requests succeeded than --availability demands")
                     + losses().map(lost -> ": " + lost).orElse("") + ".";
+        } else if (failure.what().equals(Checks.SERVED)) {
+            return failure.causeSentence() + " As in Maelstrom, each kind of request must succeed at least once."
+                    + " If there were only a few, raise --time-limit or --rate.";
         }
         return failure.first()
                         .filter(any -> failure.trials() > 1)
                         .map(trial ->
                                 RunOutcome.capital(failure.extent()) + ", first in trial " + trial.number() + ". ")
                         .orElse("")
-                + failure.causeSentence()
-                + ShortStory.of(run)
-                        .filter(any -> failure.isOfHistory())
-                        .map(ShortStory::askedNode)
-                        .filter(node -> !node.isEmpty())
-                        .map(node -> " The wrong answer came from " + node + ".")
-                        .orElse("");
+                + failure.causeSentence();
     }
 
     private Optional<String> losses() {

@@ -178,4 +178,14 @@ class HistoryFormsTest {
         }
         assertThat(check("[" + line + "]").out()).contains(place).doesNotContain("line 1");
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    {:type :invoke :f :txn :value [[:w 1 2]]} {:type :invoke :f :txn :value [[:w 1 2]]} {:type :ok :f :txn :value [[:w 1 2]]} | those of entry 1 and entry 2
+    {:process 0 :type :invoke :f :txn :value [[:w 1 2]]} {:process 1 :type :invoke :f :txn :value [[:append 1 3]]} | because entry 2 appends
+    {:process 0 :f :write :value 1 :start 1 :end 2} {:process 0 :f :write :value 2 :start "09:15:00" :end "09:15:01"} | that of entry 1 is
+    """)
+    void anErrorNamesAnotherRecordOfItsLineByItsPlace(String records, String place) {
+        assertThat(check("[" + records + "]").err().replaceAll("\\s+", " ")).contains(place);
+    }
 }

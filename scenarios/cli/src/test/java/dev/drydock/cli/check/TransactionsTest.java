@@ -347,7 +347,7 @@ class TransactionsTest {
                 .doesNotContain("(process");
         assertThat(check(unnamed, "--consistency", "strong-session-si").status())
                 .isEqualTo(3);
-        assertThat(words(check(unnamed.replace(":y", ":x")).err())).contains("fits those of lines 1 and 2");
+        assertThat(words(check(unnamed.replace(":y", ":x")).err())).contains("fits those of line 1 and line 2");
     }
 
     @Test

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What a test says about nodes that are Java code; no program is started. */
 final class TestTextTest {
@@ -34,13 +35,13 @@ final class TestTextTest {
     private static final String SILENT = "";
     private static final String CRASH = "crash";
 
-    /** @param answers gives the fields of the answer to a request's body, with single quotes */
+    /** @param answers gives the fields of the answer to a request's body, with single quotes; the body also names the node */
     private record Node(Map<JsonNode, JsonNode> store, BiFunction<Map<JsonNode, JsonNode>, JsonNode, String> answers)
             implements Child {
         @Override
         public Turn advance(long sinceBoot, long wallClock, Optional<String> line) {
             JsonNode request = JSON.readTree(line.orElseThrow());
-            JsonNode body = request.get("body");
+            JsonNode body = ((ObjectNode) request.get("body")).set("node", request.get("dest"));
             String type = body.get("type").asString();
             String fields = type.matches("init|topology") ? "'type':'" + type + "_ok'" : answers.apply(store, body);
             if (fields.equals(CRASH)) {
@@ -127,12 +128,27 @@ final class TestTextTest {
     }
 
     @Test
-    void aKindOfRequestThatNeverSucceedsIsNoPass() {
+    void aKindOfRequestThatNeverSucceedsFails() {
         assertThat(test(
                         "--node-count 1 --rate 20",
                         (store, body) -> body.has("from") ? "'type':'error','code':10" : serve(store, body)))
-                .startsWith("Undecided:")
-                .contains("No cas (of ", "Maelstrom fails a test unless");
+                .startsWith("Failed:")
+                .contains("No cas (of ", "each kind of request must succeed");
+    }
+
+    @Test
+    void aWrongAnswerNamesItsNodeWithoutAStory() {
+        Map<JsonNode, JsonNode> shared = new HashMap<>();
+        for (String liar : List.of("n0", "n1")) {
+            shared.clear();
+            assertThat(test(
+                            "--node-count 3 --rate 20 --run-once",
+                            (store, body) -> body.get("node").asString().equals(liar)
+                                            && body.get("type").asString().equals("read")
+                                    ? "'type':'read_ok','value':999"
+                                    : serve(shared, body)))
+                    .containsOnlyOnce("The wrong answer came from " + liar + ".");
+        }
     }
 
     @Test

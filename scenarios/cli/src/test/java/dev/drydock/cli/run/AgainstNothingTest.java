@@ -119,7 +119,7 @@ class AgainstNothingTest {
                 "--plugin",
                 plugin);
 
-        assertThat(run.expectations()).hasSize(3).noneMatch(each -> each.startsWith("HELD"));
+        assertThat(run.expectations()).hasSize(4).noneMatch(each -> each.startsWith("HELD"));
         assertThat(run.answer())
                 .startsWith("Clients made no progress")
                 .contains("100 % of the operations were given up");

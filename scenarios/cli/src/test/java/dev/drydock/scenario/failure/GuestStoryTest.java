@@ -108,7 +108,7 @@ class GuestStoryTest {
                         ".* s: The message \".+\" from n\\d to n\\d is lost, because a partition has cut that link\\."))
                 .last()
                 .asString()
-                .contains("The final reads get", "an empty set from n", "1 from n");
+                .contains("The final reads get", "an empty set from n", "the value 1 from n");
 
         InputStream keyboard = System.in;
         System.setIn(InputStream.nullInputStream());

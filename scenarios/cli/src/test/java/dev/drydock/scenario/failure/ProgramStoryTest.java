@@ -78,13 +78,6 @@ class ProgramStoryTest {
                         + " which is legal: the newest value was \\d+\\..* The final reads get");
     }
 
-    @Test
-    void aWrongAnswerHasItsNode() {
-        assumeTrue(Supervisor.whyUnavailable().isEmpty());
-
-        assertThat(maelstrom("forward lww-kv")).containsPattern("The wrong answer came from n[01]");
-    }
-
     /** Returns the result on one line. */
     private String maelstrom(String line) {
         String python = Files.isExecutable(Path.of("/usr/bin/python3")) ? "/usr/bin/python3" : "python3";

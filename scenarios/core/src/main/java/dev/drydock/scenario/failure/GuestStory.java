@@ -148,8 +148,7 @@ public record GuestStory(Scenario scenario, Protocols protocols, TrialRecord tri
                                 violation(verdict),
                                 false,
                                 "It is not reduced: its file runs the whole trial, and the failure may need other requests too.",
-                                script(trial.number(), wrong, file.unchanged(trial.number())),
-                                asked)))
+                                script(trial.number(), wrong, file.unchanged(trial.number())))))
                 .findFirst();
     }
 
@@ -228,7 +227,6 @@ public record GuestStory(Scenario scenario, Protocols protocols, TrialRecord tri
                                                 + (shortening.hasSmallerFailure() ? " in this way." : ".")
                                         : "It is shortened, but not every request and fault was shown to be needed.")
                         + " The trial may have had other causes too, so repeat it after a repair.",
-                script(plot.trial(), StoryWords.moment(best), best.text()),
-                asked);
+                script(plot.trial(), StoryWords.moment(best), best.text()));
     }
 }

@@ -208,7 +208,14 @@ final class StoryWords {
         }
         return exchange.request().equals("txn")
                 ? "[" + exchange.answer() + "]"
-                : ShortText.of(exchange.answer(), LONGEST_ANSWER);
+                : noun(exchange) + ShortText.of(exchange.answer(), LONGEST_ANSWER);
+    }
+
+    /** Without it, the number that a read returns would look like a count. */
+    private static String noun(Exchange exchange) {
+        return !exchange.request().endsWith("read")
+                ? ""
+                : exchange.answer().matches("-?\\d+") ? "the value " : "the values ";
     }
 
     private static String outcome(Outcome outcome) {

@@ -1,9 +1,12 @@
 package dev.drydock.scenario.keys;
 
 import dev.drydock.record.NodeNaming;
+import dev.drydock.scenario.program.ProgramOptions;
+import dev.drydock.scenario.program.ProgramOptions.FirstId;
 import dev.drydock.scenario.program.ProgramProvider;
 import dev.drydock.scenario.text.YamlValue;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reads the size of the group and the names of its nodes from a document, which may have errors elsewhere. */
 public final class WrittenGroup {
@@ -26,12 +29,13 @@ public final class WrittenGroup {
     /** Returns the names of the nodes. */
     public static NodeNaming naming(YamlValue root) {
         String protocol = at(root, "group", "protocol").flatMap(YamlValue::text).orElse("");
-        String first = at(root, ProgramProvider.NAME, "firstId")
+        FirstId first = at(root, ProgramProvider.NAME, "firstId")
                 .flatMap(YamlValue::text)
-                .orElse(NodeNaming.N0);
-        return protocol.equals(ProgramProvider.NAME) && first.equals(NodeNaming.N0)
-                ? new NodeNaming(count(root))
-                : NodeNaming.FROM_ONE;
+                .flatMap(text -> Stream.of(FirstId.values())
+                        .filter(id -> id.name().equalsIgnoreCase(text))
+                        .findFirst())
+                .orElse(ProgramOptions.DEFAULTS.firstId());
+        return protocol.equals(ProgramProvider.NAME) ? first.naming(count(root)) : NodeNaming.FROM_ONE;
     }
 
     private static Optional<YamlValue> at(YamlValue root, String block, String key) {

@@ -43,7 +43,12 @@ public record ProgramOptions(
     @About("a first node id")
     public enum FirstId {
         N0,
-        N1
+        N1;
+
+        /** Returns the names of the nodes of a group of this size. */
+        public NodeNaming naming(int count) {
+            return this == N0 ? new NodeNaming(count) : NodeNaming.FROM_ONE;
+        }
     }
 
     public ProgramOptions {
@@ -57,6 +62,6 @@ public record ProgramOptions(
 
     @Override
     public NodeNaming naming(int count) {
-        return firstId == FirstId.N0 ? new NodeNaming(count) : NodeNaming.FROM_ONE;
+        return firstId.naming(count);
     }
 }

@@ -91,8 +91,14 @@ final class Judgement {
         return verdicts.stream().filter(verdict -> verdict.status() == status).findFirst();
     }
 
+    /** Correct nodes can leave a kind of request without success, so that is a failure only for an expectation that names it. */
+    private static Optional<Verdict> unserved(List<Verdict> meant) {
+        return first(meant(Checks.SERVED, meant), Status.UNDECIDED);
+    }
+
     private static Verdict contrary(Expect.Fails fails, List<Verdict> meant, Evidence trials) {
         return first(meant, Status.BROKEN)
+                .or(() -> unserved(meant))
                 .map(verdict -> Verdict.held(fails.text(), trials, verdict.detail()))
                 .orElseGet(() -> Verdict.broken(fails.text(), fails.check() + " failed in no trial"));
     }
@@ -114,7 +120,9 @@ final class Judgement {
         }
         Verdict any = meant.getFirst();
         return first(meant, Status.BROKEN)
-                .map(verdict -> Verdict.broken(text, detail.apply(unexpected(verdict))))
+                .map(Judgement::unexpected)
+                .or(() -> unserved(meant))
+                .map(verdict -> Verdict.broken(text, detail.apply(verdict)))
                 .or(() ->
                         first(meant, Status.UNDECIDED).map(verdict -> Verdict.notChecked(text, detail.apply(verdict))))
                 .orElseGet(() -> Verdict.held(

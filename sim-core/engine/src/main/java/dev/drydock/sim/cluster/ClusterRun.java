@@ -244,7 +244,8 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, S
             Cost.measureCommits(cluster.simulation.counts().sums(), cost);
             for (Cluster<S, M> group : store.groups) {
                 SortedMap<String, Double> own = new TreeMap<>();
-                group.recorder.accounts.measure(store.clients != null, own);
+                group.recorder.accounts.measure(
+                        store.clients != null, spec.group().naming(), own);
                 group.replicas.measure(group.recorder.leadership.firstLeader() >= 0, group::isMemberAndUp, own);
                 ofGroups.add(own);
             }

@@ -1,5 +1,6 @@
 package dev.drydock.sim.node;
 
+import dev.drydock.record.NodeNaming;
 import dev.drydock.record.NodeResource;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.network.Bandwidth;
@@ -204,7 +205,7 @@ public final class NodeAccounts {
     }
 
     /** Adds the measures, when the load ends. */
-    public void measure(boolean hasClients, Map<String, Double> measures) {
+    public void measure(boolean hasClients, NodeNaming naming, Map<String, Double> measures) {
         endPeriod();
         measuring = false;
         double span = (double) Math.max(1, simulation.now() - warmupAt);
@@ -212,6 +213,8 @@ public final class NodeAccounts {
                 name, Math.min(1, busy / (name.endsWith(NodeResource.CRITICAL) ? span : (double) Math.max(1, led)))));
         for (Meter meter : all) {
             double share = Math.min(1, (meter.busy() - meter.atWarmup) / span);
+            measures.merge(meter.resource.measure(naming.of(meter.node + 1)), share, Math::max);
+            // Scenarios and scripts of 0.4.0 know n0 by its number.
             measures.merge(meter.resource.measure("n" + (meter.node + 1)), share, Math::max);
             measures.merge(meter.resource.measure(NodeResource.MAX), share, Math::max);
             if (meter.resource == NodeResource.CPU && sharedCores > 0) {

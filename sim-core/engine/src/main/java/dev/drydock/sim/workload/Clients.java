@@ -183,6 +183,7 @@ public final class Clients extends Entity implements GroupEntry {
     public void followMaelstrom() {
         values.useJepsens(simulation.stream(Streams.VALUES));
         served = new ServedCheck();
+        log.answerers = new Answerers();
         if (keyless != null) {
             keyless.echoPrefix = "Please echo ";
         }
@@ -190,7 +191,7 @@ public final class Clients extends Entity implements GroupEntry {
 
     /** Returns whether each kind of request has succeeded; empty unless programs get a random load. */
     public Optional<Verdict> served() {
-        return served == null || listed != null ? Optional.empty() : Optional.of(served.verdict());
+        return served == null || listed != null ? Optional.empty() : served.verdict();
     }
 
     /** Starts the load. */
@@ -355,6 +356,8 @@ public final class Clients extends Entity implements GroupEntry {
             log.end(process.position, operation);
             if (served != null) {
                 count(operation);
+                log.answerers.add(
+                        operation, answerer < 0 ? Optional.empty() : Optional.of(process.group.nodeName(answerer)));
             }
         }
         observer.ended(process.group.diagnosis.shard, answerer, operation, attempts, delay);

@@ -23,6 +23,9 @@ final class OperationLog {
     private int checkAt = -1;
     private HistoryLimit limit;
 
+    /** Null unless a wrong answer is to name its node. Then short histories are checked here too. */
+    Answerers answerers;
+
     /** @param processes all that exist at any time */
     OperationLog(List<ClientProcess> processes) {
         this.processes = processes;
@@ -103,14 +106,19 @@ final class OperationLog {
         return size() <= limit.whole();
     }
 
-    /** Checks the last piece of a long trial that has ended, and records the result. */
+    /** Checks what is left to check of a trial that has ended, and records the result. */
     void record(Recording recording) {
         if (isLong()) {
             if (checkAt >= 0) {
                 limit.check().add(recentSoFar(), List.of());
                 checkAt = -1;
             }
-            recording.checked(limit.check(), isWhole() ? 0 : size() - beginning.size());
+            recording.checked(
+                    answerers == null ? limit.check() : answerers.naming(limit.check()),
+                    isWhole() ? 0 : size() - beginning.size());
+        } else if (answerers != null && limit != null && size() > 0) {
+            limit.check().addWhole(recentSoFar());
+            recording.checked(answerers.naming(limit.check()), 0);
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.drydock.check.HistoryChecks;
 import dev.drydock.check.cause.HistoryResult;
 import dev.drydock.record.Conflict;
 import dev.drydock.record.Evidence;
+import dev.drydock.record.History;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.RunningCheck;
@@ -29,8 +30,8 @@ public final class RunningLinearizability implements RunningCheck {
     /** The time before which the operations of all earlier pieces were invoked. */
     private long past = Long.MIN_VALUE;
 
-    /** The violation; otherwise the first key without a decision; otherwise null. */
-    private HistoryResult problem;
+    /** That of a whole history, or the violation; otherwise the first key without a decision; otherwise null. */
+    private HistoryResult result;
 
     @Override
     public void add(List<Operation> next, List<Operation> later) {
@@ -47,14 +48,19 @@ public final class RunningLinearizability implements RunningCheck {
         for (KeyWindow window : keys.values()) {
             HistoryResult found = window.check(past, horizon).orElse(null);
             if (found != null && found.conflict().isPresent()) {
-                problem = found;
+                result = found;
                 keys.clear();
                 return;
             }
-            problem = problem == null ? found : problem;
+            result = result == null ? found : result;
         }
         later.forEach(operation -> window(operation).retract(operation));
         past = horizon;
+    }
+
+    @Override
+    public void addWhole(List<Operation> all) {
+        result = HistoryResult.of(new History(all));
     }
 
     private KeyWindow window(Operation operation) {
@@ -63,8 +69,8 @@ public final class RunningLinearizability implements RunningCheck {
 
     @Override
     public Verdict verdict() {
-        if (problem != null) {
-            return problem.verdict();
+        if (result != null) {
+            return result.verdict();
         }
         return succeeded
                 ? Verdict.held(
@@ -76,7 +82,7 @@ public final class RunningLinearizability implements RunningCheck {
 
     @Override
     public Optional<Conflict> conflict() {
-        return problem == null ? Optional.empty() : problem.conflict();
+        return result == null ? Optional.empty() : result.conflict();
     }
 
     /** Returns the number of operations in memory. */

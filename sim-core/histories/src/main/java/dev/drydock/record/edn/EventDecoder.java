@@ -95,7 +95,7 @@ final class EventDecoder {
                     draft.syntax.words("the :type of this operation must be :invoke, :ok, :fail or :info, not ")
                             + draft.syntax.quote(draft.type));
         }
-        int process = client == null ? unnamed.process(draft, type) : number(client);
+        int process = client == null ? unnamed.process(draft, type, log.unit()) : number(client);
         if (startsAndEnds && !draft.time.isGiven()) {
             draft.time = type == EventType.INVOKE ? draft.start : draft.end;
         } else if (!draft.time.isGiven() && (draft.start.isGiven() || draft.end.isGiven())) {

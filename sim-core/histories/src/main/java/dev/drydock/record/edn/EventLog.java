@@ -73,7 +73,7 @@ final class EventLog {
             indexes.set(size, draft.index);
             indexed.set(size);
         }
-        times.set(size++, draft.time, draft);
+        times.set(size++, draft.time, draft, unit());
     }
 
     int size() {

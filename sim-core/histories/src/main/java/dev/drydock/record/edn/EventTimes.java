@@ -12,7 +12,7 @@ final class EventTimes {
     private final BitSet given = new BitSet();
 
     private GivenTime.Kind kind;
-    private int firstLine;
+    private RecordPlace first;
     private long min = Long.MAX_VALUE;
     private long max = Long.MIN_VALUE;
     private boolean fractions;
@@ -20,13 +20,13 @@ final class EventTimes {
     /** Why the times cannot order the events; null if they can. */
     private HistoryFormatException problem;
 
-    void set(int event, GivenTime time, RawOperation source) {
+    void set(int event, GivenTime time, RawOperation source, PlaceUnit unit) {
         if (!time.isGiven() || problem != null) {
             return;
         }
         if (kind == null) {
             kind = time.kind();
-            firstLine = source.line;
+            first = source.recordPlace();
         }
         min = Math.min(min, time.whole());
         max = Math.max(max, time.whole());
@@ -42,7 +42,7 @@ final class EventTimes {
         } else if (time.kind() != kind) {
             problem = new HistoryFormatException(
                     source.place(),
-                    "all times must be of one kind, but this is " + time.kind().words + " and that of line " + firstLine
+                    "all times must be of one kind, but this is " + time.kind().words + " and that of " + first.in(unit)
                             + " is " + kind.words);
         } else if (kind == GivenTime.Kind.OF_DAY && max - min > HALF_A_DAY) {
             problem = new HistoryFormatException(

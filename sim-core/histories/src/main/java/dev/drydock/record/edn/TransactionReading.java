@@ -97,7 +97,7 @@ final class TransactionReading implements Vocabulary {
         requireReadable(parts.get(1), draft);
         requireReadable(value, draft);
         beyondRegisters |= kind == Kind.APPEND;
-        steps.add(kind, parts.get(1), value, draft.line);
+        steps.add(kind, parts.get(1), value, draft);
     }
 
     private static void requireReadable(EdnValue value, RawOperation draft) throws HistoryFormatException {
@@ -129,7 +129,7 @@ final class TransactionReading implements Vocabulary {
             }
             int event = committed ? ended : begun;
             for (int step = first(event); step < ends.get(event); step++) {
-                requireOneType(step, (committed ? pair.completion() : pair.invocation()).place(), log.syntax);
+                requireOneType(step, committed ? pair.completion() : pair.invocation(), log.syntax);
             }
             Outcome outcome = committed || pair.outcome() == Outcome.FAIL ? pair.outcome() : Outcome.INFO;
             rows.add(pair, outcome, first(event), ends.get(event));
@@ -180,18 +180,18 @@ final class TransactionReading implements Vocabulary {
                 value == null ? syntax.words("nil") : ReadingNotes.brief(EdnText.written(value)));
     }
 
-    private void requireOneType(int step, TextPlace place, Syntax syntax) throws HistoryFormatException {
+    private void requireOneType(int step, ClientEvent event, Syntax syntax) throws HistoryFormatException {
         TransactionSteps.Key key = steps.key(step);
-        if (key.appended == 0
+        if (key.appended == null
                 || steps.kind(step) == Kind.APPEND
                 || steps.readsList(step)
                 || steps.value(step) == null) {
             return;
         }
-        String list = "key " + ReadingNotes.brief(key.text) + " is a list, because line " + key.appended
+        String list = "key " + ReadingNotes.brief(key.text) + " is a list, because " + key.appended.in(event.unit())
                 + " appends to it, so ";
         throw new HistoryFormatException(
-                place,
+                event.place(),
                 steps.kind(step) == Kind.WRITE
                         ? list + syntax.words("it must not be written with :w; use another key for the register")
                         : list

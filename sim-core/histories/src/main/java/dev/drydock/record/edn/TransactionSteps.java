@@ -35,10 +35,11 @@ final class TransactionSteps {
     static final class Key {
         final String text;
 
-        /** The first line that writes it as a register, and the first that appends to it; 0 for none. */
-        int written;
+        /** True once it is written as a register. */
+        boolean written;
 
-        int appended;
+        /** The first record that appends to it; null for none. */
+        RecordPlace appended;
 
         private SharedList latest;
 
@@ -64,11 +65,11 @@ final class TransactionSteps {
         return size;
     }
 
-    /** Adds a step from a line of the file. */
-    void add(Kind kind, EdnValue key, EdnValue value, int line) {
+    /** Adds a step from a record of the file. */
+    void add(Kind kind, EdnValue key, EdnValue value, RawOperation source) {
         Key of = known.computeIfAbsent(key.text(), Key::new);
-        of.written = kind == Kind.WRITE && of.written == 0 ? line : of.written;
-        of.appended = kind == Kind.APPEND && of.appended == 0 ? line : of.appended;
+        of.written |= kind == Kind.WRITE;
+        of.appended = kind == Kind.APPEND && of.appended == null ? source.recordPlace() : of.appended;
         kinds.set(size, kind);
         keys.set(size, of);
         if (kind == Kind.READ && value instanceof EdnValue.Sequence list) {
@@ -108,7 +109,7 @@ final class TransactionSteps {
 
     /** Returns true if a step read a list. A register may hold a list too, but that is one value. */
     boolean readsList(int step) {
-        return values.get(step) instanceof SharedList && (key(step).written == 0 || key(step).appended > 0);
+        return values.get(step) instanceof SharedList && (!key(step).written || key(step).appended != null);
     }
 
     /** Returns the text of what a step read or wrote; null for nil. */

@@ -1,6 +1,7 @@
 package dev.drydock.record.edn;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +9,7 @@ import java.util.stream.Collectors;
 
 /** Pairs the events of transactions that name no process, by their steps. Each pair becomes a process of its own. */
 final class UnnamedClients {
-    private record Open(int process, int line) {}
+    private record Open(int process, RecordPlace place) {}
 
     /** The invocations without a completion so far, by their steps. */
     private final Map<String, List<Open>> open = new HashMap<>();
@@ -16,10 +17,10 @@ final class UnnamedClients {
     private int begun;
 
     /** Returns the process of an event. */
-    int process(RawOperation draft, EventType type) throws HistoryFormatException {
+    int process(RawOperation draft, EventType type, PlaceUnit unit) throws HistoryFormatException {
         String steps = steps(draft.value);
         if (type == EventType.INVOKE) {
-            open.computeIfAbsent(steps, none -> new ArrayList<>()).add(new Open(begun, draft.line));
+            open.computeIfAbsent(steps, none -> new ArrayList<>()).add(new Open(begun, draft.recordPlace()));
             return begun++;
         }
         List<Open> fitting = steps.isEmpty()
@@ -33,11 +34,10 @@ final class UnnamedClients {
                             + (fitting.isEmpty()
                                     ? "none"
                                     : fitting.stream()
-                                            .map(Open::line)
-                                            .sorted()
+                                            .sorted(Comparator.comparingInt(Open::process))
                                             .limit(2)
-                                            .map(String::valueOf)
-                                            .collect(Collectors.joining(" and ", "those of lines ", "")))
+                                            .map(each -> each.place().in(unit))
+                                            .collect(Collectors.joining(" and ", "those of ", "")))
                             + "; record the client of each event");
         }
         if (steps.isEmpty()) {

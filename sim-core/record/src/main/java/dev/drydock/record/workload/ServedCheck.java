@@ -6,6 +6,7 @@ import dev.drydock.record.Evidence;
 import dev.drydock.record.Verdict;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Checks that each kind of request has succeeded at least once. Without that, the other checks say little. */
@@ -24,15 +25,22 @@ public final class ServedCheck {
         tally.succeeded |= succeeded;
     }
 
-    /** Returns the verdict. It is never broken, because faults or a short trial can have this effect on correct nodes. */
-    public Verdict verdict() {
+    /**
+     * Returns the verdict; empty without requests. It is never broken, because faults or a short trial can have this effect
+     * on correct nodes.
+     */
+    public Optional<Verdict> verdict() {
+        if (kinds.isEmpty()) {
+            return Optional.empty();
+        }
         List<String> never = kinds.entrySet().stream()
                 .filter(kind -> !kind.getValue().succeeded)
                 .map(kind -> "no " + kind.getKey() + " (of " + CountText.grouped(kind.getValue().sent) + ")")
                 .toList();
         long sent = kinds.values().stream().mapToLong(tally -> tally.sent).sum();
-        return never.isEmpty()
-                ? Verdict.held(Checks.SERVED, new Evidence(sent, "request"), "each kind succeeded among %s")
-                : Verdict.notChecked(Checks.SERVED, WorkloadCheck.listed(never) + " succeeded");
+        return Optional.of(
+                never.isEmpty()
+                        ? Verdict.held(Checks.SERVED, new Evidence(sent, "request"), "each kind succeeded among %s")
+                        : Verdict.notChecked(Checks.SERVED, WorkloadCheck.listed(never) + " succeeded"));
     }
 }
