@@ -176,6 +176,7 @@ table_programs() {
 # glomers_row TITLE WORKLOAD NODES SECONDS ARGUMENT...: Maelstrom waits 10 s more before final reads.
 glomers_row() {
   local length=$4
+  [[ $1 =~ ${ROWS:-.} ]] || return 0
   [[ ! $2 =~ broadcast|g-counter|kafka ]] || length=$((length + 10))
   rm -rf "$work/run"
   process_row "$1 | $length" 1 maelstrom test -w "$2" --node-count "$3" --time-limit "${@:4}" --out "$work/run" --bin "$work/glomers" "$2"

@@ -113,7 +113,8 @@ public final class CsvReport {
     public static String quoted(String cell) {
         boolean runs = FORMULA.matcher(cell).matches() && !NUMBER.matcher(cell).matches();
         String safe = runs ? "'" + cell : cell;
-        boolean plain = safe.chars().noneMatch(c -> c == ',' || c == '"' || c == '\n' || c == '\r');
+        boolean plain =
+                safe.indexOf(',') < 0 && safe.indexOf('"') < 0 && safe.indexOf('\n') < 0 && safe.indexOf('\r') < 0;
         return plain ? safe : '"' + safe.replace("\"", "\"\"") + '"';
     }
 

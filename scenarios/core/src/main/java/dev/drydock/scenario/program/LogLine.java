@@ -12,6 +12,7 @@ public final class LogLine {
 
     /** Returns a line without its colours, and with other control characters written as escapes. */
     public static String shown(String line) {
-        return Visible.of(COLOUR.matcher(line).replaceAll("").replace("\t", "    "));
+        String plain = line.indexOf('\u001b') < 0 ? line : COLOUR.matcher(line).replaceAll("");
+        return Visible.of(plain.replace("\t", "    "));
     }
 }

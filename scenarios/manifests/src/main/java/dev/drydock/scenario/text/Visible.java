@@ -6,16 +6,19 @@ public final class Visible {
 
     /** Replaces control characters by escapes, so that the text cannot change colours or start a new line. */
     public static String of(String text) {
-        StringBuilder visible = new StringBuilder(text.length());
-        text.codePoints().forEach(each -> {
-            if (isControl(each)) {
-                String digits = Integer.toHexString(each);
-                visible.append("\\u").append("0".repeat(4 - digits.length())).append(digits);
-            } else {
-                visible.appendCodePoint(each);
+        StringBuilder visible = new StringBuilder();
+        int from = 0;
+        for (int i = 0; i < text.length(); i++) {
+            if (isControl(text.charAt(i))) {
+                String digits = Integer.toHexString(text.charAt(i));
+                visible.append(text, from, i)
+                        .append("\\u")
+                        .append("0".repeat(4 - digits.length()))
+                        .append(digits);
+                from = i + 1;
             }
-        });
-        return visible.toString();
+        }
+        return from == 0 ? text : visible.append(text, from, text.length()).toString();
     }
 
     /** Includes characters that change the text direction. */

@@ -7,8 +7,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.JsonRecyclerPools;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -22,11 +26,15 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record Envelope(String src, String dest, String body, Optional<Asked> asked) implements ProgramMessage {
     /** Numbers reach their receiver as they were written. */
-    static final JsonMapper JSON = JsonMapper.builder()
+    static final JsonMapper JSON = JsonMapper.builder(JsonFactory.builder()
+                    .recyclerPool(JsonRecyclerPools.threadLocalPool())
+                    .build())
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS, DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .build();
 
+    private static final ObjectReader READER = JSON.readerFor(JsonNode.class);
+    private static final ObjectWriter WRITER = JSON.writerFor(ObjectNode.class);
     private static final Set<String> FIELDS = Set.of("id", "src", "dest", "body");
     private static final int AROUND_BODY = 32;
     private static final int LONGEST_VALUE = 24;
@@ -50,7 +58,7 @@ public record Envelope(String src, String dest, String body, Optional<Asked> ask
 
     /** Returns a message with this body. */
     public static Envelope of(String src, String dest, ObjectNode body) {
-        return new Envelope(src, dest, JSON.writeValueAsString(body));
+        return new Envelope(src, dest, WRITER.writeValueAsString(body));
     }
 
     /** Returns a new body of a type. */
@@ -66,7 +74,7 @@ public record Envelope(String src, String dest, String body, Optional<Asked> ask
     static Envelope parse(String line) {
         JsonNode message;
         try {
-            message = JSON.readTree(line);
+            message = READER.readTree(line);
         } catch (JacksonException | NumberFormatException e) {
             throw new Violation("printed a line that is not JSON. Standard output must have one whole message on each"
                     + " line; send logs to standard error");
@@ -97,13 +105,15 @@ public record Envelope(String src, String dest, String body, Optional<Asked> ask
 
     /** Returns a copy of the body. */
     public ObjectNode fields() {
-        return (ObjectNode) JSON.readTree(body);
+        return (ObjectNode) READER.readTree(body);
     }
 
-    /** Returns the line for a program's standard input. Maelstrom numbers its messages, and some programs expect that. */
+    /**
+     * Returns the line for a program's standard input. Maelstrom numbers its messages, and some programs expect that.
+     * Only ids that exist get here, and they need no escapes.
+     */
     String line(long id) {
-        return "{\"id\":" + id + ",\"src\":" + JSON.writeValueAsString(src) + ",\"dest\":"
-                + JSON.writeValueAsString(dest) + ",\"body\":" + body + "}";
+        return "{\"id\":" + id + ",\"src\":\"" + src + "\",\"dest\":\"" + dest + "\",\"body\":" + body + "}";
     }
 
     /** Returns the {@link #content}, and of a service's reply also the service and its remark. */

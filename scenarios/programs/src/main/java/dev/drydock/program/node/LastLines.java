@@ -41,7 +41,9 @@ final class LastLines {
         if (lines.size() > last) {
             head.addAll(lines.subList(0, Math.min(first, lines.size() - last)));
         }
-        lines.subList(Math.max(0, lines.size() - last), lines.size()).forEach(tail::addLast);
+        for (int i = Math.max(0, lines.size() - last); i < lines.size(); i++) {
+            tail.addLast(lines.get(i));
+        }
         while (tail.size() > last) {
             tail.removeFirst();
         }

@@ -34,6 +34,16 @@ public record NodeNames(int count, NodeNaming naming) {
 
     /** Returns the node with an id. */
     public Optional<NodeId> node(String id) {
-        return nodes().stream().filter(node -> id(node).equals(id)).findFirst();
+        int number = 0;
+        for (int i = 1; i < id.length(); i++) {
+            number = 10 * number + id.charAt(i) - '0';
+        }
+        number = number == 0 ? naming.zero() : number;
+        return id.startsWith("n")
+                        && number >= 1
+                        && number <= count
+                        && naming.of(number).equals(id)
+                ? Optional.of(new NodeId(number))
+                : Optional.empty();
     }
 }

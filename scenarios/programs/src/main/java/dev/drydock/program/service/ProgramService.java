@@ -1,7 +1,9 @@
 package dev.drydock.program.service;
 
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The services to which programs can send. */
@@ -11,14 +13,19 @@ public enum ProgramService {
     LWW_KV,
     LIN_TSO;
 
+    private static final Map<String, ProgramService> BY_ID =
+            Stream.of(values()).collect(Collectors.toMap(ProgramService::id, each -> each));
+
+    private final String id = name().toLowerCase(Locale.ROOT).replace('_', '-');
+
     /** Returns the service with this node id. */
     public static Optional<ProgramService> named(String id) {
-        return Stream.of(values()).filter(each -> each.id().equals(id)).findFirst();
+        return Optional.ofNullable(BY_ID.get(id));
     }
 
     /** Returns its node id, such as {@code seq-kv}. */
     public String id() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return id;
     }
 
     /** Returns a new one, which is empty. */

@@ -1,7 +1,6 @@
 package dev.drydock.program.supervisor;
 
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 
 /** A program's clocks. All times are nanoseconds since its boot, unless they are said to be of a clock. */
 final class Clocks {
@@ -27,10 +26,13 @@ final class Clocks {
     private long now;
     private long limit;
 
-    /** The process whose page has the present values, if any. */
+    private final ClockPage page;
+
+    /** The process for which the page has the present values, if any. */
     private TracedProcess informed;
 
-    Clocks(Noise noise) {
+    Clocks(Noise noise, ClockPage page) {
+        this.page = page;
         skew = noise.below(100_000);
         uptimeAtBoot = 1_000 * SECOND + noise.below(1_000 * SECOND);
     }
@@ -62,31 +64,24 @@ final class Clocks {
         }
     }
 
-    /** Fills the page of a process that is about to run. */
+    /** Fills the page for a process that is about to run. */
     void lend(TracedProcess process) {
-        if (process.clockPage != 0 && process != informed) {
-            long[] page = new long[2 + ClockLibrary.CLOCKS];
-            Arrays.setAll(page, i -> i == 0 ? now : i == 1 ? limit : atBoot(i - 2));
-            try {
-                process.memory.writeLongs(process.clockPage, page);
-                informed = process;
-            } catch (Memory.Fault killed) {
-                // Something else has killed it, as the next report will say.
+        if (process != informed) {
+            page.setTime(now, limit);
+            for (int clock = 0; clock < ClockLibrary.CLOCKS; clock++) {
+                page.setOffset(clock, atBoot(clock));
             }
+            informed = process;
         }
     }
 
-    /** Takes over the time that a process's readings have taken. */
-    void takeBack(TracedProcess process) {
-        try {
-            now = process.clockPage == 0 ? now : Math.max(now, process.memory.readLong(process.clockPage));
-        } catch (Memory.Fault killed) {
-            informed = null;
-        }
+    /** Takes over the time that its readings have taken. */
+    void takeBack() {
+        now = Math.max(now, page.time());
     }
 
-    /** Notes that a process has got a new page. */
-    void pageReplaced() {
+    /** Notes that a process has called {@code exec}. */
+    void imageReplaced() {
         informed = null;
     }
 

@@ -13,8 +13,10 @@ final class Images {
 
     private final Tasks tasks;
     private final Noise noise;
+    private final ClockPage page;
 
-    Images(Tasks tasks, Noise noise) {
+    Images(Tasks tasks, Noise noise, ClockPage page) {
+        this.page = page;
         this.tasks = tasks;
         this.noise = noise;
     }
@@ -27,7 +29,6 @@ final class Images {
             throw Ending.refused("a 32-bit program");
         }
         long library = mapLibrary(task);
-        task.process.clockPage = library < 0 ? 0 : library + ClockLibrary.DATA;
         Memory memory = task.memory();
         long at = task.stack() + 8 * (memory.readLong(task.stack()) + 2);
         while (memory.readLong(at) != 0) {
@@ -49,6 +50,9 @@ final class Images {
         long code = task.memory().readLong(entry);
         Ptrace.poke(task.tid, entry, SYSCALL_INSTRUCTION);
         long address = tasks.injectMmap(task, entry, ClockLibrary.DATA + Kernel.PAGE, READ_WRITE_EXECUTE);
+        if (address >= 0 && !page.attach(tasks, task, entry, address + ClockLibrary.DATA)) {
+            address = -Errno.EACCES;
+        }
         Ptrace.poke(task.tid, entry, code);
         task.answer(0);
         if (address >= 0) {

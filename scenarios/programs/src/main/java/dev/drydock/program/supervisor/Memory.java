@@ -27,12 +27,16 @@ final class Memory {
         return ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    ByteBuffer read(long address, int length) {
+    byte[] readBytes(long address, int length) {
         byte[] bytes = kernel.read(pid, address, length);
         if (bytes.length < length) {
             throw new Fault();
         }
-        return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+        return bytes;
+    }
+
+    ByteBuffer read(long address, int length) {
+        return ByteBuffer.wrap(readBytes(address, length)).order(ByteOrder.LITTLE_ENDIAN);
     }
 
     int readInt(long address) {

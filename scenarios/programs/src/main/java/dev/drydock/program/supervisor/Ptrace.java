@@ -1,7 +1,6 @@
 package dev.drydock.program.supervisor;
 
 import java.nio.ByteBuffer;
-import java.nio.LongBuffer;
 import java.util.function.Consumer;
 
 /** The requests of {@code ptrace(2)}. Linux takes them only from the thread that attached. */
@@ -17,14 +16,14 @@ final class Ptrace {
 
     static final int REGISTERS = 27;
 
+    private static final int SIGINFO_BYTES = 128;
     private static final int NUMBER = 101;
     private static final int MARK_CALL_STOPS = 1;
     private static final int KILL_WITH_TRACER = 1 << 20;
     private static final int EVENTS =
             1 << EVENT_FORK | 1 << EVENT_VFORK | 1 << EVENT_CLONE | 1 << EVENT_EXEC | 1 << EVENT_SECCOMP;
 
-    private final Scratch scratch = new Scratch(8 * REGISTERS);
-    private final LongBuffer words = scratch.bytes.asLongBuffer();
+    private final Scratch scratch = new Scratch(SIGINFO_BYTES);
 
     /** Attaches to a process and stops it. From now on the kernel kills it when the calling thread ends in any way. */
     static void seize(int pid) {
@@ -46,14 +45,12 @@ final class Ptrace {
         Kernel.call(NUMBER, 5, tid, address, word);
     }
 
-    void readRegisters(int tid, long[] registers) {
-        Kernel.call(NUMBER, 12, tid, 0, scratch.address);
-        words.get(0, registers);
+    static void readRegisters(int tid, Scratch registers) {
+        Kernel.call(NUMBER, 12, tid, 0, registers.address);
     }
 
-    void writeRegisters(int tid, long[] registers) {
-        words.put(0, registers);
-        Kernel.call(NUMBER, 13, tid, 0, scratch.address);
+    static void writeRegisters(int tid, Scratch registers) {
+        Kernel.call(NUMBER, 13, tid, 0, registers.address);
     }
 
     /** Returns the id of the new thread, or after {@code exec} the id that the thread had before. */

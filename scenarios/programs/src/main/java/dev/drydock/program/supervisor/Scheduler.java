@@ -103,7 +103,7 @@ final class Scheduler {
         for (int i = 1; i <= all.size(); i++) {
             Task task = all.get((last + i) % all.size());
             Wait wait = task.waiting;
-            if (wait == null || (wait.failedAt != changes && ends(task, wait::attempt))) {
+            if (wait == null || (wait.failedAt != changes && ends(task, wait))) {
                 return task;
             }
             wait.failedAt = changes;
@@ -149,6 +149,7 @@ final class Scheduler {
     private void run(Task task) {
         last = tasks.all().indexOf(task);
         task.waiting = null;
+        streams.justFed = false;
         if (task.postponed) {
             task.postponed = false;
             calls.handle(task);
@@ -169,11 +170,11 @@ final class Scheduler {
         Kernel.Report report = tasks.resume(task, false);
         if (report.event() == Ptrace.EVENT_EXEC) {
             futexes.forget(task.process);
-            clocks.pageReplaced();
+            clocks.imageReplaced();
             images.prepare(task);
             return;
         }
-        clocks.takeBack(task.process);
+        clocks.takeBack();
         if (report.event() == Ptrace.EVENT_SECCOMP && overdue) {
             // Before the call is looked at: one that was found ready must be made before another thread can change
             // that.

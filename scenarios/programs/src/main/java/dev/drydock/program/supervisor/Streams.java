@@ -22,6 +22,9 @@ final class Streams {
     /** True if the supervisor has put bytes into a pipe or fired a timer, which may end a wait that it has already looked at. */
     boolean moved;
 
+    /** True if no thread has run since standard input was fed, so that it cannot be empty. */
+    boolean justFed;
+
     private final Kernel kernel;
     private final List<int[]> pipes = new ArrayList<>();
     private final Deque<byte[]> unsent = new ArrayDeque<>();
@@ -31,6 +34,11 @@ final class Streams {
     private int sentOfFirst;
     private long unsentBytes;
     private boolean inputFoundEmpty;
+
+    /** A lasting copy of a descriptor 0 that is the input pipe, and the entry of {@link #file} for which it was made. */
+    private int inputCopy = -1;
+
+    private Kernel.Status inputCopied;
 
     Streams(Kernel kernel) {
         this.kernel = kernel;
@@ -75,9 +83,28 @@ final class Streams {
                 return descriptor.events(wanted);
             }
         }
+        if (justFed && wanted == Descriptor.POLLIN) {
+            return wanted;
+        }
         int events = inputFoundEmpty ? 0 : kernel.poll(pipes.get(0)[0], wanted);
         inputFoundEmpty = events == 0;
         return events;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // An equal entry may be for the same pipe, opened again with other flags.
+    boolean isNonBlocking(Task task, int number) {
+        Kernel.Status file = number == 0 ? file(task, number) : null;
+        if (file == null || !file.isSameFile(inputPipe)) {
+            try (Descriptor descriptor = new Descriptor(kernel, task, number)) {
+                return descriptor.isNonBlocking();
+            }
+        }
+        if (file != inputCopied) {
+            Kernel.close(inputCopy);
+            inputCopy = Kernel.copyDescriptor(task.process.pidfd, number);
+            inputCopied = file;
+        }
+        return Kernel.isNonBlocking(inputCopy);
     }
 
     Optional<Lines> writtenThrough(Kernel.Status pipe) {
@@ -106,6 +133,7 @@ final class Streams {
                 return;
             }
             moved = true;
+            justFed = true;
             inputFoundEmpty = false;
             unsentBytes -= count;
             sentOfFirst += (int) count;
@@ -119,6 +147,8 @@ final class Streams {
     void close() {
         pipes.stream().flatMapToInt(Arrays::stream).forEach(Kernel::close);
         pipes.clear();
+        Kernel.close(inputCopy);
+        inputCopy = -1;
         unsent.clear();
     }
 }

@@ -1,5 +1,7 @@
 package dev.drydock.program.supervisor;
 
+import java.util.Arrays;
+
 /** One thread of the program, with the system call at which it has stopped. */
 final class Task {
     private static final int[] ARGUMENTS = {14, 13, 12, 7, 9, 8};
@@ -40,11 +42,12 @@ final class Task {
     boolean hasSlept;
     boolean isGoMonitor;
 
-    private final Ptrace ptrace;
-    private final long[] registers = new long[Ptrace.REGISTERS];
+    /** As they were at the last {@link #load}. They stay in native memory, because most stops need only a few. */
+    private final Scratch registers = new Scratch(8 * Ptrace.REGISTERS);
 
-    Task(Ptrace ptrace, int tid, int id, TracedProcess process, int ordinal) {
-        this.ptrace = ptrace;
+    private final Scratch atExit = new Scratch(8 * Ptrace.REGISTERS);
+
+    Task(int tid, int id, TracedProcess process, int ordinal) {
         this.tid = tid;
         this.id = id;
         this.process = process;
@@ -57,16 +60,15 @@ final class Task {
 
     /** Reads the registers at a stop. */
     void load() {
-
-        ptrace.readRegisters(tid, registers);
+        Ptrace.readRegisters(tid, registers);
     }
 
     long number() {
-        return registers[NUMBER];
+        return get(NUMBER);
     }
 
     long argument(int index) {
-        return registers[ARGUMENTS[index]];
+        return get(ARGUMENTS[index]);
     }
 
     /** Returns an argument of C's type {@code int}, whose upper half means nothing. */
@@ -75,82 +77,88 @@ final class Task {
     }
 
     boolean is64Bit() {
-        return registers[CODE_SEGMENT] == 0x33;
+        return get(CODE_SEGMENT) == 0x33;
     }
 
     long stack() {
-        return registers[STACK];
+        return get(STACK);
     }
 
     long instruction() {
-        return registers[INSTRUCTION];
+        return get(INSTRUCTION);
     }
 
     /** Gives the call this result. If the kernel has not made the call yet, it will not. */
     void answer(long result) {
-
-        long[] changed = registers.clone();
-        changed[NUMBER] = -1;
-        changed[RESULT] = result;
-        ptrace.writeRegisters(tid, changed);
+        write(NUMBER, -1, RESULT, result);
     }
 
     /** Completes the instruction {@code rdtsc}, or {@code rdtscp}, at which it has stopped. */
     void answerCycles(long cycles, boolean withProcessor) {
-
-        long[] changed = registers.clone();
-        changed[RESULT] = cycles & 0xffffffffL;
-        changed[RDX] = cycles >>> 32;
-        changed[RCX] = withProcessor ? 0 : changed[RCX];
-        changed[INSTRUCTION] += withProcessor ? 3 : 2;
-        ptrace.writeRegisters(tid, changed);
+        write(
+                RESULT,
+                cycles & 0xffffffffL,
+                RDX,
+                cycles >>> 32,
+                RCX,
+                withProcessor ? 0 : get(RCX),
+                INSTRUCTION,
+                instruction() + (withProcessor ? 3 : 2));
     }
 
     /** At the exit of the call, gives it a result that the kernel may turn into a new attempt after a signal. */
     void answerInterrupted(long result) {
-        long[] changed = registers.clone();
-        changed[RESULT] = result;
-        ptrace.writeRegisters(tid, changed);
+        write(RESULT, result);
     }
 
     /** At the exit of the call, lets the thread make it again. */
     void repeat() {
-        long[] changed = registers.clone();
-        changed[RESULT] = number();
-        changed[NUMBER] = -1;
-        changed[INSTRUCTION] -= SYSCALL_LENGTH;
-        ptrace.writeRegisters(tid, changed);
+        write(RESULT, number(), NUMBER, -1, INSTRUCTION, instruction() - SYSCALL_LENGTH);
     }
 
     /** At the entry of the call, puts another in its place. Arguments that are left out stay as they are. */
     void replace(long number, long... arguments) {
-        long[] changed = with(arguments);
-        changed[NUMBER] = number;
-        ptrace.writeRegisters(tid, changed);
+        write(with(arguments, NUMBER, number));
     }
 
     /** At the exit of a call, lets the thread make another one with the {@code syscall} instruction at an address. */
     void jumpToCall(long instruction, long number, long... arguments) {
-        long[] changed = with(arguments);
-        changed[NUMBER] = -1;
-        changed[RESULT] = number;
-        changed[INSTRUCTION] = instruction;
-        ptrace.writeRegisters(tid, changed);
+        write(with(arguments, NUMBER, -1, RESULT, number, INSTRUCTION, instruction));
     }
 
-    private long[] with(long... arguments) {
-        long[] changed = registers.clone();
+    private static long[] with(long[] arguments, long... changes) {
+        long[] all = Arrays.copyOf(changes, changes.length + 2 * arguments.length);
         for (int i = 0; i < arguments.length; i++) {
-            changed[ARGUMENTS[i]] = arguments[i];
+            all[changes.length + 2 * i] = ARGUMENTS[i];
+            all[changes.length + 2 * i + 1] = arguments[i];
         }
-        return changed;
+        return all;
+    }
+
+    private long get(int register) {
+        return registers.bytes.getLong(8 * register);
+    }
+
+    /** Gives the thread the loaded registers with changes: pairs of a register and its value. */
+    private void write(long... changes) {
+        swap(changes);
+        Ptrace.writeRegisters(tid, registers);
+        swap(changes);
+    }
+
+    private void swap(long[] changes) {
+        for (int i = 0; i < changes.length; i += 2) {
+            int register = (int) changes[i];
+            long before = get(register);
+            registers.bytes.putLong(8 * register, changes[i + 1]);
+            changes[i + 1] = before;
+        }
     }
 
     /** At the exit of a call, returns the kernel's result. */
     long result() {
-        long[] now = new long[Ptrace.REGISTERS];
-        ptrace.readRegisters(tid, now);
-        return now[RESULT];
+        Ptrace.readRegisters(tid, atExit);
+        return atExit.bytes.getLong(8 * RESULT);
     }
 
     /** Keeps it stopped. */

@@ -53,7 +53,7 @@ final class Tasks {
     /** Adds a process and returns its thread. */
     Task addProcess(int pid, TracedProcess parent) {
         int id = ids.add(pid);
-        Task task = new Task(ptrace, pid, id, new TracedProcess(kernel, pid, id, parent), 0);
+        Task task = new Task(pid, id, new TracedProcess(kernel, pid, id, parent), 0);
         all.add(task);
         return task;
     }
@@ -70,7 +70,7 @@ final class Tasks {
     }
 
     private Task addThread(int tid, TracedProcess process) {
-        Task task = new Task(ptrace, tid, ids.add(tid), process, ++process.threadsStarted);
+        Task task = new Task(tid, ids.add(tid), process, ++process.threadsStarted);
         all.add(task);
         return task;
     }

@@ -24,9 +24,6 @@ final class TracedProcess {
     /** The number of threads that it has started since {@code exec}. */
     int threadsStarted;
 
-    /** The address of the data of its {@link ClockLibrary}, or 0. */
-    long clockPage;
-
     /** The files behind its descriptors 0 to 2, where they are known. */
     final Kernel.Status[] standardFiles = new Kernel.Status[Streams.COUNT];
 
@@ -38,7 +35,6 @@ final class TracedProcess {
         this.parent = parent;
         memory = new Memory(kernel, pid);
         pidfd = Kernel.pidfd(pid);
-        clockPage = parent == null ? 0 : parent.clockPage;
     }
 
     void forgetStandardFiles() {

@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 
 /** One program and everything that controls it. Only one thread may ever use it, as {@code ptrace} demands. */
 final class Tracer {
+    private final ClockPage page = new ClockPage();
     private final Tasks tasks;
     private final Clocks clocks;
     private final Streams streams;
@@ -21,9 +22,9 @@ final class Tracer {
         Noise noise = new Noise(seed);
         Ids ids = new Ids(noise);
         tasks = new Tasks(kernel, ptrace, ids, watch);
-        clocks = new Clocks(noise);
+        clocks = new Clocks(noise, page);
         streams = new Streams(kernel);
-        images = new Images(tasks, noise);
+        images = new Images(tasks, noise, page);
         leftovers = new Leftovers(tasks);
         Futexes futexes = new Futexes(clocks);
         Signals signals = new Signals(tasks, ptrace, ids, clocks);
@@ -56,7 +57,9 @@ final class Tracer {
         if (end.isEmpty()) {
             try {
                 clocks.beginTurn(sinceBoot, wallClock);
-                line.ifPresent(streams::give);
+                if (line.isPresent()) {
+                    streams.give(line.get());
+                }
                 deadline = scheduler.settle(line.isPresent());
             } catch (Ending ending) {
                 finish(ending);
@@ -73,6 +76,7 @@ final class Tracer {
     void close() {
         tasks.killAll();
         streams.close();
+        page.close();
         leftovers.remove();
     }
 }

@@ -54,9 +54,10 @@ final class Transfers {
         boolean plain = call == Call.WRITE || call == Call.WRITEV;
         List<Piece> pieces = plain ? pieces(task, call) : List.of();
         if (plain && stream.isPresent()) {
-            stream.get().add(gather(task, pieces));
+            byte[] bytes = gather(task, pieces);
+            stream.get().add(bytes);
             task.busyLoop.progressed();
-            task.answer(length(pieces));
+            task.answer(bytes.length);
         } else if (length(pieces) > Kernel.PAGE && !isNonBlocking(task)) {
             task.await(new LongWrite(task, gather(task, pieces)));
         } else {
@@ -65,9 +66,7 @@ final class Transfers {
     }
 
     private boolean isNonBlocking(Task task) {
-        try (Descriptor descriptor = new Descriptor(kernel, task, task.intArgument(0))) {
-            return descriptor.isNonBlocking();
-        }
+        return streams.isNonBlocking(task, task.intArgument(0));
     }
 
     private void whenReady(Task task, Call call, int event) {
@@ -166,6 +165,10 @@ final class Transfers {
     }
 
     private static byte[] gather(Task task, List<Piece> pieces) {
+        if (pieces.size() == 1) {
+            Piece only = pieces.get(0);
+            return task.memory().readBytes(only.address, only.length);
+        }
         ByteBuffer all = ByteBuffer.allocate(length(pieces));
         pieces.forEach(piece -> all.put(task.memory().read(piece.address, piece.length)));
         return all.array();

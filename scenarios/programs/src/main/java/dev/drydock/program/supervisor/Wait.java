@@ -3,7 +3,7 @@ package dev.drydock.program.supervisor;
 import java.util.function.BooleanSupplier;
 
 /** What a stopped thread waits for. The method that ends the wait also completes the system call. */
-abstract class Wait {
+abstract class Wait implements BooleanSupplier {
     static final long FOREVER = Long.MAX_VALUE;
 
     /** In nanoseconds since the boot. */
@@ -49,6 +49,11 @@ abstract class Wait {
     /** Completes the call if it can now. If it returns true, the thread runs before any other. */
     boolean attempt() {
         return false;
+    }
+
+    @Override
+    public final boolean getAsBoolean() {
+        return attempt();
     }
 
     /** Completes the call at the deadline. */

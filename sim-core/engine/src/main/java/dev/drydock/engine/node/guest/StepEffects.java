@@ -3,6 +3,7 @@ package dev.drydock.engine.node.guest;
 import dev.drydock.protocol.Effect;
 import dev.drydock.protocol.Effects;
 import dev.drydock.protocol.ForwardingEffects;
+import dev.drydock.protocol.Hosting;
 import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Note;
@@ -10,6 +11,7 @@ import dev.drydock.protocol.Reply;
 import dev.drydock.protocol.RequestId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Passes on what a guest does in one step, and lists it for a {@link GuestStep}. */
 final class StepEffects extends ForwardingEffects<GuestMessage> {
@@ -22,11 +24,20 @@ final class StepEffects extends ForwardingEffects<GuestMessage> {
 
     /** Takes text for the guest's log; each of its lines becomes one there. */
     void log(String text) {
-        for (String line : text.isEmpty() ? List.of(text) : text.lines().toList()) {
-            logged.add(line);
-            hosting().ifPresent(driver -> driver.logged(line));
-            explain(() -> "logs: " + line);
+        if (text.indexOf('\n') < 0 && text.indexOf('\r') < 0) {
+            logLine(text);
+        } else {
+            text.lines().forEach(this::logLine);
         }
+    }
+
+    private void logLine(String line) {
+        logged.add(line);
+        Optional<Hosting> driver = hosting();
+        if (driver.isPresent()) {
+            driver.get().logged(line);
+        }
+        explain(() -> "logs: " + line);
     }
 
     @Override
