@@ -1,16 +1,21 @@
 package dev.drydock.manifest;
 
 /**
- * Something in the files that is not simulated, and that can change an answer.
+ * Something in the files that is not simulated or is in doubt, and that can change an answer.
  *
  * @param what such as {@code the Prometheus 'main'}
- * @param effect continues "which may", such as {@code run pods}
+ * @param effect continues "which may", such as {@code run pods}; empty if {@code what} is a whole clause
  * @param workload that it belongs to; empty if it belongs to none
  */
 public record Omission(String what, String effect, Concern concern, String workload) {
     /** Creates an omission that does not belong to a workload yet. */
     public Omission(String what, String effect, Concern concern) {
         this(what, effect, concern, "");
+    }
+
+    /** Creates a warning of a reader, which answers repeat as it is. */
+    public static Omission warning(String clause, Concern concern) {
+        return new Omission(clause, "", concern);
     }
 
     /** Returns the same for a workload. */

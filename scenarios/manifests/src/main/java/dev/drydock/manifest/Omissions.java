@@ -91,6 +91,10 @@ public final class Omissions {
                         .add(each.workload()));
         List<String> sentences = new ArrayList<>();
         byEffect.forEach((effect, whats) -> {
+            if (effect.isEmpty()) {
+                whats.forEach((clause, workloads) -> sentences.add(warning(clause, workloads)));
+                return;
+            }
             List<String> subjects = new ArrayList<>();
             whats.forEach((what, workloads) -> {
                 workloads.remove("");
@@ -103,6 +107,11 @@ public final class Omissions {
                 ? sentences
                 : Stream.concat(sentences.stream().limit(MOST_SENTENCES - 1), Stream.of(more))
                         .toList();
+    }
+
+    private static String warning(String clause, Set<String> workloads) {
+        List<String> names = workloads.stream().filter(each -> !each.isEmpty()).toList();
+        return Visible.of("In " + (names.isEmpty() ? "the files" : listed(names)) + ", " + clause + ".");
     }
 
     /** Lists names as in a sentence; of a long list only the first, and how many more there are. */

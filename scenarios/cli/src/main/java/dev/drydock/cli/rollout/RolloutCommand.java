@@ -132,8 +132,9 @@ public final class RolloutCommand implements Callable<Integer> {
     @Option(
             names = "--machines",
             paramLabel = "KEYS",
-            description = "Number of machines, optionally with keys, such as 5,cpu=8,labels={disktype=ssd}. Default:"
-                    + " 3 with 4 cores and 16 GiB; with --live the machine of the Docker engine.")
+            description =
+                    "Number of machines, optionally with keys, such as 5,cpu=8,labels={disktype=ssd}. Default:"
+                            + " the Nodes in the files, or else 3 with 4 cores and 16 GiB; with --live the machine of the Docker engine.")
     private String machines;
 
     @Option(names = "--trials", paramLabel = "N", defaultValue = "20", description = "Number of trials. Default: 20.")
@@ -187,15 +188,14 @@ public final class RolloutCommand implements Callable<Integer> {
         if (live && machines != null) {
             throw new InputException("--live uses the machine of the Docker engine: remove --machines");
         }
-        if (machines == null) {
-            machines = live ? "1" : usualMachines(orchestrators);
+        if (live) {
+            machines = "1";
         }
-        Imported.Origin origin =
-                new UpdatedFiles(files, workload, "swarm".equals(orchestrators), compose.chosen()).origin();
+        Imported imported = new UpdatedFiles(files, workload, "swarm".equals(orchestrators), compose.chosen()).read();
         if (orchestrators == null) {
-            orchestrators = live ? "swarm" : RolloutScenario.accepting(origin);
+            orchestrators = live ? "swarm" : RolloutScenario.accepting(imported.origin());
         }
-        ScenarioText text = scenario(origin, files, orchestrators).update(workload, with);
+        ScenarioText text = scenario(imported, files, orchestrators).update(workload, with);
         ScenarioRun run;
         try {
             run = ScenarioRun.of(text);
@@ -284,22 +284,18 @@ public final class RolloutCommand implements Callable<Integer> {
         return all.stream().allMatch(ChangeForecast::succeeds) ? Exit.OK : Exit.FAILED;
     }
 
-    private RolloutScenario scenario(Imported.Origin origin, List<Path> deployed, String under) {
+    private RolloutScenario scenario(Imported imported, List<Path> deployed, String under) {
         return new RolloutScenario(
                 place(),
-                origin,
+                imported,
                 deployed,
                 compose.chosen(),
                 under,
-                machines == null ? usualMachines(under) : machines,
+                machines == null ? "" : machines,
                 now,
                 trials,
                 seed,
                 duration == null ? UpdateWatch.USUAL : duration);
-    }
-
-    private static String usualMachines(String under) {
-        return "compose".equals(under) ? "1" : "3";
     }
 
     /** Files before the change: those of {@code --from}, or the first of two. */

@@ -13,6 +13,7 @@ import dev.drydock.scenario.Deployed.Chosen;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Shards;
 import dev.drydock.scenario.Variant;
+import dev.drydock.scenario.keys.MachineText;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.text.RememberingFiles;
 import dev.drydock.scenario.text.ScenarioFiles;
@@ -50,7 +51,7 @@ public record PlaceInput(
         List<Omission> omissions) {
     private static final String REQUESTS = "resources.requests";
     private static final String SCENARIO_NEEDS = "cpu and memory under nodes.containers";
-    private static final String DEFAULT_MACHINES = "count: 3, cpu: 4, memory: 16GiB";
+
     private static final Pattern SCENARIO = Pattern.compile("(?m)^['\"]?(scenario|nodes)['\"]?\\s*:");
 
     /**
@@ -200,8 +201,8 @@ public record PlaceInput(
         }
         boolean kubernetes = imported.origin() == Imported.Origin.KUBERNETES;
         StringBuilder text = new StringBuilder("scenario: placement\nabout: Where does it go?\nduration: 10m\n");
-        if (machines.isEmpty() && imported.machines().isEmpty()) {
-            text.append("machines: { ").append(DEFAULT_MACHINES).append(" }\n");
+        if (machines.isEmpty()) {
+            MachineText.unlessIn(imported, false).ifPresent(keys -> text.append("machines: { " + keys + " }\n"));
         }
         text.append("nodes:\n  ")
                 .append(kubernetes ? "kubernetes: " : "compose: ")

@@ -46,7 +46,7 @@ public record ChangedFiles(ImportOptions reading, Scenarios scenarios, Function<
 
     /** Creates the scenario in which files are deployed. */
     public interface Scenarios {
-        RolloutScenario of(Origin origin, List<Path> files, String orchestrators);
+        RolloutScenario of(Imported imported, List<Path> files, String orchestrators);
     }
 
     /**
@@ -146,7 +146,7 @@ public record ChangedFiles(ImportOptions reading, Scenarios scenarios, Function<
             warnings.addAll(Omissions.about().in(now.omissions()));
             return new ChangeForecast(target, consequences, Optional.empty(), warnings);
         }
-        RolloutScenario scenario = scenarios.of(old.origin(), before, orchestrator(target));
+        RolloutScenario scenario = scenarios.of(old, before, orchestrator(target));
         List<String> changes = new ArrayList<>();
         for (String each : dependenciesFirst(updated, wanted)) {
             changes.add("update: " + RolloutScenario.quoted(each) + ", to: " + scenario.names(after));

@@ -1,6 +1,7 @@
 package dev.drydock.manifest.rollout;
 
 import dev.drydock.manifest.ImportOptions;
+import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.Imported.Origin;
 import dev.drydock.scenario.keys.MachineText;
 import dev.drydock.scenario.text.ScenarioText;
@@ -8,18 +9,20 @@ import dev.drydock.scenario.text.YamlPrinter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Writes the scenario of an update: files are deployed, and after two minutes something changes.
  *
  * @param place path of the scenario file, which need not exist; paths in the scenario are relative to it
+ * @param imported the content of the files
  * @param files to deploy
- * @param machines their number, or keys of {@code machines}
+ * @param machines their number, or keys of {@code machines}; empty for those of {@link MachineText#unlessIn}
  * @param now keys under {@code nodes.containers} for the updated workload
  */
 public record RolloutScenario(
         Path place,
-        Origin origin,
+        Imported imported,
         List<Path> files,
         ImportOptions reading,
         String orchestrators,
@@ -58,9 +61,9 @@ public record RolloutScenario(
         lines.add("seed: " + seed);
         lines.add("duration: " + duration);
         lines.add("measure: { trials: " + trials + ", interval: 1s }");
-        lines.add("machines: { " + machineKeys() + " }");
+        machineKeys().ifPresent(keys -> lines.add("machines: { " + keys + " }"));
         lines.add("nodes:");
-        lines.add("  " + (origin == Origin.KUBERNETES ? "kubernetes" : "compose") + ": " + names(files));
+        lines.add("  " + (imported.origin() == Origin.KUBERNETES ? "kubernetes" : "compose") + ": " + names(files));
         reading.inScenario().forEach((key, value) -> lines.add("  " + key + ": " + YamlPrinter.flow(value)));
         lines.add("  orchestrator: [" + orchestrators + "]");
         if (!now.isEmpty() && !updated.isEmpty()) {
@@ -72,10 +75,11 @@ public record RolloutScenario(
         return new ScenarioText(place.toString(), String.join("\n", lines) + "\n");
     }
 
-    private String machineKeys() {
-        return machines.matches("[0-9]+")
-                ? "count: " + machines + ", cpu: 4, memory: 16GiB"
-                : MachineText.keys(machines);
+    private Optional<String> machineKeys() {
+        if (machines.isEmpty()) {
+            return MachineText.unlessIn(imported, orchestrators.equals("compose"));
+        }
+        return Optional.of(machines.matches("[0-9]+") ? MachineText.usual(machines) : MachineText.keys(machines));
     }
 
     /** Formats files as a YAML list, relative to the scenario. */

@@ -18,8 +18,8 @@ import java.util.List;
  */
 public record UpdatedFiles(List<Path> files, String workload, boolean forSwarm, ImportOptions reading) {
 
-    /** Determines the type of the files, after checking that they are readable and contain the workload. */
-    public Imported.Origin origin() {
+    /** Reads the files, and checks that they contain the workload. */
+    public Imported read() {
         for (Path file : files) {
             if (!Files.isRegularFile(file)) {
                 throw new InputException("no such file: " + file);
@@ -52,7 +52,7 @@ public record UpdatedFiles(List<Path> files, String workload, boolean forSwarm, 
                     throw new InputException(
                             "'" + workload + "' has 0 replicas in these files, so an update replaces nothing");
                 });
-        return imported.origin();
+        return imported;
     }
 
     private void requireTakenBySwarm() {

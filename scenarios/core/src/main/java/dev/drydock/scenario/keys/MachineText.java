@@ -1,5 +1,6 @@
 package dev.drydock.scenario.keys;
 
+import dev.drydock.manifest.Imported;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.scenario.text.Document;
@@ -8,6 +9,7 @@ import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -51,6 +53,20 @@ public final class MachineText {
                     + " 3,4,8GiB, or keys, such as "
                     + option + " '3,cpu=4,labels={disktype=ssd}')");
         }
+    }
+
+    /**
+     * Returns the keys of the machines that commands assume; empty if the files have Nodes, which a scenario then uses.
+     *
+     * @param single true if everything runs on one machine
+     */
+    public static Optional<String> unlessIn(Imported files, boolean single) {
+        return files.machines().isEmpty() ? Optional.of(usual(single ? "1" : "3")) : Optional.empty();
+    }
+
+    /** Returns the keys for a number of machines of the usual size. */
+    public static String usual(String count) {
+        return "count: " + count + ", cpu: 4, memory: 16GiB";
     }
 
     /** Converts the words to the keys of {@code machines} in a scenario, as YAML without the outer braces. */

@@ -143,11 +143,11 @@ public final class Containers {
             String workload = choices.text("update").orElseGet(() -> updatable(imported));
             RolloutScenario deployed = new RolloutScenario(
                     folder.resolve("rollout.yaml"),
-                    new UpdatedFiles(files.read(), workload, false, ImportOptions.DEFAULT).origin(),
+                    new UpdatedFiles(files.read(), workload, false, ImportOptions.DEFAULT).read(),
                     files.read(),
                     ImportOptions.DEFAULT,
                     RolloutScenario.accepting(imported.origin()),
-                    choices.machineText().orElse("3"),
+                    choices.machineText().orElse(""),
                     List.of(),
                     TRIALS,
                     1,

@@ -80,6 +80,17 @@ final class ObjectFindings {
         }
     }
 
+    void warn(TextPosition place, String path, Omission warning) {
+        found.add(new Finding(
+                Finding.Kind.WARNING,
+                file,
+                place.line(),
+                place.column(),
+                shown(path),
+                warning.what(),
+                Optional.of(warning)));
+    }
+
     /** Reports something that is not simulated. */
     void ignore(TextPosition place, String path, String text, Optional<Omission> omission) {
         found.add(new Finding(Finding.Kind.IGNORED, file, place.line(), place.column(), shown(path), text, omission));

@@ -1,5 +1,6 @@
 package dev.drydock.manifest.kube;
 
+import dev.drydock.manifest.Concern;
 import dev.drydock.manifest.Finding;
 import dev.drydock.manifest.Omission;
 import dev.drydock.manifest.ValueInFile;
@@ -198,6 +199,11 @@ final class Part implements ValueInFile {
 
     void warn(String text) {
         objectFindings.report(Finding.Kind.WARNING, place(), path, text);
+    }
+
+    /** Warns, also beside every answer with this concern; the text must make sense without its position. */
+    void warn(String text, Concern concern) {
+        objectFindings.warn(place(), path, Omission.warning(text, concern));
     }
 
     /** Reports that this is not simulated, which can change an answer. */
