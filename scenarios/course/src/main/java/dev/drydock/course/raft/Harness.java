@@ -134,7 +134,15 @@ final class Harness implements Protocol<State, Packet> {
                 : saveChanges(state.disk(), step, effects);
         if (!receiving.isEmpty() && step.input() instanceof AppendEntries request && findings.isClean()) {
             for (AppendEntries other : OtherLeaders.batches(request, step.before())) {
-                tryOnCopy(state, step.from(), other, findings);
+                tryOnCopy(state, step.from(), other, null, findings);
+            }
+            State copy = state;
+            AppendEntries earlier = null;
+            for (AppendEntries other : OtherLeaders.repetition(request, step.before())) {
+                if (findings.isClean()) {
+                    copy = tryOnCopy(copy, step.from(), other, earlier, findings);
+                    earlier = other;
+                }
             }
         }
         // A message may also vouch for what an earlier step is still writing.
@@ -149,9 +157,15 @@ final class Harness implements Protocol<State, Packet> {
         return new State(step.after(), disk, tally.keptAfter(step), applied, findings);
     }
 
-    /** Judges what a follower would have done with another request. Nothing of it is carried out, so schedules stay the same. */
-    private void tryOnCopy(State state, int from, AppendEntries request, Findings findings) {
+    /**
+     * Judges what a follower would have done with another request. Nothing of it is carried out, so schedules stay the same.
+     *
+     * @param earlier the request that this copy has got before; null if none
+     * @return the copy afterwards
+     */
+    private State tryOnCopy(State state, int from, AppendEntries request, AppendEntries earlier, Findings findings) {
         Findings found = new Findings(judged);
+        State next = state;
         Step step = null;
         try {
             step = call(state, request, from);
@@ -164,19 +178,21 @@ final class Harness implements Protocol<State, Packet> {
         if (step != null && new TermRules(step, found).judge()) {
             new LogRules(step, found).judge();
             ApplyRules.judge(step, state.applied(), found);
-            if (options.studentSaves()) {
-                saveAsAsked(state.disk(), step, found, unwritten -> {});
-            }
+            Disk disk = options.studentSaves() ? saveAsAsked(state.disk(), step, found, unwritten -> {}) : state.disk();
+            int applied = state.applied() + ApplyRules.inOrder(step, state.applied());
+            next = new State(step.after(), disk, state.tally(), applied, found);
         }
         if (found.isClean()) {
-            return;
+            return next;
         }
         String origin =
                 ". Your leader did not send this request, but another correct leader could have. The lab tried it on a copy of n"
-                        + state.server().id() + ", in place of the last request";
+                        + state.server().id() + ", in place of the last request"
+                        + (earlier == null ? "" : ", after a longer one that ended at index " + Step.lastNew(earlier));
         for (Rule rule : receiving) {
             found.breach(rule).ifPresent(mistake -> findings.broke(rule, mistake + origin));
         }
+        return next;
     }
 
     private static void noteRole(Server server, Effects<Packet> effects) {

@@ -28,21 +28,14 @@ final class OtherLeaders {
     /** Returns requests with other parts of the leader's log; none unless the follower must store entries of this one. */
     static List<AppendEntries> batches(AppendEntries sent, Server follower) {
         int prev = sent.prevLogIndex();
-        if (sent.entries().isEmpty()
-                || sent.term() < follower.currentTerm()
-                || !follower.reaches(prev)
-                || follower.termAt(prev) != sent.prevLogTerm()) {
+        if (!bringsEntries(sent, follower)) {
             return List.of();
         }
         // By Log Matching, the leader has the follower's entries up to prevLogIndex.
         int known = Math.min(FURTHER, prev);
         List<Entry> entries = new ArrayList<>(follower.log().subList(prev - known, prev));
         entries.addAll(sent.entries());
-        int last = Step.lastNew(sent);
-        // A follower that has the last entry may know how the leader's log goes on. For any other, it can go on in any
-        // way.
-        if (!follower.reaches(last)
-                || follower.termAt(last) != entries.getLast().term()) {
+        if (!hasLast(sent, follower)) {
             for (int added = 0; added < FURTHER; added++) {
                 entries.add(new Entry(sent.term(), Command.NONE));
             }
@@ -51,6 +44,41 @@ final class OtherLeaders {
         return entries.size() == 1
                 ? List.of()
                 : List.of(longest, part(longest, 0, 1), part(longest, entries.size() - 1, entries.size()));
+    }
+
+    /**
+     * Returns two requests in a row: a longer batch, and then this one with a leaderCommit beyond its end. So batches of every
+     * size that the student's leader sends also meet a longer log. Returns none unless the follower lacks the last entry.
+     */
+    static List<AppendEntries> repetition(AppendEntries sent, Server follower) {
+        if (!bringsEntries(sent, follower) || hasLast(sent, follower)) {
+            return List.of();
+        }
+        List<Entry> longer = new ArrayList<>(sent.entries());
+        longer.add(new Entry(sent.term(), Command.NONE));
+        int last = Step.lastNew(sent);
+        return List.of(
+                committing(sent, longer, Math.min(sent.leaderCommit(), last)),
+                committing(sent, sent.entries(), last + 1));
+    }
+
+    private static boolean bringsEntries(AppendEntries sent, Server follower) {
+        return !sent.entries().isEmpty()
+                && sent.term() >= follower.currentTerm()
+                && follower.reaches(sent.prevLogIndex())
+                && follower.termAt(sent.prevLogIndex()) == sent.prevLogTerm();
+    }
+
+    /** A follower that has the last entry may know how the leader's log goes on. For any other, it can go on in any way. */
+    private static boolean hasLast(AppendEntries sent, Server follower) {
+        int last = Step.lastNew(sent);
+        return follower.reaches(last)
+                && follower.termAt(last) == sent.entries().getLast().term();
+    }
+
+    private static AppendEntries committing(AppendEntries sent, List<Entry> entries, int leaderCommit) {
+        return new AppendEntries(
+                sent.term(), sent.leaderId(), sent.prevLogIndex(), sent.prevLogTerm(), entries, leaderCommit);
     }
 
     private static AppendEntries part(AppendEntries whole, int from, int to) {

@@ -400,7 +400,7 @@ record Bug(String name, String check, String says, List<String> edits) {
                     "saveLog(index);",
                     "saveLog(1);"));
 
-    /** Those whose scripts need so many entries that shortening them takes seconds. */
+    /** Mistakes that show only in long logs. Their scripts take seconds to shorten, so only the long tests run them. */
     static final List<Bug> OF_LONG_LOGS = List.of(
             of(
                     "indices are compared as objects",
@@ -413,7 +413,23 @@ record Bug(String name, String check, String says, List<String> edits) {
                     "Long logs",
                     "Sending Entries",
                     "log.from(prev + 1)",
-                    "log.from(Math.max(prev + 1, log.lastIndex() - 49))"));
+                    "log.from(Math.max(prev + 1, log.lastIndex() - 49))"),
+            of(
+                    "a full batch commits the follower's whole log",
+                    "Long logs",
+                    "Follower Commit",
+                    "log.from(prev + 1)",
+                    "log.from(prev + 1, 16)",
+                    "request.leaderCommit(), index)",
+                    "request.leaderCommit(), request.entries().size() == 16 ? log.lastIndex() : index)"),
+            of(
+                    "a full batch is committed by one reply",
+                    "A long backlog",
+                    "Leader Commit",
+                    "log.from(prev + 1)",
+                    "log.from(prev + 1, 16)",
+                    "advanceCommit();",
+                    "advanceCommit(); if (sent.entries().size() == 16) { commit(matchIndex[from]); }"));
 
     private static Bug of(String name, String check, String says, String... edits) {
         return new Bug(name, check, says, List.of(edits));

@@ -36,6 +36,14 @@ class OtherLeadersTest {
     }
 
     @Test
+    void aNewBatchIsRepeatedAfterALongerOneIsCommitted() {
+        assertThat(OtherLeaders.repetition(request(1, 1, 2, 3), follower(7, 1)))
+                .containsExactly(request(1, 1, 2, 3, 7), new AppendEntries(7, 1, 1, 1, entries(2, 3), 4));
+        assertThat(OtherLeaders.repetition(request(1, 1, 2, 3), follower(7, 1, 2, 3)))
+                .isEmpty();
+    }
+
+    @Test
     void aRequestThatMustBeRefusedSaysNothingOfTheLeadersLog() {
         assertThat(OtherLeaders.batches(request(1, 2, 5), follower(7, 1))).isEmpty();
         assertThat(OtherLeaders.batches(request(2, 1, 5), follower(7, 1))).isEmpty();

@@ -81,6 +81,7 @@ record Candidate(StudentFile file, String wanted, Fit fit, String text, boolean 
         Comparator<Candidate> order = Comparator.comparing(Candidate::isSkeleton)
                 .thenComparingInt(each -> each.file.age())
                 .thenComparing(Candidate::fit)
+                .thenComparingLong(each -> FileNames.backupWords(each.file.shown()))
                 .thenComparing(each -> each.file.shown().matches("(?i).*\\.zip/.*"))
                 .thenComparingInt(each -> names.indexOf(each.wanted))
                 .thenComparing(each -> !each.file.name().equals(each.wanted))

@@ -18,6 +18,9 @@ final class FileNames {
     /** Canvas calls a second upload {@code Raft-1.java}, and a browser a second download {@code Raft (1).java}. */
     private static final Pattern COPY = Pattern.compile("(?:-(\\d{1,4})| ?\\((\\d{1,4})\\))+(?=(\\.\\w+)+$)");
 
+    private static final Pattern BACKUP =
+            Pattern.compile("(?i)(?<!\\p{L})(old|bak|backups?|archived|previous|drafts?)(?!\\p{L})");
+
     private FileNames() {}
 
     static String of(Path file) {
@@ -47,6 +50,11 @@ final class FileNames {
     /** Returns true for a path that is absolute, or may lead out of its folder. */
     static boolean leadsOutside(String path) {
         return path.matches("/.*|[A-Za-z]:.*|(.*/)?\\.\\.(/.*)?");
+    }
+
+    /** Counts the words such as "old" and "backup" in a path. One that all of a student's paths share thus decides nothing. */
+    static long backupWords(String path) {
+        return BACKUP.matcher(path).results().count();
     }
 
     static boolean isZip(String name) {

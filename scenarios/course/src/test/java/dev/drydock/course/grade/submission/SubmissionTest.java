@@ -49,6 +49,8 @@ final class SubmissionTest {
     @CsvSource(delimiter = '|', textBlock = """
             a/b/Raft.java, a/Raft.java, RaftTest.java              | a/Raft.java
             __MACOSX/Raft.java, build/Raft.java, lab/src/raft.java | lab/src/raft.java
+            old/Raft.java, gold/main/java/Raft.java                | gold/main/java/Raft.java
+            old/Backup_2/Raft.java, old/src/lab/Raft.java          | old/src/lab/Raft.java
             alice_1234_Raft.java, MyRaft.java                      | alice_1234_Raft.java
             Raft (1).java, ._Raft.java                             | Raft (1).java
             Raft.java.txt, Raft.class                              | Raft.java.txt
