@@ -8,6 +8,7 @@ import dev.drydock.manifest.Imported.Origin;
 import dev.drydock.manifest.Target;
 import dev.drydock.manifest.compose.ComposeFiles;
 import dev.drydock.manifest.kube.KubernetesManifests;
+import dev.drydock.manifest.kube.RawObject;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioFiles;
 import dev.drydock.scenario.text.ScenarioText;
@@ -40,6 +41,11 @@ public final class Manifests {
     public static Imported read(List<Path> files, ImportOptions options, ScenarioFiles source) {
         return source.parsed(
                 new Request(List.copyOf(files), options), Imported.class, () -> parse(files, options, source));
+    }
+
+    /** Returns the objects of the Kubernetes manifests among these files. */
+    public static List<RawObject> objects(List<Path> files) {
+        return RawObject.in(new Given(files).manifests);
     }
 
     private record Request(List<Path> files, ImportOptions options) {}

@@ -29,6 +29,7 @@ final class Documents {
     private final Map<String, String> securityLevels = new HashMap<>();
     private final SortedMap<String, String> jobTemplates = new TreeMap<>();
     private boolean anyRead;
+    private Optional<Consumer<RawObject>> diverted = Optional.empty();
 
     /**
      * @param to receives each object; a later one replaces an earlier one with the same name, as if the files were
@@ -52,6 +53,11 @@ final class Documents {
     /** The level of Pod Security that each namespace enforces; an empty text for none. */
     Map<String, String> securityLevels() {
         return securityLevels;
+    }
+
+    /** Passes on the objects of all kinds as they are, instead of checking them. */
+    void divertTo(Consumer<RawObject> receiver) {
+        diverted = Optional.of(receiver);
     }
 
     /**
@@ -115,6 +121,10 @@ final class Documents {
         }
         if (kind.endsWith("List") && (value.under("items").isPresent() || kind.equals("List"))) {
             list(file, value, new Heading(kind.substring(0, kind.length() - 4), version), depth);
+            return;
+        }
+        if (diverted.isPresent()) {
+            diverted.get().accept(RawObject.of(file, value, kind, version));
             return;
         }
         Optional<Kinds.Kind> read = Kinds.read(kind, version);
