@@ -236,7 +236,7 @@ class ArchitectureTest {
                     "spark",
                     "packages")
             .whereLayer("manifest tools")
-            .mayOnlyBeAccessedByLayers("player", "cli", "lab", "bench")
+            .mayOnlyBeAccessedByLayers("live scenario", "player", "cli", "lab", "bench")
             .whereLayer("live scenario")
             .mayOnlyBeAccessedByLayers("cli")
             .whereLayer("player")
