@@ -175,6 +175,9 @@
   under: nodes.orchestrator
   cases:
     - swarm: { commitDebounce: 1s, commitDebounceLimit: 1s -> 5s }
+- given: { <<: *long, nodes.changes: [{ at: 3s, scale: web, to: 6 }] }
+  cases:
+    - nodes.orchestrator: { kubernetes: { controllerQps: 0.5 -> 1, controllerBurst: 1 -> 2 } }
 - given: { <<: *long, nodes.containers.web.exits: { after: 1s } }
   cases:
     - nodes.orchestrator: { kubernetes: { crashBackOff: 2s -> 3s, crashBackOffMax: -> 2s } }

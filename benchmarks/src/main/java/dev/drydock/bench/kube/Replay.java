@@ -183,7 +183,9 @@ final class Replay {
         for (int i = 0; i < DRAWS; i++) {
             new Preemption(
                             scheduler,
-                            each -> budgets.getOrDefault(each.workload(), Integer.MAX_VALUE),
+                            each -> List.of(new Preemption.Allowance(
+                                    each.kind().workload(),
+                                    () -> budgets.getOrDefault(each.kind().workload(), Integer.MAX_VALUE))),
                             new RandomStream(i))
                     .find(id(pod), kind)
                     .ifPresent(found -> options.add(machines.get(found.node()).name() + victims(found.victims())));

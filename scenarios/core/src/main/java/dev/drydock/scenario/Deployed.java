@@ -6,6 +6,7 @@ import dev.drydock.orchestrator.deployment.DeploymentSpec;
 import dev.drydock.orchestrator.deployment.PlannedChange;
 import dev.drydock.orchestrator.deployment.PlannedUpgrade;
 import dev.drydock.orchestrator.kube.Derivation;
+import dev.drydock.orchestrator.kube.KubernetesFactory;
 import dev.drydock.orchestrator.kube.scheduling.NodeDemands;
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.Range;
@@ -250,7 +251,9 @@ public record Deployed(
         }
         return new DeploymentSpec(
                 hardware,
-                orchestrators.get(0).factory(),
+                KubernetesFactory.given(
+                        orchestrators.get(0).factory(),
+                        files.map(each -> each.imported().budgets()).orElse(List.of())),
                 workloads.stream().map(this::requesting).toList(),
                 planned.stream()
                         .map(each -> new PlannedChange(each.at(), requesting(each.change())))

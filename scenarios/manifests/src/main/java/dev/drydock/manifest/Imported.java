@@ -1,6 +1,7 @@
 package dev.drydock.manifest;
 
 import dev.drydock.protocol.placement.MachineSpec;
+import dev.drydock.sim.orchestration.DisruptionBudget;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.Collections;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
  * @param findings in the order of the files
  * @param originalNames for each workload that was renamed because its name was taken: the name in its manifest
  * @param jobTemplates the pod template of each Job as it is written, by name
+ * @param budgets PodDisruptionBudgets among the manifests
  */
 public record Imported(
         Origin origin,
@@ -24,10 +26,12 @@ public record Imported(
         List<Route> routes,
         List<Finding> findings,
         SortedMap<String, String> originalNames,
-        SortedMap<String, String> jobTemplates) {
+        SortedMap<String, String> jobTemplates,
+        List<DisruptionBudget> budgets) {
     public Imported {
         workloads = List.copyOf(workloads);
         machines = List.copyOf(machines);
+        budgets = List.copyOf(budgets);
         routes = List.copyOf(routes);
         findings = List.copyOf(findings);
         originalNames = Collections.unmodifiableSortedMap(new TreeMap<>(originalNames));
@@ -41,7 +45,7 @@ public record Imported(
             List<MachineSpec> machines,
             List<Route> routes,
             List<Finding> findings) {
-        this(origin, workloads, machines, routes, findings, new TreeMap<>(), new TreeMap<>());
+        this(origin, workloads, machines, routes, findings, new TreeMap<>(), new TreeMap<>(), List.of());
     }
 
     /** Kinds of imported files. */
@@ -64,7 +68,7 @@ public record Imported(
 
     /** Returns the same with other findings. */
     public Imported with(List<Finding> others) {
-        return new Imported(origin, workloads, machines, routes, others, originalNames, jobTemplates);
+        return new Imported(origin, workloads, machines, routes, others, originalNames, jobTemplates, budgets);
     }
 
     /** True if there are no errors in the files. */

@@ -3,6 +3,7 @@ package dev.drydock.manifest.place;
 import dev.drydock.manifest.place.PlaceInput.Case;
 import dev.drydock.orchestrator.deployment.DeploymentRun;
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
+import dev.drydock.orchestrator.kube.KubernetesFactory;
 import dev.drydock.scenario.Deployed.Chosen;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.text.ScenarioText;
@@ -62,7 +63,9 @@ final class PlaceManifests {
     private static DeploymentSpec under(Chosen orchestrator, DeploymentSpec deployment) {
         DeploymentSpec under = new DeploymentSpec(
                 deployment.machines(),
-                orchestrator.factory(),
+                deployment.orchestrator() instanceof KubernetesFactory read
+                        ? KubernetesFactory.given(orchestrator.factory(), read.budgets())
+                        : orchestrator.factory(),
                 deployment.workloads(),
                 deployment.changes(),
                 deployment.upgrades(),

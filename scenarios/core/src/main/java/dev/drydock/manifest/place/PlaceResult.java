@@ -57,7 +57,7 @@ record PlaceResult(
      */
     static PlaceResult of(PlaceInput.Case input, Protocols protocols, long seed, boolean explain) {
         DeploymentSpec deployment = input.deployment();
-        Scheduler scheduler = scheduler(input.chosen(), protocols, seed);
+        Scheduler scheduler = scheduler(input, protocols, seed);
         List<MachineSpec> machines = deployment.machines().machines();
         List<Decision> decisions = new ArrayList<>();
         ContainerLayout layout =
@@ -140,13 +140,14 @@ record PlaceResult(
         };
     }
 
-    private static Scheduler scheduler(Chosen chosen, Protocols protocols, long seed) {
+    private static Scheduler scheduler(PlaceInput.Case input, Protocols protocols, long seed) {
+        Chosen chosen = input.chosen();
         if (chosen.policy().isPresent()) {
             PlacementPolicyProvider<?> provider =
                     protocols.placements().get(chosen.policy().get());
             return new PolicyScheduler(spec(provider, chosen.options()), seed);
         }
-        return switch (chosen.factory()) {
+        return switch (input.deployment().orchestrator()) {
             case SwarmFactory swarm -> new SwarmPlacement(swarm, seed);
             case KubernetesFactory kubernetes -> new KubernetesPlacement(kubernetes, seed);
             default -> new OrchestratorScheduler(chosen.name(), chosen.factory(), seed);

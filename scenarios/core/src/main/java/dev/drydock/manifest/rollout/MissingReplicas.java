@@ -42,10 +42,11 @@ record MissingReplicas(String orchestrator, WorkloadSpec workload, double missin
 
     /**
      * Returns the causes for the workload that loses the most under each orchestrator; equal ones are said once. Any {@link Skew}
-     * follows them.
+     * follows them, and a {@link SlowController} comes first.
      */
     static List<String> of(ScenarioRun run, RunRecord record, List<String> workloads) {
         Map<String, List<String>> orchestrators = new LinkedHashMap<>();
+        List<String> sentences = new ArrayList<>();
         List<String> skews = new ArrayList<>();
         for (int i = 0; i < record.variants().size(); i++) {
             VariantRecord variant = record.variants().get(i);
@@ -54,6 +55,10 @@ record MissingReplicas(String orchestrator, WorkloadSpec workload, double missin
                     scenario.trial(run.protocols()).deployment().orElseThrow();
             String name = orchestrator(scenario);
             if (name.equals("kubernetes")) {
+                workloads.stream()
+                        .flatMap(each -> SlowController.in(variant, each).stream())
+                        .limit(1)
+                        .forEach(sentences::add);
                 workloads.forEach(each -> Skew.after(variant, deployment, each).ifPresent(skews::add));
             }
             List<String> others = new ArrayList<>();
@@ -79,7 +84,6 @@ record MissingReplicas(String orchestrator, WorkloadSpec workload, double missin
                             .computeIfAbsent(text, any -> new ArrayList<>())
                             .add(name));
         }
-        List<String> sentences = new ArrayList<>();
         orchestrators.forEach((text, names) ->
                 sentences.add((names.size() == record.variants().size()
                                 ? "Replicas"

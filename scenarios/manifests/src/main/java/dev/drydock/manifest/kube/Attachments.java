@@ -1,6 +1,7 @@
 package dev.drydock.manifest.kube;
 
 import dev.drydock.manifest.Imported;
+import dev.drydock.sim.orchestration.DisruptionBudget;
 import dev.drydock.sim.orchestration.KubeTerms.Autoscaler;
 import dev.drydock.sim.orchestration.KubeTerms.Budget;
 import dev.drydock.sim.orchestration.KubeTerms.IntOrPercent;
@@ -24,6 +25,7 @@ final class Attachments {
 
     private final Map<String, Runnable> all = new LinkedHashMap<>();
     private final List<Imported.Route> routes = new ArrayList<>();
+    private final List<DisruptionBudget> budgets = new ArrayList<>();
     private final Set<String> routeNames = new HashSet<>();
     private final Workloads workloads;
 
@@ -55,6 +57,10 @@ final class Attachments {
 
     List<Imported.Route> routes() {
         return routes;
+    }
+
+    List<DisruptionBudget> budgets() {
+        return budgets;
     }
 
     private void service(Manifest manifest) {
@@ -119,31 +125,38 @@ final class Attachments {
         }
         boolean evictsUnready = spec.at("unhealthyPodEvictionPolicy").choice(EVICTS_UNREADY, false);
         Part chooser = spec.at("selector");
-        if (!chooser.isPresent() || (least.isEmpty() && most.isEmpty())) {
-            spec.warn("the budget has no effect: it needs a selector, and minAvailable or maxUnavailable");
+        if (!chooser.isPresent()) {
+            spec.warn("the budget has no effect: it needs a selector");
             return;
         }
+        if (least.isEmpty() && most.isEmpty()) {
+            spec.warn("the budget allows no eviction: it has neither minAvailable nor maxUnavailable");
+        }
+        String name = manifest.name();
         Budget budget = new Budget(least, most, evictsUnready);
         Selector selector = Selector.of(chooser);
         String namespace = manifest.namespace();
         Part place = chooser.emptied();
-        all.put(manifest.key(), () -> protect(budget, selector, namespace, place));
+        all.put(manifest.key(), () -> protect(budget, selector, namespace, name, place));
     }
 
-    private void protect(Budget budget, Selector selector, String namespace, Part place) {
+    private void protect(Budget budget, Selector selector, String namespace, String name, Part place) {
         List<Workloads.Running> chosen = workloads.chosen(namespace, selector);
         if (chosen.isEmpty()) {
             place.warn("the selector matches no workload in these files (" + selector.described() + ")");
         }
-        if (chosen.size() > 1) {
-            place.warn(
-                    "the selector matches " + chosen.size() + " workloads; each is simulated with a separate budget");
-        }
+        DisruptionBudget added = new DisruptionBudget(
+                namespace,
+                name,
+                budget,
+                chosen.stream().map(each -> each.workload().name()).toList(),
+                selector.requirements());
+        budgets.add(added);
         for (Workloads.Running each : chosen) {
-            if (workloads.isProtected(each)) {
-                place.warn("pods of '" + each.manifest().name()
-                        + "' have two budgets: the API server refuses to evict such pods,"
-                        + " and draining their node fails; only this budget is simulated");
+            if (workloads.isProtected(each) && added.ofSinglePods().isEmpty()) {
+                place.warn(
+                        "pods of '" + each.manifest().name()
+                                + "' have two budgets: the API server refuses to evict such pods, and draining their node fails");
             }
             workloads.protect(each, budget);
         }

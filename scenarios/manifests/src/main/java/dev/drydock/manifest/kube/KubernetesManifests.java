@@ -99,7 +99,8 @@ public final class KubernetesManifests {
                 attachments.routes(),
                 findings.sorted(),
                 workloads.originalNames(),
-                documents.jobTemplates());
+                documents.jobTemplates(),
+                attachments.budgets());
     }
 
     /** Reads the objects that apply to pods even if they are defined further below or in another file. */

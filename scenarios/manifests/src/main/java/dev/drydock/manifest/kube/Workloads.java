@@ -1,5 +1,8 @@
 package dev.drydock.manifest.kube;
 
+import static dev.drydock.sim.orchestration.DisruptionBudget.POD_INDEX;
+import static dev.drydock.sim.orchestration.DisruptionBudget.POD_NAME;
+
 import dev.drydock.sim.orchestration.Claim;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTerms.Autoscaler;
@@ -25,9 +28,6 @@ import java.util.regex.Pattern;
 
 /** The workloads of the files, with their autoscalers, budgets and services. */
 final class Workloads {
-    private static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
-    private static final String POD_INDEX = "apps.kubernetes.io/pod-index";
-
     private final Map<String, Running> all = new LinkedHashMap<>();
     private final Set<String> names = new HashSet<>();
     private final SortedMap<String, String> originalNames = new TreeMap<>();

@@ -1,9 +1,14 @@
 package dev.drydock.manifest.lint;
 
+import dev.drydock.orchestrator.kube.disruption.BudgetStatus;
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.sim.orchestration.DisruptionBudget;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTerms.Budget;
 import dev.drydock.sim.orchestration.WorkloadSpec;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /** Finds PodDisruptionBudgets that allow no eviction, so that nodes cannot be drained. */
 final class BudgetPermitsNothing implements LintRule {
@@ -29,25 +34,71 @@ final class BudgetPermitsNothing implements LintRule {
     }
 
     @Override
-    public void check(WorkloadSpec workload, Project project, Report report) {
-        if (project.kube(workload).flatMap(KubeTerms::budget).isEmpty()
-                || workload.kind() == WorkloadSpec.Kind.GLOBAL) {
-            return;
+    public void check(Project project, Report report) {
+        Map<String, String> earlier = new HashMap<>();
+        for (DisruptionBudget budget : project.budgets()) {
+            List<WorkloadSpec> selected = budget.workloads().stream()
+                    .flatMap(name -> project.workload(name).stream())
+                    .toList();
+            // A drain leaves the pods of DaemonSets alone.
+            List<WorkloadSpec> evicted = selected.stream()
+                    .filter(each -> each.kind() != WorkloadSpec.Kind.GLOBAL && each.replicas() > 0)
+                    .toList();
+            if (evicted.isEmpty() || !budget.ofSinglePods().isEmpty()) {
+                continue;
+            }
+            String spec = KeyLocations.BUDGET + budget.name() + "/spec";
+            for (WorkloadSpec workload : evicted) {
+                String other = earlier.putIfAbsent(workload.name(), budget.name());
+                if (other != null) {
+                    report.add(
+                            workload,
+                            spec + "/selector",
+                            "the budgets '" + other + "' and '" + budget.name()
+                                    + "' both select its pods: the API server refuses to evict them, so draining their node fails",
+                            "one budget for each pod");
+                }
+            }
+            BudgetStatus status = BudgetStatus.of(
+                    budget.limits(),
+                    selected.stream().map(each -> whole(each, project)).toList());
+            if (status.disruptionsAllowed() == 0) {
+                blocks(budget, status, evicted.getFirst(), spec, report);
+            }
         }
-        KubeTerms terms = project.kube(workload).get();
-        Budget budget = terms.budget().get();
-        int expected = terms.autoscaler().map(KubeTerms.Autoscaler::min).orElse(workload.replicas());
-        int healthy = budget.minAvailable()
-                .map(least -> least.roundedUp(expected))
-                .orElseGet(() -> expected
-                        - budget.maxUnavailable()
-                                .map(most -> most.roundedUp(expected))
-                                .orElse(0));
-        if (expected > 0 && healthy >= expected) {
+    }
+
+    /** Returns the fewest pods that a workload has while all are healthy. */
+    private static BudgetStatus.Selected whole(WorkloadSpec workload, Project project) {
+        int pods = project.kube(workload)
+                .flatMap(KubeTerms::autoscaler)
+                .map(KubeTerms.Autoscaler::min)
+                .orElseGet(() -> project.pods(workload));
+        return new BudgetStatus.Selected(workload.kind(), pods, pods, pods);
+    }
+
+    private static void blocks(
+            DisruptionBudget budget, BudgetStatus status, WorkloadSpec workload, String spec, Report report) {
+        Budget limits = budget.limits();
+        String path = spec + (limits.minAvailable().isPresent() ? "/minAvailable" : "/maxUnavailable");
+        int expected = status.expectedPods();
+        if (expected == 0) {
+            boolean empty = limits.minAvailable().or(limits::maxUnavailable).isEmpty();
             report.add(
                     workload,
-                    budget.minAvailable().isPresent() ? "budget/spec/minAvailable" : "budget/spec/maxUnavailable",
-                    "of " + CountText.of(expected, "replica") + " " + healthy
+                    path,
+                    "its budget " + BudgetStatus.whyNoneExpected(limits)
+                            + ": no pod can be evicted, so draining its node never ends",
+                    empty ? "maxUnavailable: 1" : "minAvailable as a number of pods");
+        } else {
+            report.add(
+                    workload,
+                    path,
+                    "of " + CountText.of(expected, "replica")
+                            + (budget.workloads().size() > 1
+                                    ? " in " + budget.workloads().size() + " workloads, "
+                                    : " ")
+                            + status.desiredHealthy()
                             + " must be available: none can be evicted, so draining its node never ends",
                     expected == 1 ? "two replicas and maxUnavailable: 1" : "maxUnavailable: 1");
         }

@@ -18,10 +18,12 @@ import java.util.TreeSet;
 
 /**
  * Finds the positions of keys of workloads in their files. A path consists of keys, or names of list elements,
- * separated by slashes. Its first part may be {@code pod} for the spec of the pods, or {@code autoscaler} or {@code
- * budget} for the object that is attached to the workload.
+ * separated by slashes. Its first part may be {@code pod} for the spec of the pods, {@code autoscaler} for the workload's
+ * autoscaler, or {@code budget:NAME} for a disruption budget in its namespace.
  */
 final class KeyLocations {
+    static final String BUDGET = "budget:";
+
     private static final String MERGED = "<<";
     private static final int MOST_MERGED = 50;
 
@@ -159,7 +161,8 @@ final class KeyLocations {
         if (origin == Imported.Origin.COMPOSE) {
             return Optional.ofNullable(services.get(workload.name()));
         }
-        String wanted = path.startsWith("autoscaler") ? "autoscaler" : path.startsWith("budget") ? "budget" : "";
+        String wanted =
+                path.startsWith("autoscaler") ? "autoscaler" : path.startsWith(BUDGET) ? path.split("/", 2)[0] : "";
         return known.computeIfAbsent(wanted + "/" + workload.name(), key -> find(workload, wanted));
     }
 
@@ -169,9 +172,9 @@ final class KeyLocations {
                     .filter(found -> named(workload, found.text("spec", "scaleTargetRef", "name")))
                     .findFirst();
         }
-        if (wanted.equals("budget")) {
+        if (wanted.startsWith(BUDGET)) {
             return objects.getOrDefault("PodDisruptionBudget", List.of()).stream()
-                    .filter(found -> chooses(found, workload))
+                    .filter(found -> wanted.equals(BUDGET + found.name()) && isBeside(found, workload))
                     .findFirst();
         }
         return kinds(workload).stream()
@@ -189,17 +192,10 @@ final class KeyLocations {
                         || workload.name().toLowerCase(Locale.ROOT).endsWith("-" + name));
     }
 
-    private static boolean chooses(Found found, WorkloadSpec workload) {
-        Map<String, YamlValue> labels = found.value()
-                .under("spec")
-                .flatMap(spec -> spec.under("selector"))
-                .flatMap(selector -> selector.under("matchLabels"))
-                .map(YamlValue::entries)
-                .orElse(Map.of());
-        return labels.entrySet().stream()
-                .allMatch(each -> each.getValue()
-                        .text()
-                        .equals(Optional.ofNullable(workload.labels().get(each.getKey()))));
+    private static boolean isBeside(Found found, WorkloadSpec workload) {
+        String namespace = found.text("metadata", "namespace");
+        return namespace.isEmpty()
+                || namespace.equals(workload.kube().orElseThrow().namespace());
     }
 
     private static List<String> kinds(WorkloadSpec workload) {
@@ -215,8 +211,8 @@ final class KeyLocations {
         List<String> words = new ArrayList<>(List.of(path.split("/", -1)));
         words.removeIf(String::isEmpty);
         if (!words.isEmpty()) {
-            switch (words.get(0)) {
-                case "autoscaler", "budget" -> words.remove(0);
+            switch (path.startsWith(BUDGET) ? BUDGET : words.get(0)) {
+                case "autoscaler", BUDGET -> words.remove(0);
                 case "pod" -> {
                     words.set(0, "spec");
                     if (!found.kind().equals("Pod")) {

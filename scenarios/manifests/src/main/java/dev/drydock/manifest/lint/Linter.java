@@ -13,6 +13,7 @@ public final class Linter {
             new VolumeShared(),
             new UpdateCannotProceed(),
             new UpdateTakesAllDown(),
+            new QuotaStallsUpdate(),
             new SingleReplicaWithoutSurge(),
             new QuorumInOneZone(),
             new BudgetPermitsNothing(),

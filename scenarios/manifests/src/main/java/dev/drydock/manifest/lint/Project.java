@@ -1,11 +1,13 @@
 package dev.drydock.manifest.lint;
 
 import dev.drydock.manifest.Imported;
+import dev.drydock.manifest.QuotaUse;
 import dev.drydock.manifest.Target;
 import dev.drydock.orchestrator.kube.scheduling.NodeDemands;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.sim.orchestration.Dependency;
+import dev.drydock.sim.orchestration.DisruptionBudget;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.SwarmTerms;
 import dev.drydock.sim.orchestration.WorkloadSpec;
@@ -65,6 +67,10 @@ public final class Project {
         return machines;
     }
 
+    List<DisruptionBudget> budgets() {
+        return imported.budgets();
+    }
+
     KeyLocations places() {
         return places;
     }
@@ -116,6 +122,17 @@ public final class Project {
         return workload.kind() == WorkloadSpec.Kind.GLOBAL && !machines.isEmpty()
                 ? new TrialPlacement(machines).place(workload, 1).machines().size()
                 : workload.replicas();
+    }
+
+    /** What all workloads together count against their quotas. */
+    QuotaUse quotaUse() {
+        QuotaUse quotas = new QuotaUse();
+        workloads().stream()
+                .filter(workload -> kube(workload)
+                        .filter(terms -> !terms.quotas().isEmpty())
+                        .isPresent())
+                .forEach(workload -> quotas.add(workload, pods(workload)));
+        return quotas;
     }
 
     Optional<WorkloadSpec> workload(String name) {

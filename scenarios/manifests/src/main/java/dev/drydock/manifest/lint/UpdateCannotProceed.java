@@ -37,12 +37,7 @@ final class UpdateCannotProceed implements LintRule {
 
     @Override
     public void check(Project project, Report report) {
-        QuotaUse quotas = new QuotaUse();
-        project.workloads().stream()
-                .filter(workload -> project.kube(workload)
-                        .filter(terms -> !terms.quotas().isEmpty())
-                        .isPresent())
-                .forEach(workload -> quotas.add(workload, project.pods(workload)));
+        QuotaUse quotas = project.quotaUse();
         for (WorkloadSpec workload : project.workloads()) {
             Optional<SwarmTerms> startsFirst =
                     project.stack(workload).filter(terms -> terms.update().order() == Order.START_FIRST);

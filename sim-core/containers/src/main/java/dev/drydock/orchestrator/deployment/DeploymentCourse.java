@@ -32,6 +32,7 @@ final class DeploymentCourse implements Course, MachineObserver {
     private final Simulation simulation;
     private final Machines machines;
     private final ProbeMeter probes;
+    private final ControllerWaits waits = new ControllerWaits();
     /** Null if decisions are not recorded. */
     private final Consumer<Decision> decisions;
 
@@ -88,6 +89,20 @@ final class DeploymentCourse implements Course, MachineObserver {
     @Override
     public void evaluated(String workload, Optional<Cause> obstacle) {
         scaling(workload).evaluated(obstacle);
+    }
+
+    @Override
+    public void rateLimited(String workload, long nanos) {
+        waits.rateLimited(workload, nanos);
+    }
+
+    @Override
+    public void backedOff(String workload, long nanos) {
+        waits.backedOff(workload, nanos);
+    }
+
+    ControllerWaits waits() {
+        return waits;
     }
 
     /** Returns what the autoscaler of a workload has done, if it has one. */
@@ -238,6 +253,7 @@ final class DeploymentCourse implements Course, MachineObserver {
 
     /** Keeps only the latest remark about each workload and machine, at the end of a prelude. */
     void keepLastRemarks() {
+        waits.clear();
         Map<String, TimelineEvent> last = new LinkedHashMap<>();
         timeline.forEach(event -> last.put(event.node(), event));
         timeline.clear();

@@ -196,8 +196,10 @@ public final class DeploymentRun extends Entity implements Part, EndState, Conta
     /** Deploys all workloads. */
     @Override
     public void start() {
-        orchestrator.start();
-        if (!spec.measure().startsRunning()) {
+        if (spec.measure().startsRunning()) {
+            orchestrator.startAtOnce();
+        } else {
+            orchestrator.start();
             scheduleChangesAndFaults();
         }
     }
@@ -391,6 +393,7 @@ public final class DeploymentRun extends Entity implements Part, EndState, Conta
             String prefix = prefix(workload);
             meters.get(i).measure(prefix, measures);
             probes.measure(workload, prefix, measures);
+            course.waits().measure(workload, prefix, measures);
             if (course.longestRollout(workload) >= 0) {
                 measures.put(prefix + Measures.ROLLOUT, (double) course.longestRollout(workload));
             }
@@ -471,6 +474,7 @@ public final class DeploymentRun extends Entity implements Part, EndState, Conta
                         ReplicaMeter.measures(),
                         ProbeMeter.measures(),
                         updates,
+                        ControllerWaits.measures(),
                         WorkloadCpu.measures())
                 .flatMap(List::stream)
                 .map(Measure::ownable);

@@ -8,6 +8,7 @@ import dev.drydock.orchestrator.kube.autoscaling.HorizontalPodAutoscaler;
 import dev.drydock.orchestrator.kube.autoscaling.MetricsServer;
 import dev.drydock.orchestrator.kube.daemonset.DaemonSetController;
 import dev.drydock.orchestrator.kube.deployment.DeploymentController;
+import dev.drydock.orchestrator.kube.disruption.Budgets;
 import dev.drydock.orchestrator.kube.disruption.Disruption;
 import dev.drydock.orchestrator.kube.endpoints.EndpointsController;
 import dev.drydock.orchestrator.kube.kubelet.Kubelets;
@@ -15,6 +16,7 @@ import dev.drydock.orchestrator.kube.node.NodeLifecycle;
 import dev.drydock.orchestrator.kube.statefulset.StatefulSetController;
 import dev.drydock.protocol.placement.Resources;
 import dev.drydock.sim.orchestration.Change;
+import dev.drydock.sim.orchestration.DisruptionBudget;
 import dev.drydock.sim.orchestration.Obstacle;
 import dev.drydock.sim.orchestration.Orchestrator;
 import dev.drydock.sim.orchestration.RolloutStatus;
@@ -50,7 +52,7 @@ public final class Kubernetes implements Orchestrator {
     private final MetricsServer metrics;
     private final HorizontalPodAutoscaler autoscaler;
 
-    Kubernetes(World world, List<WorkloadSpec> workloads, KubernetesOptions options) {
+    Kubernetes(World world, List<WorkloadSpec> workloads, KubernetesOptions options, List<DisruptionBudget> declared) {
         this.world = world;
         this.api = new ApiServer(world, options);
         for (WorkloadSpec spec : workloads) {
@@ -65,8 +67,9 @@ public final class Kubernetes implements Orchestrator {
         this.statefulSets = new StatefulSetController(api);
         this.daemonSets = new DaemonSetController(api);
         new PodController(api);
-        new SchedulingLoop(api, new SchedulerPlacer(api));
-        this.disruption = new Disruption(api);
+        Budgets budgets = new Budgets(api, declared);
+        new SchedulingLoop(api, new SchedulerPlacer(api, budgets));
+        this.disruption = new Disruption(api, budgets);
         this.obstacles = new Obstacles(api, disruption);
         this.endpoints = new EndpointsController(api);
         this.nodes = new NodeLifecycle(api);
@@ -82,6 +85,12 @@ public final class Kubernetes implements Orchestrator {
         metrics.start();
         autoscaler.start();
         api.workloads().forEach(api::announce);
+    }
+
+    @Override
+    public void startAtOnce() {
+        api.preload();
+        start();
     }
 
     @Override

@@ -6,7 +6,6 @@ import dev.drydock.orchestrator.kube.api.ApiServer;
 import dev.drydock.orchestrator.kube.api.KubeNode;
 import dev.drydock.orchestrator.kube.api.Pod;
 import dev.drydock.orchestrator.kube.api.Workload;
-import dev.drydock.orchestrator.kube.disruption.BudgetStatus;
 import dev.drydock.orchestrator.kube.disruption.Disruption;
 import dev.drydock.orchestrator.kube.scheduling.NodeDemands;
 import dev.drydock.orchestrator.kube.scheduling.NodeDemands.Missing;
@@ -80,6 +79,14 @@ final class Obstacles {
             if (found.isPresent()) {
                 return found;
             }
+        }
+        if (!workload.refusal().isEmpty()
+                && api.refusal(workload, workload.template()).isEmpty()) {
+            return Optional.of(new Obstacle(
+                            "a full quota refused its pods; there is room again, but Kubernetes backs off for up to 1,000 s",
+                            "kubectl get events --field-selector reason=FailedCreate -n "
+                                    + quoted(workload.terms().namespace()))
+                    .passing());
         }
         if (!workload.refusal().isEmpty()) {
             return Optional.of(new Obstacle(
@@ -182,11 +189,7 @@ final class Obstacles {
         for (Pod pod : api.podsOn(machine)) {
             Workload workload = api.workload(pod.workload());
             if (workload.kind() != Kind.GLOBAL && !pod.isEnding() && !disruption.allows(pod)) {
-                BudgetStatus status = disruption.status(workload).orElseThrow();
-                return Optional.of(new Obstacle(
-                        "the disruption budget of " + workload.name() + " needs " + status.desiredHealthy()
-                                + " healthy pods and has " + status.currentHealthy(),
-                        "kubectl get pdb,pods"));
+                return Optional.of(new Obstacle(disruption.refusal(pod), "kubectl get pdb,pods"));
             }
         }
         return Optional.empty();

@@ -5,8 +5,7 @@ import dev.drydock.orchestrator.kube.api.KubeNode;
 import dev.drydock.orchestrator.kube.api.KubernetesOptions;
 import dev.drydock.orchestrator.kube.api.Pod;
 import dev.drydock.orchestrator.kube.api.PodTemplate;
-import dev.drydock.orchestrator.kube.api.Workload;
-import dev.drydock.orchestrator.kube.disruption.BudgetStatus;
+import dev.drydock.orchestrator.kube.disruption.Budgets;
 import dev.drydock.orchestrator.kube.scheduling.Filter;
 import dev.drydock.orchestrator.kube.scheduling.FitStrategy;
 import dev.drydock.orchestrator.kube.scheduling.KubeScheduler;
@@ -46,14 +45,16 @@ final class SchedulerPlacer {
     /** Key for the scheduling properties that all pods of one revision share. */
     private record Revision(String workload, int number) {}
 
-    SchedulerPlacer(ApiServer api) {
+    SchedulerPlacer(ApiServer api, Budgets budgets) {
         Simulation simulation = api.world().simulation();
         this.api = api;
         this.course = api.world().course();
         this.nodes = new NodeTable(api.nodes().stream().map(KubeNode::spec).toList());
         this.scheduler = scheduler(nodes, api.options(), simulation);
         this.preemption = new Preemption(
-                scheduler, this::disruptionsAllowed, simulation.stream("orchestrator/kubernetes/preemption"));
+                scheduler,
+                pod -> allowances(budgets, placed.get(pod.id())),
+                simulation.stream("orchestrator/kubernetes/preemption"));
         api.nodes().forEach(node -> stale.set(node.machine()));
     }
 
@@ -192,11 +193,11 @@ final class SchedulerPlacer {
         }
     }
 
-    private int disruptionsAllowed(PodClass pod) {
-        Workload workload = api.workload(pod.workload());
-        return workload.terms()
-                .budget()
-                .map(budget -> BudgetStatus.of(api, workload, budget).disruptionsAllowed())
-                .orElse(Integer.MAX_VALUE);
+    private static List<Preemption.Allowance> allowances(Budgets budgets, Pod pod) {
+        return budgets.of(pod).stream()
+                .map(each -> new Preemption.Allowance(
+                        each.namespace() + "/" + each.name(),
+                        () -> budgets.status(each).disruptionsAllowed()))
+                .toList();
     }
 }

@@ -50,7 +50,7 @@ public record OrchestratorScheduler(String name, OrchestratorFactory factory, lo
             routed.put(workload.name(), List.of());
             orchestrator.route(workload.name(), replicas -> routed.put(workload.name(), List.copyOf(replicas)));
         }
-        orchestrator.start();
+        orchestrator.startAtOnce();
         int before = -1;
         for (int idle = 0; idle < PATIENCE && !isComplete(orchestrator, routed); idle++) {
             simulation.runFor(SECOND);

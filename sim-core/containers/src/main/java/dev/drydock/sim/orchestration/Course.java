@@ -15,6 +15,12 @@ public interface Course {
     /** Probes or health checks have affected a container of a workload. */
     default void probed(String workload, ProbeEvent event) {}
 
+    /** Requests for the pods of a workload wait this much longer for their controller's rate limit. */
+    default void rateLimited(String workload, long nanos) {}
+
+    /** A controller has created a pod that was refused before, after backing off for this time. */
+    default void backedOff(String workload, long nanos) {}
+
     /** An autoscaler has added this number of replicas, or removed some if it is negative. */
     default void autoscaled(String workload, int replicas, Cause why) {}
 

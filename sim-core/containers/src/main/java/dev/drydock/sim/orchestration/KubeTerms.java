@@ -361,7 +361,7 @@ public record KubeTerms(
     }
 
     /**
-     * A PodDisruptionBudget: exactly one of the two numbers is given.
+     * The limits of a PodDisruptionBudget: at most one of the two numbers is given. Without either, it allows no eviction.
      *
      * @param evictsUnready whether pods that are not ready may always be evicted (unhealthyPodEvictionPolicy AlwaysAllow)
      */

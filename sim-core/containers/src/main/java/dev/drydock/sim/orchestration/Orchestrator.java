@@ -14,6 +14,11 @@ public interface Orchestrator {
     /** Deploys the workloads. */
     void start();
 
+    /** Deploys the workloads where only the result matters, so that limits on the rate of requests may be ignored. */
+    default void startAtOnce() {
+        start();
+    }
+
     /**
      * Applies a change requested by an operator.
      *

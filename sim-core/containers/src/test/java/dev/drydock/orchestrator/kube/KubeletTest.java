@@ -63,8 +63,8 @@ class KubeletTest {
                 .runFor(30);
         long ready = cluster.active("web").getFirst().status().readySince();
         // The probe runs when the kubelet first sees the container running, half a second to one and a half after its
-        // start, and 10 s later.
-        assertThat(ready).isBetween(10 * SECOND + 500 * MILLI, 11 * SECOND + 600 * MILLI);
+        // start, again a second later, and 10 s after that.
+        assertThat(ready).isBetween(11 * SECOND + 500 * MILLI, 12 * SECOND + 600 * MILLI);
         Cluster quick = one(probed(container("web", 500, 0, 100), null, every(10, 3), null))
                 .runFor(30);
         assertThat(quick.active("web").getFirst().status().readySince()).isLessThan(2 * SECOND);
@@ -74,9 +74,9 @@ class KubeletTest {
     void successesInARowCountAcrossRestarts() {
         HealthCheck thrice = new HealthCheck(0, 5 * SECOND, SECOND, 3, 3, 0, 5 * SECOND);
         Cluster cluster = one(probed(ending("web", 100, 30_000, 1), null, thrice, null));
-        cluster.runFor(9);
+        cluster.runFor(6);
         assertThat(cluster.ready("web")).isZero();
-        cluster.runFor(4);
+        cluster.runFor(7);
         assertThat(cluster.ready("web")).isOne();
         cluster.runFor(21);
         assertThat(cluster.active("web").getFirst().status().restarts()).isOne();

@@ -15,7 +15,8 @@ class RolloutGrowthTest {
 
     @Test
     void tenTimesThePodsTakeAtMostTwelveTimesTheEvents() {
-        assertThat(events(200)).isLessThan(12 * events(20));
+        // Both are large enough to meet the rate limit.
+        assertThat(events(1000)).isLessThan(12 * events(100));
     }
 
     private static long events(int replicas) {
@@ -24,9 +25,9 @@ class RolloutGrowthTest {
                 .build();
         WorkloadSpec web = WorkloadSpec.of("web", replicas, Cluster.container("web", 500, 500, 200))
                 .under(terms);
-        Cluster cluster = Cluster.of(replicas / 10, web).runFor(20);
+        Cluster cluster = Cluster.of(replicas / 10, web).runFor(60);
         cluster.kubernetes.change(new Change.Update("web", List.of(Cluster.container("next", 500, 500, 200))));
-        cluster.runFor(60);
+        cluster.runFor(150);
         assertThat(cluster.kubernetes.rollout("web")).isEqualTo(RolloutStatus.COMPLETED);
         return cluster.simulation.events();
     }

@@ -87,6 +87,11 @@ public final class ApiServer extends Entity {
         return workload;
     }
 
+    /** Exempts the pods with which the workloads start from the controllers' rate limits. */
+    public void preload() {
+        workloads.values().forEach(each -> each.preloaded = each.replicas > 0 || each.kind() == Kind.GLOBAL);
+    }
+
     /** Notifies watchers of a workload. */
     public void announce(Workload workload) {
         simulation.schedule(this, options.hopNanos(), WORKLOAD, 0, workload);
@@ -97,6 +102,11 @@ public final class ApiServer extends Entity {
         return workloads.values().stream()
                 .sorted(Comparator.comparing(Workload::name))
                 .toList();
+    }
+
+    /** Returns those of these workloads that exist. */
+    public List<Workload> workloads(List<String> names) {
+        return names.stream().filter(workloads::containsKey).map(workloads::get).toList();
     }
 
     /**
@@ -193,7 +203,7 @@ public final class ApiServer extends Entity {
     }
 
     /** Returns why the API server refuses to create a pod of a workload; empty if it admits the pod. */
-    Optional<String> refusal(Workload workload, PodTemplate template) {
+    public Optional<String> refusal(Workload workload, PodTemplate template) {
         if (template.terms().rejection().isPresent()
                 || workload.terms().quotas().isEmpty()) {
             return template.terms().rejection();

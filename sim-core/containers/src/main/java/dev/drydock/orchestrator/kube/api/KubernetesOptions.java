@@ -83,7 +83,14 @@ public record KubernetesOptions(
 
         @About("minimum time between two changes of kube-proxy's rules (iptables.minSyncPeriod)")
         @Range(min = 0, max = 86_400e9)
-        Duration proxySync) {
+        Duration proxySync,
+
+        @About("pods that each controller may create or delete per second (--kube-api-qps)")
+        @Range(min = 0.01, max = 1e6)
+        double controllerQps,
+
+        @About("pods that it may create or delete at once after a pause (--kube-api-burst)") @Range(min = 1, max = 1e6)
+        int controllerBurst) {
 
     /** Kubernetes' defaults, with 5 ms each for a write, a watch and the scheduling of a pod. */
     public static final KubernetesOptions DEFAULT = new KubernetesOptions(
@@ -105,7 +112,9 @@ public record KubernetesOptions(
             Duration.ofMinutes(5),
             Duration.ofSeconds(30),
             Duration.ofSeconds(15),
-            Duration.ofSeconds(1));
+            Duration.ofSeconds(1),
+            20,
+            30);
 
     /** @throws IllegalArgumentException with a message for the user */
     public KubernetesOptions {
@@ -129,7 +138,9 @@ public record KubernetesOptions(
                 cpuInitialisation,
                 initialReadinessDelay,
                 metricResolution,
-                proxySync);
+                proxySync,
+                controllerQps,
+                controllerBurst);
         if (nodeMonitorGrace.compareTo(leaseRenewal) <= 0) {
             throw new IllegalArgumentException(
                     "nodeMonitorGrace must be longer than leaseRenewal, or no node is ever ready");

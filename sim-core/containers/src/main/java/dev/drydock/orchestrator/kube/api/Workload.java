@@ -16,6 +16,16 @@ public final class Workload {
     int replicas;
     RolloutStatus rollout = RolloutStatus.NONE;
     String refusal = "";
+    /** The object whose pod was refused; null if none was. */
+    WorkItem refusedItem;
+
+    final WorkItem item = new WorkItem();
+    /** True if its first pods are exempt from the rate limit. */
+    boolean preloaded;
+    /** Time of the first request for one of its pods, or -1. */
+    long firstRequestNanos = -1;
+    /** Time until which its requests wait for the rate limit. */
+    long limitedNanos;
 
     Workload(String name, Kind kind, int replicas, PodTemplate template) {
         this.name = name;

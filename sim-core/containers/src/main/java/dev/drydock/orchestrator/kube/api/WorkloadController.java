@@ -5,9 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * Reconciliation loop of a controller for one kind of workload. A workload that has changed, or whose pods have, is
@@ -17,31 +16,22 @@ public abstract class WorkloadController extends ClusterPart implements ApiWatch
     private static final int NOW = 0;
     private static final int LATER = 1;
     private static final int WAKE_UP = 2;
+    private static final int REQUEST = 3;
 
-    /** Delays between attempts double from the first to the last (DefaultControllerRateLimiter). */
-    private static final long FIRST_RETRY_NANOS = 5_000_000L;
-
-    private static final long LAST_RETRY_NANOS = 1_000_000_000_000L;
-
+    private final RateLimit limit;
     private final Kind kind;
     private final Set<String> queued = new TreeSet<>();
-
-    /** Workloads whose pods the API server refused in their last round. */
-    private final SortedMap<String, Retry> retries = new TreeMap<>();
 
     /** Times for which each workload is queued because pods become available then. */
     private final Map<String, Set<Long>> wakeUps = new LinkedHashMap<>();
 
-    private static final class Retry {
-        private long delayNanos = FIRST_RETRY_NANOS;
-        private long dueNanos = -1;
-        private boolean refused;
-    }
+    private record Request(Workload workload, WorkItem item, Runnable write) {}
 
     /** Creates a controller that does not watch yet. */
     protected WorkloadController(ApiServer api, Kind kind) {
         super(api);
         this.kind = kind;
+        this.limit = new RateLimit(options);
     }
 
     /** Brings a workload closer to its specification. */
@@ -70,11 +60,17 @@ public abstract class WorkloadController extends ClusterPart implements ApiWatch
 
     @Override
     protected final void handle(int kindOfEvent, long argument, Object payload) {
+        if (payload instanceof Request request) {
+            send(request);
+            return;
+        }
         Workload workload = (Workload) payload;
         if (kindOfEvent == NOW) {
             queued.remove(workload.name());
-            sync(workload);
-            retryIfRefused(workload);
+            if (!isBusy(workload)) {
+                sync(workload);
+                endRound(workload, workload.item);
+            }
             return;
         }
         if (kindOfEvent == WAKE_UP) {
@@ -83,34 +79,100 @@ public abstract class WorkloadController extends ClusterPart implements ApiWatch
         enqueue(workload);
     }
 
+    /** True if requests of a workload's current round wait for the rate limit. */
+    protected final boolean isBusy(Workload workload) {
+        return workload.item.isBusy();
+    }
+
+    /** Creates a pod when the rate limit allows, unless the API server refuses it or an earlier one of this round. */
+    protected final void create(Workload workload, PodTemplate template, Supplier<Pod.Identity> identity) {
+        if (!workload.item.refused) {
+            request(workload, workload.item, () -> {
+                if (admits(workload, template)) {
+                    api.create(identity.get(), template, 0);
+                }
+            });
+        }
+    }
+
+    /** Deletes a pod when the rate limit allows. */
+    protected final void delete(Pod pod) {
+        if (!pod.isEnding()) {
+            Workload workload = api.workload(pod.workload());
+            request(workload, workload.item, () -> api.delete(pod));
+        }
+    }
+
+    /** Makes a request, at once if the rate limit allows. */
+    protected final void request(Workload workload, WorkItem item, Runnable write) {
+        if (!postpones(workload, item, write)) {
+            write.run();
+        }
+    }
+
+    /** Takes a token. Returns false if the caller may make its request now; otherwise {@code later} runs when it may. */
+    protected final boolean postpones(Workload workload, WorkItem item, Runnable later) {
+        long now = api.now();
+        if (workload.firstRequestNanos < 0) {
+            workload.firstRequestNanos = now;
+        }
+        long wait = workload.preloaded && workload.firstRequestNanos == now ? 0 : limit.reserve(now);
+        if (wait == 0) {
+            return false;
+        }
+        course.rateLimited(workload.name(), now + wait - Math.max(now, workload.limitedNanos));
+        workload.limitedNanos = now + wait;
+        item.waiting++;
+        simulation.schedule(this, wait, REQUEST, 0, new Request(workload, item, later));
+        return true;
+    }
+
+    private void send(Request request) {
+        WorkItem item = request.item();
+        item.waiting--;
+        request.write().run();
+        if (!item.isBusy() && !item.refused) {
+            enqueue(request.workload());
+        }
+        endRound(request.workload(), item);
+    }
+
     /** True if the API server admits another pod of a workload. If it does not, the workload is processed again later. */
     protected final boolean admits(Workload workload, PodTemplate template) {
+        return admits(workload, workload.item, template);
+    }
+
+    /** Like the other method, for a part of a workload that has rounds of its own. */
+    protected final boolean admits(Workload workload, WorkItem item, PodTemplate template) {
         Optional<String> refusal = api.refusal(workload, template);
         if (refusal.isEmpty()) {
+            if (item.failedNanos >= 0 && !item.backsOff(api.now())) {
+                course.backedOff(workload.name(), api.now() - item.failedNanos);
+            }
             return true;
         }
         if (!refusal.get().equals(workload.refusal)) {
             course.remark(workload.name(), "cannot create a pod: " + refusal.get());
         }
         workload.refusal = refusal.get();
-        retries.computeIfAbsent(workload.name(), name -> new Retry()).refused = true;
+        workload.refusedItem = item;
+        item.refused = true;
         return false;
     }
 
-    private void retryIfRefused(Workload workload) {
-        Retry retry = retries.get(workload.name());
-        if (retry == null) {
+    /** Ends a round unless requests are waiting, and plans another if a pod was refused. */
+    protected final void endRound(Workload workload, WorkItem item) {
+        if (item.isBusy()) {
             return;
         }
-        if (!retry.refused) {
-            retries.remove(workload.name());
+        if (!item.refused && workload.refusedItem == item) {
             workload.refusal = "";
-        } else if (retry.dueNanos <= api.now()) {
-            retry.dueNanos = api.now() + retry.delayNanos;
-            enqueueAfter(workload, retry.delayNanos);
-            retry.delayNanos = Math.min(LAST_RETRY_NANOS, 2 * retry.delayNanos);
+            workload.refusedItem = null;
         }
-        retry.refused = false;
+        long delay = item.end(api.now());
+        if (delay > 0) {
+            enqueueAfter(workload, delay);
+        }
     }
 
     /** True if a pod has been ready for the workload's minReadySeconds. */

@@ -73,7 +73,7 @@ public final class DaemonSetController extends WorkloadController {
     protected void sync(Workload workload) {
         String name = workload.name();
         manage(workload, byNode(name));
-        if (workload.terms().rollout().strategy() == Strategy.ROLLING_UPDATE) {
+        if (workload.terms().rollout().strategy() == Strategy.ROLLING_UPDATE && !isBusy(workload)) {
             update(workload, byNode(name));
         }
         api.pods(name).forEach(pod -> enqueueWhenAvailable(workload, pod));
@@ -97,7 +97,7 @@ public final class DaemonSetController extends WorkloadController {
         for (KubeNode node : api.nodes()) {
             List<Pod> here = byNode.get(node.machine());
             boolean stays = mayStay(workload, node);
-            here.stream().filter(pod -> !stays || pod.isFinished()).forEach(api::delete);
+            here.stream().filter(pod -> !stays || pod.isFinished()).forEach(this::delete);
             if (here.isEmpty() && shouldRun(workload, node)) {
                 create(workload, node);
             }
@@ -105,12 +105,12 @@ public final class DaemonSetController extends WorkloadController {
     }
 
     private void create(Workload workload, KubeNode node) {
-        if (!admits(workload, workload.template())) {
-            return;
-        }
-        String name = workload.name() + "-" + node.spec().name() + "-" + ++pods;
-        api.create(
-                new Pod.Identity(name, workload.name(), workload.revision(), node.machine()), workload.template(), 0);
+        int revision = workload.revision();
+        String prefix = workload.name() + "-" + node.spec().name() + "-";
+        create(
+                workload,
+                workload.template(),
+                () -> new Pod.Identity(prefix + ++pods, workload.name(), revision, node.machine()));
     }
 
     private void update(Workload workload, List<List<Pod>> byNode) {
@@ -131,7 +131,7 @@ public final class DaemonSetController extends WorkloadController {
         for (int place : step.deleteOld()) {
             byNode.get(machines.get(place)).stream()
                     .filter(pod -> pod.revision() != workload.revision())
-                    .forEach(api::delete);
+                    .forEach(this::delete);
         }
         step.createNew().forEach(place -> create(workload, api.node(machines.get(place))));
     }

@@ -144,6 +144,7 @@ public final class DeploymentController extends WorkloadController {
         int from = set.replicas;
         if (from != to) {
             set.replicas = to;
+            set.changed = true;
             course.remark(
                     workload.name(),
                     "scaled " + (to > from ? "up" : "down") + " replica set " + set.name + " from " + from + " to "

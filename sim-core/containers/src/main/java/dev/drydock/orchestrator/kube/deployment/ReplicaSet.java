@@ -1,6 +1,7 @@
 package dev.drydock.orchestrator.kube.deployment;
 
 import dev.drydock.orchestrator.kube.api.PodTemplate;
+import dev.drydock.orchestrator.kube.api.WorkItem;
 
 /** A ReplicaSet of a Deployment: a number of pods of one revision. */
 final class ReplicaSet {
@@ -17,6 +18,10 @@ final class ReplicaSet {
     int max;
     Status status = new Status(0, 0, 0);
     final SetPods pods = new SetPods();
+    final WorkItem item = new WorkItem();
+    /** True if it or one of its own pods has changed since its last round. */
+    boolean changed;
+
     private long named;
 
     /** Status of its pods. */

@@ -15,8 +15,14 @@ import java.util.function.Consumer;
  * Keeps the wanted number of pods of each ReplicaSet and reports how many are available (kubernetes/kubernetes,
  * pkg/controller/replicaset/replica_set.go). Finished and terminating pods do not count and are replaced at once. Pods
  * are created in batches of 1, 2, 4 and so on, one write apart (slowStartBatch).
+ *
+ * <p>A ReplicaSet watches neither quotas nor the pods of other revisions. After a refusal it therefore sleeps through the
+ * end of the old pod that makes room.
  */
 final class ReplicaSetController extends WorkloadController {
+    /** Most requests that one round waits for (BurstReplicas). */
+    private static final int MOST_PER_ROUND = 500;
+
     private final Consumer<Workload> statusChanged;
     private final DeletionOrder deletions;
     private final Map<String, List<ReplicaSet>> sets = new LinkedHashMap<>();
@@ -50,14 +56,34 @@ final class ReplicaSetController extends WorkloadController {
     }
 
     @Override
+    public void pod(Pod pod) {
+        for (ReplicaSet set : sets.getOrDefault(pod.workload(), List.of())) {
+            set.changed |= set.revision == pod.revision();
+        }
+        super.pod(pod);
+    }
+
+    @Override
     protected void sync(Workload workload) {
         boolean changed = false;
         for (ReplicaSet set : sets(workload.name())) {
+            if (set.item.isBusy()) {
+                continue;
+            }
             // Pods created or deleted in this round count only in the status of the next.
             ReplicaSet.Status status =
                     set.pods.status(workload.terms().minReadyNanos(), api.now(), due -> enqueueAt(workload, due));
-            manage(workload, set);
-            changed |= !status.equals(set.status);
+            boolean isNew = !status.equals(set.status);
+            if (isNew || set.changed || !set.item.backsOff(api.now())) {
+                manage(workload, set);
+                endRound(workload, set.item);
+                // Writing a new status causes another round, which only matters if it fails too.
+                set.changed = isNew;
+                if (isNew && set.item.backsOff(api.now())) {
+                    enqueueAfter(workload, options.hopNanos());
+                }
+            }
+            changed |= isNew;
             set.status = status;
         }
         if (changed) {
@@ -70,17 +96,35 @@ final class ReplicaSetController extends WorkloadController {
         if (missing < 0) {
             List<SetPods> related =
                     sets(workload.name()).stream().map(each -> each.pods).toList();
-            deletions.first(-missing, set.pods, related, api.now()).forEach(api::delete);
-        }
-        long behind = 0;
-        int batch = 1;
-        for (int i = 0, inBatch = 0; i < missing && admits(workload, set.template); i++, inBatch++) {
-            if (inBatch == batch) {
-                inBatch = 0;
-                batch *= 2;
-                behind += options.apiLatency().toNanos();
+            for (Pod pod : deletions.first(Math.min(-missing, MOST_PER_ROUND), set.pods, related, api.now())) {
+                request(workload, set.item, () -> api.delete(pod));
             }
-            api.create(new Pod.Identity(set.nextPod(), workload.name(), set.revision, -1), set.template, behind);
         }
+        fill(workload, set, missing);
+    }
+
+    /** Creates pods until one is refused. */
+    private void fill(Workload workload, ReplicaSet set, int missing) {
+        for (int i = 0; i < missing; i++) {
+            int rest = Math.min(missing, MOST_PER_ROUND) - i - 1;
+            Runnable later = () -> {
+                if (add(workload, set, 0)) {
+                    fill(workload, set, rest);
+                }
+            };
+            int batch = 31 - Integer.numberOfLeadingZeros(i + 1);
+            if (postpones(workload, set.item, later)
+                    || !add(workload, set, batch * options.apiLatency().toNanos())) {
+                return;
+            }
+        }
+    }
+
+    private boolean add(Workload workload, ReplicaSet set, long behindNanos) {
+        boolean admitted = admits(workload, set.item, set.template);
+        if (admitted) {
+            api.create(new Pod.Identity(set.nextPod(), workload.name(), set.revision, -1), set.template, behindNanos);
+        }
+        return admitted;
     }
 }

@@ -1,10 +1,9 @@
 package dev.drydock.orchestrator.kube.disruption;
 
-import dev.drydock.orchestrator.kube.api.ApiServer;
-import dev.drydock.orchestrator.kube.api.Pod;
-import dev.drydock.orchestrator.kube.api.Workload;
 import dev.drydock.sim.orchestration.KubeTerms.Budget;
 import dev.drydock.sim.orchestration.KubeTerms.IntOrPercent;
+import dev.drydock.sim.orchestration.WorkloadSpec.Kind;
+import java.util.List;
 
 /**
  * What a PodDisruptionBudget allows at the moment (kubernetes/kubernetes, pkg/controller/disruption/disruption.go).
@@ -17,19 +16,31 @@ import dev.drydock.sim.orchestration.KubeTerms.IntOrPercent;
  */
 public record BudgetStatus(int disruptionsAllowed, int currentHealthy, int desiredHealthy, int expectedPods) {
 
-    /** Returns the current status of a workload's budget. */
-    public static BudgetStatus of(ApiServer api, Workload workload, Budget budget) {
-        int scale = switch (workload.kind()) {
-            case REPLICATED, STATEFUL -> workload.replicas();
-            case GLOBAL, SINGLE -> 0;
-        };
+    /** The pods of one workload that a budget selects. */
+    public record Selected(Kind kind, int replicas, int pods, int healthy) {}
+
+    /** Computes the status of a budget. A DaemonSet has no number of replicas, so with it the total is unknown. */
+    public static BudgetStatus of(Budget budget, List<Selected> selected) {
+        int scale = 0;
         int pods = 0;
         int healthy = 0;
-        for (Pod pod : api.pods(workload.name())) {
-            pods += pod.isFinished() ? 0 : 1;
-            healthy += pod.isReady() && pod.isActive() ? 1 : 0;
+        boolean known = true;
+        for (Selected each : selected) {
+            if (each.pods() > 0) {
+                known &= each.kind() != Kind.GLOBAL;
+                scale += each.kind() == Kind.SINGLE ? 0 : each.replicas();
+                pods += each.pods();
+                healthy += each.healthy();
+            }
         }
-        return of(budget, scale, pods, healthy);
+        return of(budget, known ? scale : 0, pods, healthy);
+    }
+
+    /** Says why a budget expects no pods, and so allows no eviction; the words follow its name. */
+    public static String whyNoneExpected(Budget budget) {
+        return budget.minAvailable().isEmpty() && budget.maxUnavailable().isEmpty()
+                ? "has neither minAvailable nor maxUnavailable"
+                : "needs a number of replicas, which a DaemonSet or a single Pod does not have";
     }
 
     /**
@@ -43,8 +54,11 @@ public record BudgetStatus(int disruptionsAllowed, int currentHealthy, int desir
         int desired;
         if (budget.maxUnavailable().isPresent()) {
             desired = Math.max(0, expected - budget.maxUnavailable().get().roundedUp(expected));
+        } else if (budget.minAvailable().isEmpty()) {
+            expected = 0;
+            desired = 0;
         } else {
-            IntOrPercent min = budget.minAvailable().orElse(IntOrPercent.of(0));
+            IntOrPercent min = budget.minAvailable().get();
             expected = min.percent() ? scale : pods;
             desired = min.roundedUp(expected);
         }

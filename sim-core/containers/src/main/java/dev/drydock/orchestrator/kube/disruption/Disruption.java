@@ -4,9 +4,9 @@ import dev.drydock.orchestrator.kube.api.ApiServer;
 import dev.drydock.orchestrator.kube.api.ApiWatcher;
 import dev.drydock.orchestrator.kube.api.ClusterPart;
 import dev.drydock.orchestrator.kube.api.Pod;
-import dev.drydock.orchestrator.kube.api.Workload;
+import dev.drydock.sim.orchestration.DisruptionBudget;
 import dev.drydock.sim.orchestration.WorkloadSpec.Kind;
-import java.util.Optional;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -18,12 +18,14 @@ import java.util.TreeSet;
 public final class Disruption extends ClusterPart implements ApiWatcher {
     private static final int RETRY = 0;
 
+    private final Budgets budgets;
     private final Set<Integer> draining = new TreeSet<>();
     private final Set<Long> refused = new TreeSet<>();
 
     /** Creates the component; no node is being drained. */
-    public Disruption(ApiServer api) {
+    public Disruption(ApiServer api, Budgets budgets) {
         super(api);
+        this.budgets = budgets;
         api.watch(this);
     }
 
@@ -57,6 +59,11 @@ public final class Disruption extends ClusterPart implements ApiWatcher {
             refused.remove(pod.uid());
             return;
         }
+        if (budgets.of(pod).size() > 1) {
+            // This is an error, which kubectl does not retry.
+            course.remark(pod.workload(), refusal(pod));
+            return;
+        }
         if (refused.add(pod.uid())) {
             course.remark(
                     pod.workload(),
@@ -79,9 +86,20 @@ public final class Disruption extends ClusterPart implements ApiWatcher {
         return isFree(pod) || mayGo(pod);
     }
 
-    /** Returns the current status of a workload's budget; empty if it has none. */
-    public Optional<BudgetStatus> status(Workload workload) {
-        return workload.terms().budget().map(budget -> BudgetStatus.of(api, workload, budget));
+    /** Returns why a pod that may not be evicted is refused. */
+    public String refusal(Pod pod) {
+        List<DisruptionBudget> all = budgets.of(pod);
+        DisruptionBudget budget = all.getFirst();
+        if (all.size() > 1) {
+            return "pod " + pod.name() + " cannot be evicted, because it has more than one disruption budget ("
+                    + String.join(", ", all.stream().map(DisruptionBudget::name).toList()) + ")";
+        }
+        BudgetStatus status = budgets.status(budget);
+        return "the disruption budget " + (budget.workloads().size() == 1 ? "of " + pod.workload() : budget.name())
+                + " "
+                + (status.expectedPods() == 0
+                        ? BudgetStatus.whyNoneExpected(budget.limits()) + ", so it allows no eviction"
+                        : "needs " + status.desiredHealthy() + " healthy pods and has " + status.currentHealthy());
     }
 
     /** True if the pod does not count for budgets, because it has finished or not started yet (canIgnorePDB). */
@@ -90,11 +108,11 @@ public final class Disruption extends ClusterPart implements ApiWatcher {
     }
 
     private boolean mayGo(Pod pod) {
-        Workload workload = api.workload(pod.workload());
-        return status(workload)
-                .map(status -> status.allows(
-                        pod.isReady(), workload.terms().budget().orElseThrow().evictsUnready()))
-                .orElse(true);
+        List<DisruptionBudget> all = budgets.of(pod);
+        return all.size() <= 1
+                && all.stream()
+                        .allMatch(each -> budgets.status(each)
+                                .allows(pod.isReady(), each.limits().evictsUnready()));
     }
 
     @Override

@@ -44,6 +44,9 @@ final class ContainerProbe {
     /** True while a probe waits for the answer of a busy process. */
     private boolean waiting;
 
+    /** True once the kubelet has seen the current process. */
+    private boolean seen;
+
     private boolean overdue;
     private boolean good;
     private boolean onHold;
@@ -66,6 +69,7 @@ final class ContainerProbe {
     /** Handles the start of a new process. */
     void begin() {
         asked = run.container();
+        seen = false;
         answered = false;
         waiting = false;
         overdue = false;
@@ -105,12 +109,20 @@ final class ContainerProbe {
         return !run.hasProcess() || (run.worker().isEnding() && kind != Kind.READINESS);
     }
 
-    /** Probes now unless the result is good, and restarts the interval. */
+    /**
+     * Probes now unless the result is good, and restarts the interval. The first run for a process stores the initial
+     * result "not ready". Like every new result, that makes the kubelet sync the pod, and so probe it, once more.
+     */
     void askUnready() {
-        if (!good && !isOver()) {
+        boolean first = !seen;
+        seen = true;
+        if (!good && !isOver() && probes.isStarted()) {
             base = now();
             tickAfter(base);
             ask();
+            if (first && !good) {
+                run.worker().kubelet().markChanged(run.worker());
+            }
         }
     }
 

@@ -49,8 +49,6 @@ final class ContainerProbes {
 
     /** Called when the kubelet determines the status: a container that is not ready is probed at once. */
     void seen() {
-        if (isStarted()) {
-            readiness.ifPresent(ContainerProbe::askUnready);
-        }
+        readiness.ifPresent(ContainerProbe::askUnready);
     }
 }

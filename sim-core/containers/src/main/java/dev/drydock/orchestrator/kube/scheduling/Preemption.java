@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.ToIntFunction;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
 
 /**
  * Finds pods of lower priority whose removal would make room (pkg/scheduler/framework/preemption/preemption.go;
@@ -19,22 +20,24 @@ public final class Preemption {
 
     private final KubeScheduler scheduler;
     private final NodeTable nodes;
-    private final ToIntFunction<PodClass> allowed;
+    private final Function<PlacedPod, List<Allowance>> allowed;
     private final Randomness random;
 
     /**
      * Creates the preemption of a cluster.
      *
-     * @param allowed returns how many pods of a class its budget allows to disrupt now; {@link Integer#MAX_VALUE}
-     *     without a budget
+     * @param allowed returns the budgets that select a pod
      * @param random draws the node to start with
      */
-    public Preemption(KubeScheduler scheduler, ToIntFunction<PodClass> allowed, Randomness random) {
+    public Preemption(KubeScheduler scheduler, Function<PlacedPod, List<Allowance>> allowed, Randomness random) {
         this.scheduler = scheduler;
         this.nodes = scheduler.nodes();
         this.allowed = allowed;
         this.random = random;
     }
+
+    /** A disruption budget, and how many pods it allows to disrupt now. */
+    public record Allowance(String budget, IntSupplier pods) {}
 
     /**
      * Pods to remove from one node.
@@ -136,9 +139,14 @@ public final class Preemption {
                 // Its budget has already allowed its removal.
                 continue;
             }
-            int before = left.computeIfAbsent(pod.kind().workload(), workload -> allowed.applyAsInt(pod.kind()));
-            left.put(pod.kind().workload(), before - 1);
-            if (before <= 0) {
+            boolean violates = false;
+            for (Allowance each : allowed.apply(pod)) {
+                int before =
+                        left.computeIfAbsent(each.budget(), name -> each.pods().getAsInt());
+                left.put(each.budget(), before - 1);
+                violates |= before <= 0;
+            }
+            if (violates) {
                 violating.add(pod);
             }
         }

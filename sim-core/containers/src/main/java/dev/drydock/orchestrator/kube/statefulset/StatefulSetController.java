@@ -63,7 +63,7 @@ public final class StatefulSetController extends WorkloadController {
         for (int ordinal = 0; ordinal < replicas.size(); ordinal++) {
             Pod pod = replicas.get(ordinal);
             if (pod != null && pod.isFinished() && !pod.isEnding()) {
-                api.delete(pod);
+                delete(pod);
                 if (monotonic) {
                     return false;
                 }
@@ -83,9 +83,7 @@ public final class StatefulSetController extends WorkloadController {
         boolean updated = ordinal >= workload.terms().rollout().partition();
         int revision = updated ? workload.revision() : seenRevision.getOrDefault(workload.name(), 1);
         Pod.Identity identity = new Pod.Identity(workload.name() + "-" + ordinal, workload.name(), revision, ordinal);
-        if (admits(workload, workload.template(revision))) {
-            api.create(identity, workload.template(revision), 0);
-        }
+        create(workload, workload.template(revision), () -> identity);
     }
 
     /** Processes the surplus pods, the last first; returns true if the round continues. */
@@ -103,7 +101,7 @@ public final class StatefulSetController extends WorkloadController {
             if (monotonic && !isAvailable(workload, pod) && pod != firstUnhealthy) {
                 return false;
             }
-            api.delete(pod);
+            delete(pod);
             if (monotonic) {
                 return false;
             }
@@ -133,7 +131,7 @@ public final class StatefulSetController extends WorkloadController {
                 return;
             }
             if (pod.revision() != workload.revision() && !pod.isEnding()) {
-                api.delete(pod);
+                delete(pod);
                 return;
             }
             if (pod.isEnding() || !isAvailable(workload, pod)) {

@@ -181,7 +181,7 @@ class KubeSchedulerTest {
         nodes.add(1, new PlacedPod(3, pod(1_500, terms(Affinity.NONE, List.of(), 1)), 2));
         PodClass urgent = pod(2_000, terms(Affinity.NONE, List.of(), 10));
         assertThat(scheduler.schedule(urgent, false)).isEqualTo(KubeScheduler.NOWHERE);
-        Preemption preemption = new Preemption(scheduler, each -> Integer.MAX_VALUE, new RandomStream(1));
+        Preemption preemption = new Preemption(scheduler, each -> List.of(), new RandomStream(1));
         Preemption.Victims victims = preemption.find(7, urgent).orElseThrow();
         assertThat(victims.node()).isEqualTo(1);
         // Of two equal pods, the one that started first is restored.

@@ -40,7 +40,11 @@ class PreemptionTest {
     private static Optional<Victims> preempt(KubeScheduler scheduler, PodClass pod, Map<String, Integer> allowed) {
         assertThat(scheduler.schedule(0, pod, false)).isEqualTo(KubeScheduler.NOWHERE);
         Preemption preemption = new Preemption(
-                scheduler, kind -> allowed.getOrDefault(kind.workload(), Integer.MAX_VALUE), new RandomStream(1));
+                scheduler,
+                each -> List.of(new Preemption.Allowance(
+                        each.kind().workload(),
+                        () -> allowed.getOrDefault(each.kind().workload(), Integer.MAX_VALUE))),
+                new RandomStream(1));
         return preemption.find(0, pod);
     }
 
