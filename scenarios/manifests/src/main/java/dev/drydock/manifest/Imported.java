@@ -27,7 +27,8 @@ public record Imported(
         List<Finding> findings,
         SortedMap<String, String> originalNames,
         SortedMap<String, String> jobTemplates,
-        List<DisruptionBudget> budgets) {
+        List<DisruptionBudget> budgets,
+        KubeFacts facts) {
     public Imported {
         workloads = List.copyOf(workloads);
         machines = List.copyOf(machines);
@@ -45,7 +46,16 @@ public record Imported(
             List<MachineSpec> machines,
             List<Route> routes,
             List<Finding> findings) {
-        this(origin, workloads, machines, routes, findings, new TreeMap<>(), new TreeMap<>(), List.of());
+        this(
+                origin,
+                workloads,
+                machines,
+                routes,
+                findings,
+                new TreeMap<>(),
+                new TreeMap<>(),
+                List.of(),
+                KubeFacts.NONE);
     }
 
     /** Kinds of imported files. */
@@ -68,7 +78,7 @@ public record Imported(
 
     /** Returns the same with other findings. */
     public Imported with(List<Finding> others) {
-        return new Imported(origin, workloads, machines, routes, others, originalNames, jobTemplates, budgets);
+        return new Imported(origin, workloads, machines, routes, others, originalNames, jobTemplates, budgets, facts);
     }
 
     /** True if there are no errors in the files. */

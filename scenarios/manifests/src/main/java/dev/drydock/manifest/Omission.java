@@ -8,6 +8,9 @@ package dev.drydock.manifest;
  * @param workload that it belongs to; empty if it belongs to none
  */
 public record Omission(String what, String effect, Concern concern, String workload) {
+    /** The effect of objects that are {@linkplain #absent absent}. */
+    static final String ABSENT = "be missing in the cluster";
+
     /** Creates an omission that does not belong to a workload yet. */
     public Omission(String what, String effect, Concern concern) {
         this(what, effect, concern, "");
@@ -16,6 +19,11 @@ public record Omission(String what, String effect, Concern concern, String workl
     /** Creates a warning of a reader, which answers repeat as it is. */
     public static Omission warning(String clause, Concern concern) {
         return new Omission(clause, "", concern);
+    }
+
+    /** Creates the omission of an object that pods need and the files lack; the cluster is assumed to have it. */
+    public static Omission absent(String what, Concern concern) {
+        return new Omission(what, ABSENT, concern);
     }
 
     /** Returns the same for a workload. */

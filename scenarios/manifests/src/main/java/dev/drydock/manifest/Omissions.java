@@ -3,6 +3,7 @@ package dev.drydock.manifest;
 import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.text.Visible;
 import dev.drydock.sim.orchestration.KubeTerms;
+import dev.drydock.sim.orchestration.KubeTerms.Defect;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,9 +53,20 @@ public final class Omissions {
                 : sentences("Under " + listed(others) + ", this ignores ", onlyInKubernetes(workloads));
     }
 
+    /** Returns the broken references of workloads, for an answer that does not depend on their pods becoming ready. */
+    public static List<Omission> ofDefects(List<WorkloadSpec> workloads) {
+        return workloads.stream()
+                .flatMap(each -> each.kube().flatMap(Defect::in).stream()
+                        .map(defect -> Omission.warning(
+                                        defect.reason() + ", so new pods never become ready in Kubernetes",
+                                        Concern.PODS)
+                                .of(each.name())))
+                .toList();
+    }
+
     private static List<Omission> onlyInKubernetes(List<WorkloadSpec> workloads) {
         VolumeUse use = new VolumeUse(workloads);
-        List<Omission> all = new ArrayList<>();
+        List<Omission> all = new ArrayList<>(ofDefects(workloads));
         for (WorkloadSpec workload : workloads) {
             KubeTerms terms = workload.kube().orElse(KubeTerms.DEFAULT);
             String name = workload.name();
@@ -95,6 +107,11 @@ public final class Omissions {
                 whats.forEach((clause, workloads) -> sentences.add(warning(clause, workloads)));
                 return;
             }
+            if (effect.equals(Omission.ABSENT)) {
+                sentences.add(
+                        Visible.of("This assumes that the cluster has " + listed(List.copyOf(whats.keySet())) + "."));
+                return;
+            }
             List<String> subjects = new ArrayList<>();
             whats.forEach((what, workloads) -> {
                 workloads.remove("");
@@ -115,7 +132,7 @@ public final class Omissions {
     }
 
     /** Lists names as in a sentence; of a long list only the first, and how many more there are. */
-    private static String listed(List<String> names) {
+    public static String listed(List<String> names) {
         if (names.size() <= MOST_NAMES + 1) {
             return Words.listed(names, "and");
         }

@@ -3,6 +3,7 @@ package dev.drydock.cli.manifest;
 import dev.drydock.cli.junit.TestCase;
 import dev.drydock.cli.junit.TestSuite;
 import dev.drydock.manifest.Finding;
+import dev.drydock.manifest.KubeFacts.Listed;
 import dev.drydock.manifest.lint.Level;
 import dev.drydock.manifest.lint.LintProblem;
 import dev.drydock.manifest.lint.LintText;
@@ -25,12 +26,25 @@ final class LintTests {
         List<TestCase> tests = new ArrayList<>();
         linted.warnings().forEach(warning -> tests.add(TestCase.skipped(warning, "not checked")));
         problems.forEach(problem -> tests.add(test(problem).in(problem.file())));
+        String why = linted.server().isEmpty() ? "not checked without --live" : "not checked: its kind is not defined";
+        linted.unchecked()
+                .forEach(each -> tests.add(
+                        TestCase.skipped(each.file() + " " + each.title(), why).in(each.file())));
+        if (linted.server().isEmpty() && !linted.objects().isEmpty()) {
+            tests.add(TestCase.skipped("validation by a real API server", why));
+        }
         for (Path file : files) {
-            if (problems.stream().noneMatch(problem -> problem.file().equals(file.toString()))) {
-                tests.add(
-                        linted.imported().workloads().isEmpty()
-                                ? TestCase.failed(file.toString(), LintText.NOTHING_CHECKED, LintText.NOTHING_CHECKED)
-                                : TestCase.passed(file.toString()));
+            String name = file.toString();
+            if (problems.stream().anyMatch(problem -> problem.file().equals(name))) {
+                continue;
+            }
+            List<Listed> objects = linted.objects().stream()
+                    .filter(each -> each.file().equals(name))
+                    .toList();
+            if (!linted.hasChecked()) {
+                tests.add(TestCase.failed(name, LintText.NOTHING_CHECKED, LintText.NOTHING_CHECKED));
+            } else if (objects.isEmpty() || objects.stream().anyMatch(Listed::isChecked)) {
+                tests.add(TestCase.passed(name));
             }
         }
         return new TestSuite("drydock lint", GROUP, tests);
@@ -54,7 +68,8 @@ final class LintTests {
         String name = String.join(" ", problem.file(), problem.workload(), problem.rule())
                 .replace("  ", " ");
         String place = problem.line() > 0 ? ":" + problem.line() + ":" + problem.column() : "";
-        String text = problem.file() + place + "\n" + problem.sentence() + "\nInstead: " + problem.instead();
+        String text = problem.file() + place + "\n" + problem.sentence()
+                + (problem.instead().isEmpty() ? "" : "\nInstead: " + problem.instead());
         return problem.level() == Level.ADVICE
                 ? new TestCase(name, TestCase.Outcome.SKIPPED, "advice: " + problem.sentence(), text)
                 : TestCase.failed(name, problem.sentence(), text);

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** What {@code rollout}, {@code lint} and {@code place} say about volumes, quotas, limit ranges and ports that stop pods. */
 class BlockedUpdatesTest {
     private static final String VOLUME = "volumes: [ { name: v, persistentVolumeClaim: { claimName: team } } ]";
-    private static final String ONCE = object("v1", "PersistentVolumeClaim", "accessModes: [ ReadWriteOnce ]");
+    private static final String ONCE = object(
+            "v1", "PersistentVolumeClaim", "accessModes: [ ReadWriteOnce ], resources: { requests: { storage: 1Gi } }");
     private static final String THREE = "replicas: 3\nstrategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }";
 
     private ManifestFiles files;

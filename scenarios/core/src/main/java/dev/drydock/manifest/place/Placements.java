@@ -9,6 +9,7 @@ import dev.drydock.report.block.Screen;
 import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.Protocols;
+import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -79,8 +80,10 @@ public final class Placements {
                 .map(PlaceResult::policy)
                 .toList();
         List<String> warnings = new ArrayList<>(omissions.in(input.omissions()));
-        warnings.addAll(omissions.under(others, shown.getFirst().deployment().workloads()));
-        return warnings;
+        List<WorkloadSpec> workloads = shown.getFirst().deployment().workloads();
+        warnings.addAll(omissions.in(Omissions.ofDefects(workloads)));
+        warnings.addAll(omissions.under(others, workloads));
+        return warnings.stream().distinct().toList();
     }
 
     /** Explains what was assumed, and why containers are pending, in a sentence each. */

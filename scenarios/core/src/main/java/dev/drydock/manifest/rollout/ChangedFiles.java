@@ -13,6 +13,7 @@ import dev.drydock.manifest.change.Consequence;
 import dev.drydock.manifest.change.Consequences;
 import dev.drydock.manifest.change.DeployEffect;
 import dev.drydock.manifest.change.ReplicaChanges;
+import dev.drydock.manifest.change.ServiceChanges;
 import dev.drydock.manifest.files.Manifests;
 import dev.drydock.protocol.InputException;
 import dev.drydock.scenario.text.Mistake;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Predicts what deploying changed files does, for each command that accepts them: which workloads change, why, and how
@@ -132,7 +134,9 @@ public record ChangedFiles(ImportOptions reading, Scenarios scenarios, Function<
                 .map(each -> running.containsKey(each.workload()) && wanted.containsKey(each.workload())
                         ? ReplicaChanges.in(each, running.get(each.workload()), wanted.get(each.workload()))
                         : each)
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
+        consequences.addAll(
+                ServiceChanges.between(old.facts().services(), now.facts().services()));
         List<String> warnings =
                 new ArrayList<>(Omissions.about().in(inactive(Consequences.of(was, is, target), consequences)));
         warnings.addAll(Omissions.about().in(changedJobs(old, now)));
@@ -142,6 +146,10 @@ public record ChangedFiles(ImportOptions reading, Scenarios scenarios, Function<
                 .filter(running::containsKey)
                 .limit(MAX_WORKLOADS)
                 .toList();
+        warnings.addAll(Omissions.about()
+                .in(Omissions.ofDefects(now.workloads().stream()
+                        .filter(each -> !updated.contains(each.name()))
+                        .toList())));
         if (updated.isEmpty()) {
             warnings.addAll(Omissions.about().in(now.omissions()));
             return new ChangeForecast(target, consequences, Optional.empty(), warnings);

@@ -19,6 +19,7 @@ final class ApiRules {
         switch (type) {
             case "DeploymentSpec", "StatefulSetSpec", "DaemonSetSpec", "ReplicaSetSpec", "ReplicationControllerSpec" ->
                 new WorkloadRules(refusals).check(type, value);
+            case "PersistentVolumeClaim" -> new WorkloadRules(refusals).claim(value);
             case "Pod" -> PodRules.single(refusals, value);
             case "PodSpec" -> new PodRules(refusals).check(value);
             case "Container", "EnvFromSource", "EnvVar", "EnvVarSource", "LifecycleHandler", "ResourceRequirements" ->

@@ -75,7 +75,10 @@ final class ContainerReader {
                 Optional.empty(),
                 probe(part.at("startupProbe"), part, true),
                 probe(part.at("readinessProbe"), part, false),
-                probe(part.at("livenessProbe"), part, true),
+                probe(part.at("livenessProbe"), part, true)
+                        .filter(any -> part.written()
+                                .flatMap(whole -> PodReferences.unknownPort(whole, "livenessProbe"))
+                                .isEmpty()),
                 graceNanos,
                 RestartPolicy.NO,
                 behaviour);
@@ -175,7 +178,8 @@ final class ContainerReader {
                 PreStopReader.read(part.at("lifecycle")),
                 -1,
                 grace(part.at("startupProbe")),
-                grace(part.at("livenessProbe")));
+                grace(part.at("livenessProbe")),
+                Optional.empty());
     }
 
     /** Termination grace period after this probe has failed; if empty, that of the pod applies. */

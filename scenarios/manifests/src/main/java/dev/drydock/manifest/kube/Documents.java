@@ -28,6 +28,7 @@ final class Documents {
     private final Set<String> jobs = new HashSet<>();
     private final Map<String, String> securityLevels = new HashMap<>();
     private final SortedMap<String, String> jobTemplates = new TreeMap<>();
+    private final Inventory inventory = new Inventory();
     private boolean anyRead;
     private Optional<Consumer<RawObject>> diverted = Optional.empty();
 
@@ -38,6 +39,10 @@ final class Documents {
     Documents(Findings findings, Consumer<Manifest> to) {
         this.findings = findings;
         this.to = to;
+    }
+
+    Inventory inventory() {
+        return inventory;
     }
 
     /** Keys of Jobs and CronJobs, which are not simulated. */
@@ -128,6 +133,7 @@ final class Documents {
             return;
         }
         Optional<Kinds.Kind> read = Kinds.read(kind, version);
+        inventory.add(file, kind, version, namespace(value.under("metadata").orElse(value)), value);
         if (read.isPresent()) {
             anyRead |= !read.get().isAuxiliary();
             manifest(file, value, read.get(), version);
@@ -168,6 +174,9 @@ final class Documents {
                     "unknown kind '" + kind + "' in version '" + version + "'" + hint);
             return;
         }
+        RemovedVersions.objection(kind, version)
+                .ifPresent(text -> findings.refuse(
+                        file, value.placeOf("apiVersion"), kind + "/" + nameOf(value) + ".apiVersion", text));
         if (kind.endsWith("Job") && group.equals("batch")) {
             jobs.add(Manifest.key(kind, namespace(value.under("metadata").orElse(value)), nameOf(value)));
         }
@@ -217,7 +226,8 @@ final class Documents {
             objectFindings.refuse(
                     value.placeOf("apiVersion"),
                     "apiVersion",
-                    "clusters no longer serve " + version + ": write " + kind.version());
+                    RemovedVersions.objection(kind.name(), version)
+                            .orElse("clusters no longer serve " + version + ": write " + kind.version()));
         }
         Manifest manifest = new Manifest(kind, version, namespace(metadata), name, Part.root(objectFindings, value));
         boolean known = !keys.add(manifest.key());

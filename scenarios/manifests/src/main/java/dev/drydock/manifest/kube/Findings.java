@@ -13,6 +13,7 @@ import java.util.Set;
 /** Collects findings about manifests, with those of each object. */
 final class Findings extends FileFindings {
     private final List<ObjectFindings> objects = new ArrayList<>();
+    private final List<Finding> refused = new ArrayList<>();
     private final boolean strict;
 
     /**
@@ -40,6 +41,19 @@ final class Findings extends FileFindings {
                 place.column(),
                 path,
                 strict ? text : text + " (kubectl apply rejects it)");
+    }
+
+    /** Reports that the API server rejects an object of a kind that is not read. */
+    void refuse(String file, TextPosition place, String path, String text) {
+        refused.add(refusal(file, place, path, text));
+        add(refused.getLast());
+    }
+
+    /** Returns the findings about what the API server rejects. */
+    List<Finding> refusals() {
+        List<Finding> all = new ArrayList<>(refused);
+        objects.forEach(each -> all.addAll(each.refused()));
+        return all;
     }
 
     @Override

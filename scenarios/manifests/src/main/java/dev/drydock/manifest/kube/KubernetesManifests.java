@@ -2,6 +2,7 @@ package dev.drydock.manifest.kube;
 
 import dev.drydock.manifest.Definition;
 import dev.drydock.manifest.Imported;
+import dev.drydock.manifest.KubeFacts;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.scenario.text.ScenarioText;
 import java.util.LinkedHashMap;
@@ -44,6 +45,7 @@ public final class KubernetesManifests {
     private final NamespaceRules rules = new NamespaceRules();
     private final Volumes volumes = new Volumes();
     private final WorkloadReader reader = new WorkloadReader(priorities, rules);
+    private final References references = new References();
     private final Ownership ownership = new Ownership();
     private final Workloads workloads = new Workloads();
     private final Attachments attachments = new Attachments(workloads);
@@ -90,6 +92,8 @@ public final class KubernetesManifests {
         ownership.settle(documents.jobs(), workloads);
         attachments.attach();
         volumes.attach(workloads);
+        Inventory inventory = documents.inventory();
+        List<KubeFacts.BrokenReference> broken = references.resolve(workloads, inventory);
         rules.reportIdle(workloads.all());
         rules.reportLimitsOnClaims(volumes.anyClaims(workloads));
         return new Imported(
@@ -100,7 +104,8 @@ public final class KubernetesManifests {
                 findings.sorted(),
                 workloads.originalNames(),
                 documents.jobTemplates(),
-                attachments.budgets());
+                attachments.budgets(),
+                new KubeFacts(inventory.objects(), findings.refusals(), broken, inventory.services()));
     }
 
     /** Reads the objects that apply to pods even if they are defined further below or in another file. */
@@ -137,6 +142,7 @@ public final class KubernetesManifests {
         } else if (Attachments.reads(manifest)) {
             attachments.add(manifest);
         } else {
+            references.add(manifest);
             Manifest kept = defines ? manifest : manifest.emptied();
             reader.read(manifest, manifest.name()).ifPresent(workload -> ownership.add(manifest, kept, workload));
         }

@@ -91,6 +91,12 @@ final class ObjectFindings {
                 Optional.of(warning)));
     }
 
+    /** Adds a warning, and returns it. */
+    Finding warn(TextPosition place, String path, String text) {
+        report(Finding.Kind.WARNING, place, path, text);
+        return found.getLast();
+    }
+
     /** Reports something that is not simulated. */
     void ignore(TextPosition place, String path, String text, Optional<Omission> omission) {
         found.add(new Finding(Finding.Kind.IGNORED, file, place.line(), place.column(), shown(path), text, omission));

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds the common reasons for which a level of the Pod Security Standards rejects a pod. The rules for SELinux, AppArmor,
- * sysctls, {@code procMount} and the types of volumes other than {@code hostPath} are not checked.
+ * {@code procMount} and the types of volumes other than {@code hostPath} are not checked.
  */
 final class PodSecurity {
     /** The label of a namespace that names its level. */
@@ -30,6 +30,20 @@ final class PodSecurity {
             "SETUID",
             "SYS_CHROOT");
 
+    private static final List<String> SAFE_SYSCTLS = List.of(
+            "kernel.shm_rmid_forced",
+            "net.ipv4.ip_local_port_range",
+            "net.ipv4.ip_local_reserved_ports",
+            "net.ipv4.ip_unprivileged_port_start",
+            "net.ipv4.ping_group_range",
+            "net.ipv4.tcp_fin_timeout",
+            "net.ipv4.tcp_keepalive_intvl",
+            "net.ipv4.tcp_keepalive_probes",
+            "net.ipv4.tcp_keepalive_time",
+            "net.ipv4.tcp_rmem",
+            "net.ipv4.tcp_syncookies",
+            "net.ipv4.tcp_wmem");
+
     private PodSecurity() {}
 
     /** Returns a clause such as {@code forbids hostNetwork}; empty if the pod is admitted. */
@@ -47,6 +61,10 @@ final class PodSecurity {
                         Refusals.elements(pod, "volumes").stream()
                                 .flatMap(volume -> Refusals.under(volume, "hostPath").stream())
                                 .map(any -> "hostPath volumes"),
+                        Refusals.elements(pod, CONTEXT, "sysctls").stream()
+                                .map(sysctl -> Refusals.text(sysctl, "name"))
+                                .filter(name -> !SAFE_SYSCTLS.contains(name))
+                                .map(name -> "the sysctl " + name),
                         containers.stream().flatMap(container -> forbidden(container, allowed)))
                 .flatMap(each -> each)
                 .map(what -> "forbids " + what)

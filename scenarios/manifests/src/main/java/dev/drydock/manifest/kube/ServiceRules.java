@@ -26,6 +26,11 @@ final class ServiceRules {
             refusals.atKey(
                     value, "ports", "a Service must have at least one port, such as { port: 80 }, or clusterIP: None");
         }
+        if (kind.matches("NodePort|LoadBalancer")
+                && Refusals.text(value, "clusterIP").equals("None")) {
+            refusals.atKey(
+                    value, "clusterIP", "a " + kind + " cannot be headless: remove clusterIP: None, or the type");
+        }
         if (ports.size() > 1) {
             ports.stream()
                     .filter(each -> Refusals.text(each, "name").isEmpty())
@@ -39,7 +44,10 @@ final class ServiceRules {
                     .forEach(each ->
                             refusals.atKey(each, "nodePort", "only allowed for the types NodePort and LoadBalancer"));
             Refusals.under(value, "externalTrafficPolicy")
-                    .ifPresent(each -> refusals.at(each, "only allowed for the types NodePort and LoadBalancer"));
+                    .filter(each -> !each.text().orElse("").isEmpty()
+                            && Refusals.elements(value, "externalIPs").isEmpty())
+                    .ifPresent(each -> refusals.at(
+                            each, "only allowed for the types NodePort and LoadBalancer, or with externalIPs"));
         }
     }
 

@@ -29,6 +29,7 @@ enum TextForm {
             "([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?",
             63,
             "letters, digits, '-', '_' and '.', with a letter or digit at both ends"),
+    RELATIVE_PATH("(?s)(?!/)(?!(.*/)?\\.\\.(/|$)).*", TextForm.UNLIMITED, "a relative path without '..'"),
     HEADER("[-A-Za-z0-9]+", TextForm.UNLIMITED, "letters, digits and '-'"),
     VARIABLE("[ -<>-~]+", TextForm.UNLIMITED, "ASCII characters except '='"),
     ADDRESS(
@@ -83,6 +84,9 @@ enum TextForm {
     }
 
     private String similar(String text) {
+        if (this == RELATIVE_PATH) {
+            return text.replaceFirst("^/+", "");
+        }
         String small = this == VALUE || this == KEY ? text : text.toLowerCase(Locale.ROOT);
         String allowed = small.replaceAll(this == SUBDOMAIN ? "[^a-z0-9.]+" : "[^A-Za-z0-9]+", "-");
         String cut = allowed.substring(0, Math.min(allowed.length(), most));

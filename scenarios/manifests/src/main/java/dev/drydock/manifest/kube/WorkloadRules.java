@@ -82,14 +82,15 @@ final class WorkloadRules {
         if (rolling.isPresent() && Refusals.text(spec, "updateStrategy", "type").equals("OnDelete")) {
             refusals.at(rolling.get(), "only allowed for the type RollingUpdate: remove it, or change the type");
         }
-        for (YamlValue claim : Refusals.elements(spec, "volumeClaimTemplates")) {
-            if (Refusals.elements(claim, "spec", "accessModes").isEmpty()) {
-                refusals.atKey(claim, "spec", "a volume claim must have accessModes, such as [ReadWriteOnce]");
-            }
-            if (Refusals.text(claim, "spec", "resources", "requests", "storage").isEmpty()) {
-                refusals.atKey(
-                        claim, "spec", "a volume claim must have a size: resources: { requests: { storage: 1Gi } }");
-            }
+    }
+
+    /** Checks a PersistentVolumeClaim, which may be a template in a StatefulSet. */
+    void claim(YamlValue claim) {
+        if (Refusals.elements(claim, "spec", "accessModes").isEmpty()) {
+            refusals.atKey(claim, "spec", "a volume claim must have accessModes, such as [ReadWriteOnce]");
+        }
+        if (Refusals.text(claim, "spec", "resources", "requests", "storage").isEmpty()) {
+            refusals.atKey(claim, "spec", "a volume claim must have a size: resources: { requests: { storage: 1Gi } }");
         }
     }
 

@@ -162,6 +162,19 @@ final class Workloads {
                 .under(terms(running).autoscaler(autoscaler).build());
     }
 
+    /** Gives containers their defects, by name. */
+    void impair(Function<Running, Map<String, KubeTerms.Defect>> defects) {
+        for (Running running : all.values()) {
+            KubeTerms was = running.workload.kube().orElseThrow();
+            SortedMap<String, KubeTerms.PodContainer> containers = new TreeMap<>(was.containers());
+            defects.apply(running)
+                    .forEach((name, defect) ->
+                            containers.put(name, was.container(name).with(Optional.of(defect))));
+            running.workload =
+                    running.workload.under(terms(running).containers(containers).build());
+        }
+    }
+
     /** Replaces the claims of each workload. */
     void claim(Function<Running, List<Claim>> claims) {
         for (Running running : all.values()) {

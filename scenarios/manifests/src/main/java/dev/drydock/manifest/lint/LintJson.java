@@ -1,5 +1,6 @@
 package dev.drydock.manifest.lint;
 
+import dev.drydock.manifest.KubeFacts.Listed;
 import dev.drydock.record.Json;
 import java.util.List;
 
@@ -15,22 +16,36 @@ public final class LintJson {
     public record Problems(
             List<Problem> found,
 
-            @Json("Number of workloads; 0 sets exit status 1.")
+            @Json("Number of workloads; without --live, 0 sets exit status 1.")
             int checked,
 
             @Json("What is ignored in the files although it can change the answer; whole sentences.")
-            List<String> warnings) {}
+            List<String> warnings,
+
+            @Json("Kubernetes objects whose fields were not checked, as Kind/name.")
+            List<String> unchecked,
+
+            @Json("How far Kubernetes objects were checked, in sentences; empty for Compose files.")
+            String coverage,
+
+            @Json("Version of the API server that --live asked; empty without it.")
+            String server) {}
 
     @Json("A problem.")
     record Problem(
-            @Json("See drydock lint --rules.") String rule,
+            @Json("See drydock lint --rules; --live adds server-warns and unreadable.")
+            String rule,
+
             @Json(LEVEL) Level level,
             String file,
             @Json(POSITION) int line,
             @Json(POSITION) int column,
-            @Json("Empty if it concerns a file.") String workload,
+
+            @Json("Or another object or key; empty if it concerns a file.")
+            String workload,
+
             @Json("The consequence.") String sentence,
-            @Json("What to write instead.") String instead) {
+            @Json("What to write instead; may be empty.") String instead) {
         static Problem of(LintProblem problem) {
             return new Problem(
                     problem.rule(),
@@ -59,7 +74,10 @@ public final class LintJson {
         return new Problems(
                 files.problems().stream().map(Problem::of).toList(),
                 files.imported().workloads().size(),
-                files.warnings());
+                files.warnings(),
+                files.unchecked().stream().map(Listed::title).toList(),
+                LintText.coverage(files).orElse(""),
+                files.server().orElse(""));
     }
 
     public static Rules of(List<LintRule> rules) {

@@ -1,5 +1,7 @@
 package dev.drydock.manifest.lint;
 
+import dev.drydock.manifest.KubeFacts.Listed;
+import dev.drydock.manifest.Omissions;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Block;
 import dev.drydock.report.block.BlockText;
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Output of lint for people. */
 public final class LintText {
@@ -35,6 +38,8 @@ public final class LintText {
                 .toList();
         screen.add(Need.MAIN, problems(files.problems(), style.width())).shortly(problems(worstFirst, style.width()));
         screen.say(Need.ESSENTIAL, summary(files)).last(2);
+        coverage(files)
+                .ifPresent(text -> screen.say(Need.ESSENTIAL, text).joined().last(1));
         Listing.of(
                         screen,
                         Need.ESSENTIAL,
@@ -52,9 +57,25 @@ public final class LintText {
         String summary = summary(files);
         List<Block> blocks = new ArrayList<>();
         blocks.add(new Block.Heading(summary.substring(0, 1).toUpperCase(Locale.ROOT) + summary.substring(1)));
+        coverage(files).ifPresent(text -> blocks.add(new Block.Sentence(text)));
         blocks.addAll(warnings(files));
         blocks.addAll(problems(files.problems(), Integer.MAX_VALUE));
         return blocks;
+    }
+
+    /** Says how far the objects of manifests were checked; empty for Compose files. */
+    public static Optional<String> coverage(LintedFiles files) {
+        if (files.objects().isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> names = files.unchecked().stream().map(Listed::title).toList();
+        String unchecked = names.isEmpty() ? "" : Visible.of("Not checked: " + Omissions.listed(names) + ". ");
+        return Optional.of(unchecked
+                + files.server()
+                        .map(version -> "The API server of Kubernetes " + version + " checked "
+                                + CountText.of(files.objects().size() - names.size(), "object")
+                                + (names.isEmpty() ? "." : "; custom kinds need their definitions among the files."))
+                        .orElse("A real API server checks more: drydock lint --live asks one."));
     }
 
     private static List<Block> problems(List<LintProblem> problems, int width) {
@@ -72,7 +93,7 @@ public final class LintText {
                 place + " " + problem.rule(),
                 problem.level(),
                 Visible.of(problem.workload() + ": " + problem.sentence()),
-                "instead: " + Visible.of(problem.instead()),
+                problem.instead().isEmpty() ? "" : "instead: " + Visible.of(problem.instead()),
                 width);
     }
 
@@ -86,17 +107,21 @@ public final class LintText {
         return new Block.Item(
                 heading + " (" + word(level) + ")",
                 shown,
-                List.of(
-                        new Block.Sentence(sentence),
-                        code.length() + INDENT > width ? new Block.Sentence(code) : new Block.Code(code)));
+                code.isEmpty()
+                        ? List.of(new Block.Sentence(sentence))
+                        : List.of(
+                                new Block.Sentence(sentence),
+                                code.length() + INDENT > width ? new Block.Sentence(code) : new Block.Code(code)));
     }
 
     private static String summary(LintedFiles files) {
         List<LintProblem> problems = files.problems();
         int workloads = files.imported().workloads().size();
-        String looked = CountText.of(workloads, "workload");
+        String looked = files.server().isPresent()
+                ? CountText.of(files.objects().size() - files.unchecked().size(), "object")
+                : CountText.of(workloads, "workload");
         if (problems.isEmpty()) {
-            return workloads == 0 ? NOTHING_CHECKED : "no problems found in " + looked;
+            return files.hasChecked() ? "no problems found in " + looked : NOTHING_CHECKED;
         }
         List<String> counts = new ArrayList<>();
         for (Level level : Level.values()) {

@@ -1,7 +1,6 @@
 package dev.drydock.manifest.lint;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
 /** Checks imported files with every rule. */
@@ -10,6 +9,7 @@ public final class Linter {
             new PortTaken(),
             new DoesNotFit(),
             new PodsRefused(),
+            new ReferenceBroken(),
             new VolumeShared(),
             new UpdateCannotProceed(),
             new UpdateTakesAllDown(),
@@ -30,6 +30,7 @@ public final class Linter {
             new RestartNoUnderSwarm(),
             new RestartUnderCompose(),
             new IgnoredByTarget(),
+            new ServerRefuses(),
             new LatestTag());
 
     private Linter() {}
@@ -47,10 +48,7 @@ public final class Linter {
             rule.check(project, report);
             problems.addAll(report.problems());
         }
-        problems.sort(Comparator.comparing(LintProblem::file)
-                .thenComparingInt(LintProblem::line)
-                .thenComparingInt(LintProblem::column)
-                .thenComparing(LintProblem::rule));
+        problems.sort(LintProblem.BY_POSITION);
         return problems.stream().distinct().toList();
     }
 }

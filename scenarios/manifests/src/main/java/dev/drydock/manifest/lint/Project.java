@@ -1,6 +1,7 @@
 package dev.drydock.manifest.lint;
 
 import dev.drydock.manifest.Imported;
+import dev.drydock.manifest.KubeFacts;
 import dev.drydock.manifest.QuotaUse;
 import dev.drydock.manifest.Target;
 import dev.drydock.orchestrator.kube.scheduling.NodeDemands;
@@ -69,6 +70,10 @@ public final class Project {
 
     List<DisruptionBudget> budgets() {
         return imported.budgets();
+    }
+
+    KubeFacts facts() {
+        return imported.facts();
     }
 
     KeyLocations places() {

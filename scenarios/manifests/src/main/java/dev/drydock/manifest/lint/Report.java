@@ -1,5 +1,6 @@
 package dev.drydock.manifest.lint;
 
+import dev.drydock.manifest.Finding;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +37,11 @@ public final class Report {
                 workload.name(),
                 sentence,
                 instead));
+    }
+
+    /** Reports a finding of the reader about a workload or a key. */
+    void add(Level level, String subject, Finding finding, String instead) {
+        problems.add(LintProblem.of(rule.name(), level, subject, finding, instead));
     }
 
     List<LintProblem> problems() {

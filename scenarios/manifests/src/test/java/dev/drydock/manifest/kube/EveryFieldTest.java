@@ -208,8 +208,8 @@ class EveryFieldTest {
             })
     void fieldsThatDecideWherePodsRunAreNamed(String field) {
         assertThat(accepted(deployment("", field, "")).omissions())
-                .singleElement()
-                .matches(each ->
+                .isNotEmpty()
+                .allMatch(each ->
                         each.concern() == Concern.PODS && each.workload().equals("web"));
     }
 
@@ -226,9 +226,9 @@ class EveryFieldTest {
     void whatEveryManifestHasStaysQuiet() {
         assertThat(accepted(deployment("paused: no\nrevisionHistoryLimit: 3", """
             schedulerName: default-scheduler
-            serviceAccountName: web
+            serviceAccountName: default
             securityContext: { runAsUser: 1000 }
-            volumes: [ { name: v, configMap: { name: a } } ]
+            volumes: [ { name: v, configMap: { name: a, optional: true } } ]
             """, """
             args: [ a ]
             env: [ { name: A, value: b } ]

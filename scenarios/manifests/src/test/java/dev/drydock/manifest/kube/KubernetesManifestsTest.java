@@ -192,8 +192,9 @@ class KubernetesManifestsTest {
             """);
         assertThat(only(imported).name()).isEqualTo("old");
         assertThat(told(imported, Kind.WARNING))
-                .containsExactly("1:1 Deployment/old.apiVersion: clusters no longer serve extensions/v1beta1: write"
-                        + " apps/v1 (kubectl apply rejects it)");
+                .containsExactly(
+                        "1:1 Deployment/old.apiVersion: Kubernetes 1.16 removed Deployment from extensions/v1beta1: write"
+                                + " apps/v1 (kubectl apply rejects it)");
     }
 
     @Test

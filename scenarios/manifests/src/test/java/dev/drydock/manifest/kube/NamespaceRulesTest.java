@@ -112,4 +112,13 @@ class NamespaceRulesTest {
                         .omissions())
                 .isEmpty();
     }
+
+    @ParameterizedTest
+    @CsvSource({"net.core.somaxconn, true", "net.ipv4.tcp_keepalive_time, false"})
+    void podSecurityAllowsOnlySafeSysctls(String name, boolean rejected) {
+        String text = deployment("", "securityContext: { sysctls: [ { name: " + name + ", value: '9' } ] }", "")
+                + "---\n{ apiVersion: v1, kind: Namespace, metadata: { name: default, labels: { " + PodSecurity.LABEL
+                + ": baseline } } }";
+        assertThat(terms(accepted(text)).rejection().isPresent()).isEqualTo(rejected);
+    }
 }

@@ -40,8 +40,14 @@ class VolumesTest {
     void aClaimThatIsNotInTheFilesIsNamed() {
         assertThat(terms(accepted(WEB)).claims()).isEmpty();
         assertThat(accepted(WEB).omissions())
-                .containsExactly(new Omission(
-                        "the unknown access mode of the volume 'data'", "block the update", Concern.UPDATE, "web"));
+                .containsExactly(
+                        new Omission(
+                                "the unknown access mode of the volume 'data'",
+                                "block the update",
+                                Concern.UPDATE,
+                                "web"),
+                        Omission.absent("the PersistentVolumeClaim 'data'", Concern.PODS)
+                                .of("web"));
     }
 
     @ParameterizedTest
@@ -58,7 +64,9 @@ class VolumesTest {
         Imported imported = accepted(claim("accessModes: [ ReadWriteOnce ], storageClassName: " + storageClass)
                 + "{ metadata: { name: s }, apiVersion: " + object + " }");
         assertThat(terms(imported).claims()).hasSize(claims);
-        assertThat(imported.omissions()).hasSize(omissions);
+        assertThat(imported.omissions())
+                .filteredOn(each -> !each.what().contains("StorageClass"))
+                .hasSize(omissions);
     }
 
     @Test

@@ -148,9 +148,10 @@ final class DeploymentCourse implements Course, MachineObserver {
             return;
         }
         record(Kind.REMARK, workload, words(status));
+        // The first deployment can exceed its deadline too, but it is no update.
         if (status == RolloutStatus.PAUSED
                 || status == RolloutStatus.ROLLBACK_STARTED
-                || status == RolloutStatus.DEADLINE_EXCEEDED) {
+                || (status == RolloutStatus.DEADLINE_EXCEEDED && all.status != RolloutStatus.NONE)) {
             all.failed++;
         }
         if (status == RolloutStatus.UPDATING && all.since < 0) {

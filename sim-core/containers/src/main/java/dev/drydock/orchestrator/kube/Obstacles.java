@@ -14,6 +14,7 @@ import dev.drydock.sim.container.Container;
 import dev.drydock.sim.container.ContainerSpec;
 import dev.drydock.sim.container.HealthCheck;
 import dev.drydock.sim.container.UnmetNeed;
+import dev.drydock.sim.orchestration.KubeTerms.Defect;
 import dev.drydock.sim.orchestration.KubeTerms.Strategy;
 import dev.drydock.sim.orchestration.Obstacle;
 import dev.drydock.sim.orchestration.WorkloadSpec.Kind;
@@ -140,6 +141,13 @@ final class Obstacles {
             return Optional.of(new Obstacle(
                     "pod " + pod.name() + " cannot start: " + pod.refusal()
                             + (surges ? "; with strategy: Recreate the old pod would end first" : ""),
+                    "kubectl describe pod " + quoted(pod.name())));
+        }
+        Optional<Defect> defect = Defect.in(pod.template().terms());
+        if (defect.isPresent()) {
+            return Optional.of(new Obstacle(
+                    "pod " + pod.name() + (defect.get().starts() ? " never becomes ready: " : " cannot start: ")
+                            + defect.get().reason(),
                     "kubectl describe pod " + quoted(pod.name())));
         }
         Optional<UnmetNeed> need = unmet(pod);

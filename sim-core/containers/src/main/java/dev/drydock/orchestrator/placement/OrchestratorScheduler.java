@@ -91,6 +91,7 @@ public record OrchestratorScheduler(String name, OrchestratorFactory factory, lo
                         .map(OrchestratorScheduler::healthy)
                         .toList())
                 .init(reserving(workload))
+                .kube(workload.kube().map(KubeTerms.Defect::removedFrom))
                 .dependsOn(List.of())
                 .published(List.of())
                 .build();

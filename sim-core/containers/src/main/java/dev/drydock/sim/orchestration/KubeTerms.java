@@ -178,6 +178,28 @@ public record KubeTerms(
     }
 
     /**
+     * A mistake in a manifest that keeps a container from ever becoming ready.
+     *
+     * @param starts false if its process does not even start
+     * @param reason a sentence without its full stop
+     */
+    public record Defect(boolean starts, String reason) {
+        /** Returns the same terms without defects. */
+        public static KubeTerms removedFrom(KubeTerms terms) {
+            SortedMap<String, PodContainer> sound = new TreeMap<>(terms.containers());
+            sound.replaceAll((name, container) -> container.with(Optional.empty()));
+            return KubeTermsBuilder.builder(terms).containers(sound).build();
+        }
+
+        /** Finds a defect of any container of a pod. */
+        public static Optional<Defect> in(KubeTerms terms) {
+            return terms.containers().values().stream()
+                    .flatMap(each -> each.defect().stream())
+                    .findFirst();
+        }
+    }
+
+    /**
      * Settings of a container that only Kubernetes has.
      *
      * @param preStopNanos duration of its preStop hook, which runs before SIGTERM; 0 without one
@@ -187,22 +209,31 @@ public record KubeTerms(
      * @param livenessGrace the same for its liveness probe
      */
     public record PodContainer(
-            long preStopNanos, int sidecarAfter, Optional<Long> startupGrace, Optional<Long> livenessGrace) {
+            long preStopNanos,
+            int sidecarAfter,
+            Optional<Long> startupGrace,
+            Optional<Long> livenessGrace,
+            Optional<Defect> defect) {
         public static final PodContainer USUAL = new PodContainer(0);
 
         /** A container that is not a sidecar and always has the grace period of its pod. */
         public PodContainer(long preStopNanos) {
-            this(preStopNanos, -1, Optional.empty(), Optional.empty());
+            this(preStopNanos, -1, Optional.empty(), Optional.empty(), Optional.empty());
         }
 
         /** Returns the same with a hook of this duration. */
         public PodContainer hooked(long nanos) {
-            return new PodContainer(nanos, sidecarAfter, startupGrace, livenessGrace);
+            return new PodContainer(nanos, sidecarAfter, startupGrace, livenessGrace, defect);
         }
 
         /** Returns the same as a sidecar that starts after this number of other init containers. */
         public PodContainer after(int ending) {
-            return new PodContainer(preStopNanos, ending, startupGrace, livenessGrace);
+            return new PodContainer(preStopNanos, ending, startupGrace, livenessGrace, defect);
+        }
+
+        /** Returns the same with another defect. */
+        public PodContainer with(Optional<Defect> other) {
+            return new PodContainer(preStopNanos, sidecarAfter, startupGrace, livenessGrace, other);
         }
 
         public boolean isSidecar() {

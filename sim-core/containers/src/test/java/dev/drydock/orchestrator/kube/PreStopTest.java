@@ -165,7 +165,8 @@ class PreStopTest {
                 Optional.empty(),
                 Optional.of(new Behaviour.Sickens(Distribution.constant(12 * SECOND), Optional.empty())));
         for (long grace : List.of(3L, 60L)) {
-            PodContainer known = new PodContainer(0, -1, Optional.empty(), Optional.of(grace * SECOND));
+            PodContainer known =
+                    new PodContainer(0, -1, Optional.empty(), Optional.of(grace * SECOND), Optional.empty());
             KubeTerms terms = KubeTermsBuilder.builder(rolling(1, 0))
                     .containers(new TreeMap<>(Map.of("web", known)))
                     .build();

@@ -5,6 +5,7 @@ import dev.drydock.sim.container.Container;
 import dev.drydock.sim.container.ContainerListener;
 import dev.drydock.sim.container.ContainerSpec;
 import dev.drydock.sim.container.Engine;
+import dev.drydock.sim.orchestration.KubeTerms.Defect;
 import dev.drydock.sim.orchestration.KubeTerms.PodContainer;
 import dev.drydock.sim.orchestration.ProbeEvent;
 import java.util.Optional;
@@ -16,6 +17,7 @@ final class ContainerRun implements ContainerListener {
     private final ContainerSpec spec;
     private final CrashLoopBackOff backOff;
     private final ContainerProbes probes;
+    private final Optional<Defect> defect;
     private Container container;
     /** Null until its preStop hook runs or it receives SIGTERM. */
     private ContainerStop ending;
@@ -34,7 +36,8 @@ final class ContainerRun implements ContainerListener {
         KubernetesOptions options = worker.kubelet().api().options();
         this.backOff = new CrashLoopBackOff(
                 options.crashBackOff().toNanos(), options.crashBackOffMax().toNanos());
-        this.probes = probed ? ContainerProbes.of(spec, this) : ContainerProbes.NONE;
+        this.defect = known().defect();
+        this.probes = probed && defect.isEmpty() ? ContainerProbes.of(spec, this) : ContainerProbes.NONE;
     }
 
     PodWorker worker() {
@@ -94,10 +97,13 @@ final class ContainerRun implements ContainerListener {
     }
 
     boolean isReady() {
-        return hasProcess() && probes.isReady();
+        return hasProcess() && defect.isEmpty() && probes.isReady();
     }
 
     void create() {
+        if (defect.isPresent() && !defect.get().starts()) {
+            return;
+        }
         ending = null;
         container = worker.kubelet().create(spec, this);
         // An engine that has the image may create it before the call returns.

@@ -1,0 +1,50 @@
+package dev.drydock.manifest;
+
+import java.util.List;
+
+/**
+ * What is known about Kubernetes manifests apart from what is simulated.
+ *
+ * @param objects of all kinds, in the order of the files
+ * @param refusals the findings about what the API server rejects although it can be simulated
+ */
+public record KubeFacts(
+        List<Listed> objects, List<Finding> refusals, List<BrokenReference> broken, List<ServiceAddress> services) {
+    /** Those of Compose files. */
+    public static final KubeFacts NONE = new KubeFacts(List.of(), List.of(), List.of(), List.of());
+
+    public KubeFacts {
+        objects = List.copyOf(objects);
+        refusals = List.copyOf(refusals);
+        broken = List.copyOf(broken);
+        services = List.copyOf(services);
+    }
+
+    /**
+     * An object in a file.
+     *
+     * @param title such as {@code ConfigMap/settings}
+     * @param isChecked false if nothing has validated its fields
+     */
+    public record Listed(String file, String title, boolean isChecked) {}
+
+    /**
+     * A name of a port or key that the container or object does not have.
+     *
+     * @param blocks true if it keeps pods from becoming ready
+     * @param instead what to write
+     */
+    public record BrokenReference(String workload, Finding finding, boolean blocks, String instead) {}
+
+    /** The type and the cluster IP of a Service; each is empty if it is not stated. */
+    public record ServiceAddress(String namespace, String name, String type, String clusterIp) {
+        public boolean isHeadless() {
+            return clusterIp.equals("None");
+        }
+
+        /** True if its type rules out being headless. */
+        public boolean needsAddress() {
+            return type.equals("NodePort") || type.equals("LoadBalancer");
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package dev.drydock.manifest.kube;
+
+import dev.drydock.manifest.KubeFacts.Listed;
+import dev.drydock.manifest.KubeFacts.ServiceAddress;
+import dev.drydock.scenario.text.YamlValue;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The objects of the files, of any kind, with the little that references to them need. */
+final class Inventory {
+    private final List<Listed> objects = new ArrayList<>();
+    private final Set<String> defined = new HashSet<>();
+    private final Map<String, Set<String>> dataKeys = new HashMap<>();
+    private final Map<String, String> classOfClaim = new HashMap<>();
+    private final Map<String, ServiceAddress> services = new LinkedHashMap<>();
+
+    /** Adds an object; it replaces an earlier one with the same name. */
+    void add(String file, String kind, String version, String namespace, YamlValue value) {
+        String name = Refusals.text(value, "metadata", "name");
+        boolean isChecked = Kinds.read(kind, version)
+                .filter(read -> FieldTypes.of(read.type()).isPresent())
+                .isPresent();
+        objects.add(new Listed(file, kind + "/" + (name.isEmpty() ? "?" : name), isChecked));
+        String key = key(kind, namespace, name);
+        defined.add(key);
+        switch (version + " " + kind) {
+            case "v1 ConfigMap", "v1 Secret" -> dataKeys.put(key, dataKeys(value));
+            case "v1 PersistentVolumeClaim" -> classOfClaim.put(key, storageClass(value));
+            // A claim binds to a volume of its class even if no object defines that class.
+            case "v1 PersistentVolume" ->
+                defined.add(key("StorageClass", "", Refusals.text(value, "spec", "storageClassName")));
+            case "v1 Service" ->
+                services.put(
+                        key,
+                        new ServiceAddress(
+                                namespace,
+                                name,
+                                Refusals.text(value, "spec", "type"),
+                                Refusals.text(value, "spec", "clusterIP")));
+            default -> {}
+        }
+    }
+
+    /** Classes belong to no namespace. */
+    private static String key(String kind, String namespace, String name) {
+        return Manifest.key(kind, kind.endsWith("Class") ? "" : namespace, name);
+    }
+
+    private static Set<String> dataKeys(YamlValue value) {
+        Set<String> keys = new TreeSet<>();
+        if (!Refusals.text(value, "type").equals("kubernetes.io/service-account-token")) {
+            for (String field : List.of("data", "stringData", "binaryData")) {
+                value.under(field).ifPresent(data -> keys.addAll(data.entries().keySet()));
+            }
+        }
+        return keys;
+    }
+
+    /** Returns the class that must provide the volume of a claim; an empty text for none, or the default one. */
+    static String storageClass(YamlValue claim) {
+        return Refusals.text(claim, "spec", "volumeName").isEmpty()
+                ? Refusals.text(claim, "spec", "storageClassName")
+                : "";
+    }
+
+    /** Like the other method, by the name of the claim. */
+    String storageClass(String namespace, String claim) {
+        return classOfClaim.getOrDefault(key("PersistentVolumeClaim", namespace, claim), "");
+    }
+
+    boolean has(String kind, String namespace, String name) {
+        return defined.contains(key(kind, namespace, name));
+    }
+
+    /** Returns the keys of a ConfigMap or Secret; none if it is not in the files, or left for a controller to fill. */
+    Set<String> keys(String kind, String namespace, String name) {
+        return dataKeys.getOrDefault(key(kind, namespace, name), Set.of());
+    }
+
+    List<Listed> objects() {
+        return objects;
+    }
+
+    List<ServiceAddress> services() {
+        return List.copyOf(services.values());
+    }
+}
