@@ -7,7 +7,6 @@ import dev.drydock.orchestrator.deployment.PlannedChange;
 import dev.drydock.orchestrator.deployment.PlannedUpgrade;
 import dev.drydock.orchestrator.kube.Derivation;
 import dev.drydock.orchestrator.kube.KubernetesFactory;
-import dev.drydock.orchestrator.kube.scheduling.NodeDemands;
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.Range;
 import dev.drydock.protocol.balance.PolicyProvider;
@@ -17,7 +16,6 @@ import dev.drydock.sim.machine.MachineSelector;
 import dev.drydock.sim.machine.MachinesSpec;
 import dev.drydock.sim.measure.MeasureSpec;
 import dev.drydock.sim.orchestration.Change;
-import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTermsBuilder;
 import dev.drydock.sim.orchestration.OrchestratorFactory;
 import dev.drydock.sim.orchestration.WorkloadSpec;
@@ -219,8 +217,7 @@ public record Deployed(
      * @throws IllegalArgumentException with a sentence for the user
      */
     DeploymentSpec on(Optional<MachinesSpec> machines, MeasureSpec measure) {
-        MachinesSpec hardware = machines.map(this::zoned)
-                .or(this::ofFiles)
+        MachinesSpec hardware = hardware(machines)
                 .orElseThrow(
                         () -> new IllegalArgumentException("containers need machines: define some under machines:"));
         List<WorkloadSpec> workloads = workloads();
@@ -300,20 +297,21 @@ public record Deployed(
         return what instanceof What.Drain || what instanceof What.Activate || what instanceof What.Upgrade;
     }
 
-    /** Assigns machines to the zones that manifests refer to, if the scenario does not name any. */
-    private MachinesSpec zoned(MachinesSpec machines) {
-        List<KubeTerms> terms = files.map(DeployedFiles::imported).map(Imported::workloads).orElse(List.of()).stream()
-                .flatMap(each -> each.kube().stream())
-                .toList();
-        return new MachinesSpec(NodeDemands.zoned(machines.machines(), terms), machines.registry(), machines.faults());
+    /** Returns true if the machines are the Nodes of the manifests, because the scenario describes none. */
+    public boolean usesNodes(Optional<MachinesSpec> written) {
+        return written.filter(MachinesSpec::isDescribed).isEmpty()
+                && files.filter(read -> !read.imported().machines().isEmpty()).isPresent();
     }
 
-    /** The nodes defined in the manifests. */
-    private Optional<MachinesSpec> ofFiles() {
-        return files.map(DeployedFiles::imported)
-                .map(Imported::machines)
-                .filter(all -> !all.isEmpty())
-                .map(MachinesSpec::of);
+    /** Returns the machines that the containers run on, with the scenario's registry and faults. */
+    Optional<MachinesSpec> hardware(Optional<MachinesSpec> written) {
+        List<MachineSpec> given = written.filter(all -> !usesNodes(written))
+                .map(MachinesSpec::machines)
+                .orElse(List.of());
+        List<MachineSpec> used = files.map(read -> read.imported().runOn(given)).orElse(given);
+        return used.isEmpty()
+                ? Optional.empty()
+                : Optional.of(written.orElseGet(() -> MachinesSpec.of(used)).with(used));
     }
 
     private Change change(What what, Map<String, WorkloadSpec> current, List<MachineSpec> machines) {

@@ -4,7 +4,9 @@ import dev.drydock.manifest.Concern;
 import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.Omissions;
 import dev.drydock.manifest.ReplicaReset;
+import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.scenario.text.Visible;
+import dev.drydock.sim.machine.MachinesSpec;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,8 +37,11 @@ public final class IgnoredInFiles {
                                 deployed.files().stream(), updates(deployed).flatMap(update -> update.to().stream()))
                         .map(DeployedFiles::imported)
                         .toList();
+                List<MachineSpec> used = deployed.hardware(variant.machines())
+                        .map(MachinesSpec::machines)
+                        .orElse(List.of());
                 warnings.addAll(omissions.in(files.stream()
-                        .flatMap(each -> each.omissions().stream())
+                        .flatMap(each -> each.omissionsOn(used).stream())
                         .toList()));
                 warnings.addAll(omissions.under(others, files.getFirst().workloads()));
                 warnings.addAll(unapplied(deployed));

@@ -220,7 +220,8 @@ public record Scenario(
         List<PartSpec<?>> further = new ArrayList<>();
         if (Shards.of(this).isPresent() && nodes.flatMap(Nodes::deployed).isEmpty()) {
             machines.filter(all -> !all.faults().isEmpty())
-                    .ifPresent(all -> further.add(new PartSpec<>(MachineFaultsKind.INSTANCE, all)));
+                    .ifPresent(
+                            all -> further.add(new PartSpec<>(MachineFaultsKind.INSTANCE, all.with(all.machines()))));
         }
         parts.forEach((key, options) -> further.add(part(protocols.parts().get(key), options)));
         return further;

@@ -1,8 +1,11 @@
 package dev.drydock.manifest;
 
+import dev.drydock.orchestrator.kube.scheduling.NodeDemands;
 import dev.drydock.protocol.placement.MachineSpec;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.sim.orchestration.DisruptionBudget;
 import dev.drydock.sim.orchestration.WorkloadSpec;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -79,6 +82,31 @@ public record Imported(
     /** Returns the same with other findings. */
     public Imported with(List<Finding> others) {
         return new Imported(origin, workloads, machines, routes, others, originalNames, jobTemplates, budgets, facts);
+    }
+
+    /**
+     * Returns the machines that the workloads run on: the given ones, in the zones that manifests ask for, or else the Nodes.
+     *
+     * @param given empty if the user describes none
+     */
+    public List<MachineSpec> runOn(List<MachineSpec> given) {
+        return given.isEmpty()
+                ? machines
+                : NodeDemands.zoned(
+                        given,
+                        workloads.stream().flatMap(each -> each.kube().stream()).toList());
+    }
+
+    /** Returns {@link #omissions()}, with the Nodes if other machines are used. */
+    public List<Omission> omissionsOn(List<MachineSpec> used) {
+        List<Omission> all = new ArrayList<>(omissions());
+        if (!machines.isEmpty() && !machines.equals(used)) {
+            all.add(new Omission(
+                    "the Nodes in the files",
+                    "differ from the " + CountText.of(used.size(), "simulated machine"),
+                    Concern.PODS));
+        }
+        return all;
     }
 
     /** True if there are no errors in the files. */

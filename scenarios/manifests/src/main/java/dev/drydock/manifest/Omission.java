@@ -11,6 +11,8 @@ public record Omission(String what, String effect, Concern concern, String workl
     /** The effect of objects that are {@linkplain #absent absent}. */
     static final String ABSENT = "be missing in the cluster";
 
+    private static final String REFUSAL = "make kubectl apply fail";
+
     /** Creates an omission that does not belong to a workload yet. */
     public Omission(String what, String effect, Concern concern) {
         this(what, effect, concern, "");
@@ -24,6 +26,15 @@ public record Omission(String what, String effect, Concern concern, String workl
     /** Creates the omission of an object that pods need and the files lack; the cluster is assumed to have it. */
     public static Omission absent(String what, Concern concern) {
         return new Omission(what, ABSENT, concern);
+    }
+
+    /** Creates the omission for an object that is simulated although the API server rejects it, such as {@code Service/web}. */
+    public static Omission refusal(String object) {
+        return new Omission("the errors in " + object, REFUSAL, Concern.PODS);
+    }
+
+    public boolean isRefusal() {
+        return effect.equals(REFUSAL);
     }
 
     /** Returns the same for a workload. */

@@ -77,8 +77,10 @@ public final class Omissions {
                     .ifPresent(why -> all.add(
                             new Omission("the rules for the pods", "keep pods from starting", Concern.PODS, name)));
             terms.claims()
-                    .forEach(claim -> all.add(
-                            use.omission(claim.described(), workload, claim).of(name)));
+                    .forEach(claim -> all.add((claim.nodes().isEmpty()
+                                    ? use.omission(claim.described(), workload, claim)
+                                    : VolumeUse.affinity(claim))
+                            .of(name)));
             terms.autoscaler()
                     .ifPresent(autoscaler -> all.add(
                             new Omission("the autoscaler", "change the number of replicas", Concern.REQUESTS, name)));

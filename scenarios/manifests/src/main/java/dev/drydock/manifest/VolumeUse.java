@@ -56,6 +56,12 @@ public final class VolumeUse {
                 && rollout.maxUnavailable().roundedDown(workload.replicas()) == 0;
     }
 
+    /** Returns what is at stake if the node affinity of a claim's volume is ignored. */
+    public static Omission affinity(Claim claim) {
+        return new Omission(
+                "the node affinity of the volume '" + claim.name() + "'", "keep pods from starting", Concern.PODS);
+    }
+
     /** Returns what is at stake if a claim attaches to one machine and is ignored. */
     public Omission omission(String what, WorkloadSpec workload, Claim claim) {
         if (hasSeveralPods(workload) || other(workload, claim).isPresent()) {

@@ -17,6 +17,7 @@ import dev.drydock.scenario.keys.PresetComments;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.sim.machine.MachinesSpec;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -142,7 +143,9 @@ public final class ValidateCommand implements Callable<Integer> {
                         .map(shards -> CountText.grouped(shards.count(), "shard") + " of "
                                 + CountText.of(group.count(), "replica"))
                         .orElse(group.count() + " nodes")));
-        scenario.machines().ifPresent(machines -> parts.add(machines.machines().size() + " machines"));
+        scenario.machines()
+                .filter(MachinesSpec::isDescribed)
+                .ifPresent(machines -> parts.add(machines.machines().size() + " machines"));
         scenario.nodes()
                 .flatMap(Nodes::deployed)
                 .ifPresent(deployed -> parts.add(deployed.workloads().size() + " workloads"));

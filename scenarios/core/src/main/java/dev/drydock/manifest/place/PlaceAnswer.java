@@ -1,5 +1,6 @@
 package dev.drydock.manifest.place;
 
+import dev.drydock.manifest.LuckText;
 import dev.drydock.orchestrator.placement.BlastRadius.Loss;
 import dev.drydock.orchestrator.placement.ContainerLayout;
 import dev.drydock.protocol.text.CountText;
@@ -28,7 +29,15 @@ record PlaceAnswer(List<Placed> judged, boolean needsAreKnown) {
 
     /** Returns a few sentences. */
     String text() {
-        return outcome() + ignoring();
+        return outcome() + luck() + ignoring();
+    }
+
+    private String luck() {
+        return judged.stream()
+                .flatMap(each -> each.result().luck().flatMap(LuckText::of).stream())
+                .findFirst()
+                .map(sentence -> (judged.size() > 1 ? " Under kubernetes: " : " ") + sentence)
+                .orElse("");
     }
 
     private String outcome() {

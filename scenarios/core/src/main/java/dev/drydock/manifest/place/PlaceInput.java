@@ -167,7 +167,8 @@ public record PlaceInput(
                     .orElseThrow();
             cases.add(new Case(deployed.orchestrators().getFirst(), deployment, deployed.limitsAsRequests()));
             deployed.files()
-                    .ifPresent(files -> omissions.addAll(files.imported().omissions()));
+                    .ifPresent(files -> omissions.addAll(
+                            files.imported().omissionsOn(deployment.machines().machines())));
         }
         // Only some of the cases count limits as requests.
         List<String> lacking = cases.stream()

@@ -1,5 +1,6 @@
 package dev.drydock.manifest.place;
 
+import dev.drydock.orchestrator.kube.Luck;
 import dev.drydock.orchestrator.placement.Packing;
 import dev.drydock.record.Json;
 import dev.drydock.report.json.EstimateJson;
@@ -62,6 +63,9 @@ public record PlaceJson(List<Input> inputs) {
             @Json(value = "Hard rules of the files that this policy does not follow.", omitEmpty = true)
             List<String> ignores,
 
+            @Json("Under kubernetes, if all pods fit in some tries but not in others.")
+            Optional<Tries> luck,
+
             List<Container> containers,
 
             @Json(value = "With --explain.", omitEmpty = true)
@@ -85,6 +89,7 @@ public record PlaceJson(List<Input> inputs) {
                     packing.imbalance(),
                     packing.costPerHour(),
                     result.ignored(),
+                    result.luck().filter(Luck::matters).map(Tries::of),
                     result.layout().replicas().stream()
                             .map(replica -> new Container(
                                     replica.demand().group(),
@@ -95,6 +100,34 @@ public record PlaceJson(List<Input> inputs) {
                             .map(each -> Choice.of(result, each))
                             .toList(),
                     blasts.map(all -> all.stream().map(Loss::of).toList()));
+        }
+    }
+
+    @Json(name = "luck", value = "Placements of the same pods in other orders; a sample, not probabilities.")
+    record Tries(
+            @Json("Tries in the order of the files, with other timing and ties.")
+            int races,
+
+            @Json("Those in which all pods fit.") int racesFitting,
+
+            @Json("Tries with the workloads in other orders.")
+            int orders,
+
+            @Json("Those in which all pods fit.") int ordersFitting,
+
+            @Json("Workloads with a pending pod in some try.")
+            List<String> atRisk,
+
+            @Json("Another order of the workloads in which all pods fit; empty if none was found.")
+            List<String> fittingOrder) {
+        static Tries of(Luck luck) {
+            return new Tries(
+                    luck.races().size(),
+                    luck.racesFitting(),
+                    luck.reordered().size(),
+                    luck.ordersFitting(),
+                    luck.atRisk(),
+                    luck.fittingOrder());
         }
     }
 

@@ -4,6 +4,7 @@ import dev.drydock.manifest.QuotaUse;
 import dev.drydock.manifest.VolumeUse;
 import dev.drydock.orchestrator.placement.ContainerLayout.PlacedReplica;
 import dev.drydock.scenario.text.Visible;
+import dev.drydock.sim.orchestration.Claim;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.HashMap;
@@ -50,6 +51,7 @@ final class PlaceRefusals {
 
     private static Optional<String> shared(WorkloadSpec workload, KubeTerms terms, VolumeUse volumes) {
         return terms.claims().stream()
+                .filter(Claim::attaches)
                 .filter(claim -> VolumeUse.hasSeveralPods(workload)
                         || volumes.other(workload, claim).isPresent())
                 .findFirst()

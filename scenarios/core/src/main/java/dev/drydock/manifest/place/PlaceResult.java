@@ -3,6 +3,7 @@ package dev.drydock.manifest.place;
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
 import dev.drydock.orchestrator.kube.KubernetesFactory;
 import dev.drydock.orchestrator.kube.KubernetesPlacement;
+import dev.drydock.orchestrator.kube.Luck;
 import dev.drydock.orchestrator.kube.scheduling.PodLimit;
 import dev.drydock.orchestrator.placement.ContainerLayout;
 import dev.drydock.orchestrator.placement.MachinesNeeded;
@@ -22,6 +23,7 @@ import dev.drydock.sim.orchestration.Course;
 import dev.drydock.sim.orchestration.Decision;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
 
@@ -33,6 +35,7 @@ import java.util.function.Predicate;
  * @param decisions empty unless requested
  * @param ignored the {@link HardRules} that it does not follow, so that the placement may be forbidden
  * @param refusal why an orchestrator leaves a replica pending, in its own words; empty if that is not known
+ * @param luck the placements in other orders; only for Kubernetes
  */
 record PlaceResult(
         String policy,
@@ -44,7 +47,8 @@ record PlaceResult(
         OptionalInt needed,
         List<Decision> decisions,
         List<String> ignored,
-        String refusal) {
+        String refusal,
+        Optional<Luck> luck) {
     private static final int TIMES = 10;
 
     /** Decisions list every machine for every replica; beyond this product they are only made when asked for. */
@@ -93,7 +97,10 @@ record PlaceResult(
                                 TIMES * machines.size()),
                 decisions,
                 HardRules.ignoredBy(input.chosen(), deployment),
-                refusal);
+                refusal,
+                scheduler instanceof KubernetesPlacement kubernetes
+                        ? Optional.of(Luck.of(kubernetes, deployment.workloads(), layout))
+                        : Optional.empty());
     }
 
     /** Returns the scheduler's test of machines, which does not repeat the placement that is known. */

@@ -1,6 +1,7 @@
 package dev.drydock.manifest.place;
 
 import dev.drydock.manifest.Concern;
+import dev.drydock.manifest.LuckText;
 import dev.drydock.manifest.Omissions;
 import dev.drydock.record.Block;
 import dev.drydock.report.block.BlockText;
@@ -90,6 +91,7 @@ public final class Placements {
     public List<String> notes() {
         List<PlaceResult> results = results();
         List<String> notes = PlaceNotes.of(input, choices.needs());
+        judged().forEach(each -> each.luck().flatMap(LuckText::note).ifPresent(notes::add));
         notes.addAll(PlaceLabels.notes(results));
         notes.addAll(PlaceRefusals.notes(results));
         notes.addAll(PlaceNotes.missingLabels(results));

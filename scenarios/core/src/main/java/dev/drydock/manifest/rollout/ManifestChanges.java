@@ -46,6 +46,8 @@ final class ManifestChanges {
         DeploymentSpec deployment = scenario.trial(protocols).deployment().orElseThrow();
         Deployed deployed = scenario.nodes().orElseThrow().deployed().orElseThrow();
         boolean rolls = !MissingReplicas.orchestrator(scenario).equals("compose");
+        // A key of the machines would replace the Nodes, not change them.
+        boolean ownMachines = !deployed.usesNodes(scenario.machines());
         for (String name : workloads) {
             deployment.workloads().stream()
                     .filter(each -> each.name().equals(name))
@@ -57,6 +59,7 @@ final class ManifestChanges {
                         if (failed) {
                             workload.spec
                                     .kube()
+                                    .filter(terms -> ownMachines)
                                     .ifPresent(terms -> label(
                                             deployment.machines().machines().getFirst(), terms));
                             workload.toSucceed(rolls);
@@ -65,7 +68,7 @@ final class ManifestChanges {
                         }
                     });
         }
-        if (failed || !all.isEmpty()) {
+        if (ownMachines && (failed || !all.isEmpty())) {
             machines(deployment.machines().machines(), rolls);
         }
     }

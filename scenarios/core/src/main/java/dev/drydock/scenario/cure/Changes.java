@@ -140,6 +140,9 @@ final class Changes {
 
     /** Raises a capacity where the scenario decides it. */
     private List<Candidate> more(String path) {
+        if (path.startsWith("machines.") && keys.usesNodes()) {
+            return List.of(); // The key would replace the Nodes, not enlarge them.
+        }
         String block = VariantKeys.parent(path);
         String name = path.substring(block.length());
         if (path.equals(GROUP + "count")) {

@@ -34,6 +34,7 @@ final class VariantKeys {
     private final Form<Scenario> form;
     private final YamlValue file;
     private final Object resolved;
+    private final boolean usesNodes;
     private final List<String> workloads = new ArrayList<>();
 
     /** What containers have from their manifests or their orchestrator. */
@@ -42,12 +43,21 @@ final class VariantKeys {
     VariantKeys(Protocols protocols, Scenario scenario, YamlValue file) {
         this.form = ScenarioKeys.form(protocols);
         this.file = file;
+        this.usesNodes = scenario.nodes()
+                .flatMap(Nodes::deployed)
+                .filter(all -> all.usesNodes(scenario.machines()))
+                .isPresent();
         this.resolved = form.print(scenario);
         scenario.nodes()
                 .flatMap(Nodes::deployed)
                 .map(Deployed::workloads)
                 .orElse(List.of())
                 .forEach(this::note);
+    }
+
+    /** True if the machines are Nodes of manifests, which no key changes. */
+    boolean usesNodes() {
+        return usesNodes;
     }
 
     private void note(WorkloadSpec workload) {

@@ -181,7 +181,9 @@ final class MachineKeys {
             List<MachineSpec> machines = new ArrayList<>();
             (groups.isEmpty() ? List.of(new Group(Optional.empty(), count, machine, zones)) : groups)
                     .forEach(group -> group.addTo(machines));
-            return new MachinesSpec(machines, registry, faults);
+            boolean described =
+                    count.isPresent() || zones.isPresent() || !groups.isEmpty() || !machine.equals(Machine.DEFAULTS);
+            return new MachinesSpec(machines, registry, faults, described);
         }
 
         private static Machines of(MachinesSpec spec) {
@@ -192,7 +194,7 @@ final class MachineKeys {
                             .toList())
                     .filter(all -> all.size() > 1);
             Machines equal = new Machines(
-                    Optional.of(spec.machines().size()),
+                    Optional.of(spec.machines().size()).filter(count -> spec.isDescribed()),
                     Machine.of(zones.isPresent() ? first.in(first.region(), "", first.rack()) : first),
                     zones,
                     List.of(),

@@ -182,7 +182,7 @@ public final class ScenarioKeys {
                 .optional(
                         "machines",
                         deferred(() -> MachineKeys.FORM),
-                        "Machines that host containers or shards. Default: none; with shards, one for each replica of a shard.",
+                        "Machines that host containers or shards. Default: the Nodes in the manifests, also if only faults or registry are given; with shards, one for each replica of a shard.",
                         "{ count: 3, cpu: 4, memory: 8GiB }",
                         Scenario::machines)
                 .optional(

@@ -6,6 +6,7 @@ import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.scenario.Nodes;
 import dev.drydock.sim.cluster.ContainerNodes;
+import dev.drydock.sim.orchestration.Claim;
 import dev.drydock.sim.orchestration.SwarmTerms;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import dev.drydock.verdict.Endings;
@@ -70,7 +71,7 @@ final class OrchestratorConditions {
                 && at.trial().deployment().orElseThrow().machines().machines().size() > 1
                 && at.workloads().stream()
                         .filter(each -> each.kube()
-                                .filter(terms -> !terms.claims().isEmpty())
+                                .filter(terms -> terms.claims().stream().anyMatch(Claim::attaches))
                                 .isPresent())
                         .flatMap(each -> asked(at, each, Measures.ROLLOUT, Measures.DEGRADED))
                         .anyMatch(time ->

@@ -1,5 +1,6 @@
 package dev.drydock.manifest.compose;
 
+import dev.drydock.manifest.Concern;
 import dev.drydock.manifest.Target;
 import dev.drydock.scenario.text.Nearest;
 import dev.drydock.sim.orchestration.Dependency;
@@ -111,8 +112,10 @@ final class Dependencies {
         Condition condition = part.at("condition").choice(CONDITIONS, Condition.STARTED);
         if (condition == Condition.HEALTHY
                 && HealthReader.read(chosen.get(on).at("healthcheck")).isEmpty()) {
-            part.warn("'" + on + "' has no health check in this file, though its image may have one;"
-                    + " the condition is treated as service_started");
+            part.warn(
+                    "'" + on + "' has no health check in this file, though its image may have one;"
+                            + " the condition is treated as service_started",
+                    Concern.TIMING);
             return Condition.STARTED;
         }
         return condition;

@@ -1,5 +1,6 @@
 package dev.drydock.manifest.compose;
 
+import dev.drydock.manifest.Concern;
 import dev.drydock.manifest.FileFindings;
 import dev.drydock.manifest.Finding;
 import dev.drydock.manifest.Omission;
@@ -27,6 +28,18 @@ final class Findings extends FileFindings {
 
     void warn(Spot spot, String path, String text) {
         add(Finding.Kind.WARNING, spot, path, text);
+    }
+
+    /** Warns, also beside every answer with this concern. */
+    void warn(Spot spot, String path, String text, Concern concern) {
+        add(new Finding(
+                Finding.Kind.WARNING,
+                spot.file(),
+                spot.line(),
+                spot.column(),
+                path,
+                text,
+                Optional.of(Omission.warning("at " + path + ", " + text, concern))));
     }
 
     /**

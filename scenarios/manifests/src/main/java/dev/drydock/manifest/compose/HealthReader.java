@@ -1,6 +1,7 @@
 package dev.drydock.manifest.compose;
 
 import dev.drydock.manifest.CheckCommand;
+import dev.drydock.manifest.Concern;
 import dev.drydock.sim.container.HealthCheck;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +41,8 @@ final class HealthReader {
         boolean disabled = check.at("disable").truth(false);
         if (check.isThere() && !disabled && check.at("test").elements().isEmpty()) {
             check.warn(
-                    "there is no test, so the one of the image is used, which is unknown: no health check is modelled");
+                    "there is no test, so the one of the image is used, which is unknown: no health check is modelled",
+                    Concern.TIMING);
         }
     }
 

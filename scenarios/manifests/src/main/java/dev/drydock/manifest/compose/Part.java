@@ -1,5 +1,6 @@
 package dev.drydock.manifest.compose;
 
+import dev.drydock.manifest.Concern;
 import dev.drydock.manifest.Target;
 import dev.drydock.manifest.ValueInFile;
 import java.util.ArrayList;
@@ -158,5 +159,9 @@ record Part(Findings findings, Spot spot, String path, Optional<Tree> tree) impl
 
     void warn(String text) {
         findings.warn(spot, path, text);
+    }
+
+    void warn(String text, Concern concern) {
+        findings.warn(spot, path, text, concern);
     }
 }

@@ -1,5 +1,6 @@
 package dev.drydock.manifest.compose;
 
+import dev.drydock.manifest.Concern;
 import dev.drydock.manifest.Target;
 import dev.drydock.protocol.placement.Resources;
 import dev.drydock.sim.container.ContainerSpec;
@@ -141,7 +142,7 @@ final class ResourceReader {
             String name = device.text().isPresent() ? name("", List.of("gpu")) : name(device);
             OptionalLong count = device.at("count").whole();
             if (all || (count.isEmpty() && ids == 0)) {
-                device.warn("the number of devices for 'all' depends on the machine; 1 is reserved");
+                device.warn("the number of devices for 'all' depends on the machine; 1 is reserved", Concern.PODS);
             }
             others.merge(name, all ? 1 : Math.max(0, count.orElse(Math.max(1, ids))), Long::sum);
         }

@@ -1,5 +1,6 @@
 package dev.drydock.manifest.compose;
 
+import dev.drydock.manifest.Concern;
 import dev.drydock.manifest.Target;
 import dev.drydock.protocol.placement.Resources;
 import dev.drydock.sim.container.Behaviour;
@@ -55,7 +56,7 @@ final class ServiceReader {
     private Kind kind() {
         Part mode = service.at("deploy").at("mode");
         if (mode.word().orElse("").endsWith("-job")) {
-            mode.warn("jobs are not modelled; the service is treated as if it ran for ever");
+            mode.warn("jobs are not modelled; the service is treated as if it ran for ever", Concern.PODS);
         }
         return mode.choice(MODES, Kind.REPLICATED);
     }

@@ -2,6 +2,7 @@ package dev.drydock.manifest.files;
 
 import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Imported;
+import dev.drydock.manifest.Omission;
 import dev.drydock.scenario.text.DocumentStream;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioFiles;
@@ -190,7 +191,12 @@ public final class Redaction {
                     && is.workloads().equals(was.workloads())
                     && is.machines().equals(was.machines())
                     && is.routes().equals(was.routes())
-                    && is.omissions().equals(was.omissions());
+                    && omissions(is).equals(omissions(was));
         });
+    }
+
+    /** Leaves out refusals: a secret must go even if its replacement mends an error, such as a number without quotes. */
+    private static List<Omission> omissions(Imported files) {
+        return files.omissions().stream().filter(each -> !each.isRefusal()).toList();
     }
 }

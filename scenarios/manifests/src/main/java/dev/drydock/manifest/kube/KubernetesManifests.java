@@ -49,6 +49,7 @@ public final class KubernetesManifests {
     private final Ownership ownership = new Ownership();
     private final Workloads workloads = new Workloads();
     private final Attachments attachments = new Attachments(workloads);
+    private final NodeReader nodes = new NodeReader();
     private final Map<String, MachineSpec> machines = new LinkedHashMap<>();
 
     /**
@@ -91,9 +92,10 @@ public final class KubernetesManifests {
         }
         ownership.settle(documents.jobs(), workloads);
         attachments.attach();
-        volumes.attach(workloads);
+        volumes.attach(workloads, !machines.isEmpty());
         Inventory inventory = documents.inventory();
         List<KubeFacts.BrokenReference> broken = references.resolve(workloads, inventory);
+        nodes.reportAssumed(workloads.all());
         rules.reportIdle(workloads.all());
         rules.reportLimitsOnClaims(volumes.anyClaims(workloads));
         return new Imported(
@@ -138,11 +140,12 @@ public final class KubernetesManifests {
         } else if (manifest.kind().isStorage()) {
             volumes.add(manifest);
         } else if (manifest.is("Node")) {
-            machines.put(manifest.name(), NodeReader.read(manifest));
+            machines.put(manifest.name(), nodes.read(manifest));
         } else if (Attachments.reads(manifest)) {
             attachments.add(manifest);
         } else {
             references.add(manifest);
+            volumes.addTemplates(manifest);
             Manifest kept = defines ? manifest : manifest.emptied();
             reader.read(manifest, manifest.name()).ifPresent(workload -> ownership.add(manifest, kept, workload));
         }

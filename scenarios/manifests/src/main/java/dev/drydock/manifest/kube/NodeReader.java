@@ -1,8 +1,13 @@
 package dev.drydock.manifest.kube;
 
+import dev.drydock.manifest.Concern;
+import dev.drydock.orchestrator.kube.scheduling.NodeDemands;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.protocol.placement.Resources;
 import dev.drydock.protocol.placement.Taint;
+import dev.drydock.sim.machine.NodeLabels;
+import dev.drydock.sim.orchestration.KubeTerms;
+import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,15 +23,32 @@ final class NodeReader {
     /** Assumed resources of a Node that does not state them: those of a common cloud machine. */
     private static final Resources USUAL = new Resources(4_000, 16L << 30, 100L << 30);
 
-    private NodeReader() {}
+    /** For each label that every kubelet sets: the first Node without it. */
+    private final SortedMap<String, Part> lacking = new TreeMap<>();
 
-    static MachineSpec read(Manifest manifest) {
+    /** Warns of labels that pods refer to, and that Nodes have only by assumption. */
+    void reportAssumed(List<WorkloadSpec> workloads) {
+        List<KubeTerms> terms =
+                workloads.stream().flatMap(each -> each.kube().stream()).toList();
+        lacking.forEach((label, node) -> {
+            if (NodeDemands.asks(terms, label::equals)) {
+                node.warn(
+                        "a Node lacks the label " + label + ": it is assumed, because every kubelet sets it",
+                        Concern.PODS);
+            }
+        });
+    }
+
+    MachineSpec read(Manifest manifest) {
         Part root = manifest.root();
         SortedMap<String, String> labels =
                 new TreeMap<>(root.at("metadata").at("labels").map());
-        String region = take(labels, "topology.kubernetes.io/region", "failure-domain.beta.kubernetes.io/region");
-        String zone = take(labels, "topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone");
-        String rack = take(labels, "topology.kubernetes.io/rack", "rack");
+        NodeLabels.of(MachineSpec.of("any", USUAL)).keySet().stream()
+                .filter(label -> !labels.containsKey(label))
+                .forEach(label -> lacking.putIfAbsent(label, root));
+        String region = either(labels, "topology.kubernetes.io/region", "failure-domain.beta.kubernetes.io/region");
+        String zone = either(labels, "topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone");
+        String rack = either(labels, "topology.kubernetes.io/rack", "rack");
         if (manifest.name().equals(labels.get("kubernetes.io/hostname"))) {
             labels.remove("kubernetes.io/hostname");
         }
@@ -34,11 +56,8 @@ final class NodeReader {
                 manifest.name(), capacity(root), labels, taints(manifest.spec()), region, zone, rack, 0, 1, 0);
     }
 
-    private static String take(SortedMap<String, String> labels, String name, String older) {
-        String old = labels.remove(older);
-        return Optional.ofNullable(labels.remove(name))
-                .or(() -> Optional.ofNullable(old))
-                .orElse("");
+    private static String either(SortedMap<String, String> labels, String name, String older) {
+        return labels.getOrDefault(name, labels.getOrDefault(older, ""));
     }
 
     private static Resources capacity(Part root) {
@@ -47,8 +66,9 @@ final class NodeReader {
         Part allocatable = status.at("allocatable");
         if (!allocatable.isPresent() && !capacity.isPresent()) {
             root.at("status")
-                    .warn("status.allocatable is missing: 4 cores, 16 GiB of memory and 100 GiB of disk"
-                            + " are assumed");
+                    .warn(
+                            "status.allocatable is missing: 4 cores, 16 GiB of memory and 100 GiB of disk are assumed for the Node",
+                            Concern.PODS);
             return USUAL;
         }
         SortedMap<String, Long> all = Needs.amounts(capacity);

@@ -109,7 +109,7 @@ final class ObjectFindings {
 
     /** Adds a finding about something that the API server rejects, although it can be simulated. */
     void refuse(TextPosition place, String path, String text) {
-        refused.add(findings.refusal(file, place, shown(path), text));
+        refused.add(findings.refusal(file, place, shown(path), text).with(Optional.of(Omission.refusal(title))));
     }
 
     void ask(String path) {

@@ -1,5 +1,6 @@
 package dev.drydock.manifest.kube;
 
+import dev.drydock.manifest.Concern;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTerms.Affinity;
 import dev.drydock.sim.orchestration.KubeTerms.IntOrPercent;
@@ -141,8 +142,10 @@ final class Ownership {
         }
         Manifest manifest = read.manifest();
         manifest.root()
-                .warn(owner.get() + " is not in these files: it is reconstructed from "
-                        + (pods == 1 ? "its pod" : "its " + pods + " pods"));
+                .warn(
+                        owner.get() + " is not in these files: it is reconstructed from "
+                                + (pods == 1 ? "its pod" : "its " + pods + " pods"),
+                        Concern.UPDATE);
         to.add(
                 new Manifest(
                         Kinds.named(owner.get().kind()).orElse(manifest.kind()),

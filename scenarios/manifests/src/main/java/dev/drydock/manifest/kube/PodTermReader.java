@@ -43,7 +43,7 @@ final class PodTermReader {
         String key = part.at("topologyKey").text("");
         Part selector = part.at("labelSelector");
         if (!selector.isPresent()) {
-            part.warn("a term without a labelSelector matches no pods");
+            part.warn("a term without a labelSelector matches no pods", Concern.PODS);
             return near ? Optional.of(new PodTerm(List.of(Selector.NOTHING), key, weight)) : Optional.empty();
         }
         List<Requirement> requirements = new ArrayList<>(Selector.of(selector).requirements());

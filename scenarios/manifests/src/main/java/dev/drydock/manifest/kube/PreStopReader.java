@@ -40,8 +40,10 @@ final class PreStopReader {
     private static long command(Part command) {
         List<String> words = command.texts();
         if (!words.isEmpty() && words.getFirst().contains(" ")) {
-            command.warn("no such program: '" + words.getFirst()
-                    + "', so the hook fails at once: put each word into a separate element");
+            command.warn(
+                    "no such program: '" + words.getFirst()
+                            + "', so the hook fails at once: put each word into a separate element",
+                    Concern.TIMING);
             return 0;
         }
         Matcher sleeps = SLEEP.matcher(script(words));

@@ -55,7 +55,8 @@ final class RolloutReader {
         IntOrPercent surge = amount(rolling.at("maxSurge"), Rollout.DEFAULT.maxSurge());
         IntOrPercent unavailable = amount(rolling.at("maxUnavailable"), Rollout.DEFAULT.maxUnavailable());
         if (surge.value() == 0 && unavailable.value() == 0) {
-            rolling.warn("maxSurge and maxUnavailable are both 0: this is treated as maxUnavailable: 1");
+            rolling.warn(
+                    "maxSurge and maxUnavailable are both 0: this is treated as maxUnavailable: 1", Concern.UPDATE);
             unavailable = IntOrPercent.of(1);
         }
         return new Rollout(strategy, surge, unavailable, 0);

@@ -1,5 +1,6 @@
 package dev.drydock.manifest.kube;
 
+import dev.drydock.manifest.Concern;
 import dev.drydock.protocol.placement.Taint;
 import dev.drydock.sim.orchestration.KubeTerms.Affinity;
 import dev.drydock.sim.orchestration.KubeTerms.NodeTerm;
@@ -51,7 +52,7 @@ final class SchedulingReader {
                 PodTermReader.preferred(apart.at(PREFERRED)));
     }
 
-    private static NodeTerm nodeTerm(Part term, int weight) {
+    static NodeTerm nodeTerm(Part term, int weight) {
         List<Requirement> requirements = new ArrayList<>(Selector.expressions(term.at("matchExpressions")));
         requirements.addAll(Selector.expressions(term.at("matchFields")));
         return new NodeTerm(requirements, weight);
@@ -116,7 +117,7 @@ final class SchedulingReader {
     private static List<Requirement> counted(Part constraint) {
         Part selector = constraint.at("labelSelector");
         if (!selector.isPresent()) {
-            constraint.warn("a topology spread constraint without a labelSelector counts no pods");
+            constraint.warn("a topology spread constraint without a labelSelector counts no pods", Concern.PODS);
             return List.of(Selector.NOTHING);
         }
         List<Requirement> requirements = new ArrayList<>(Selector.of(selector).requirements());

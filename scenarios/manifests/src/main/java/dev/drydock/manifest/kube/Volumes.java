@@ -4,8 +4,11 @@ import dev.drydock.manifest.Concern;
 import dev.drydock.manifest.Omission;
 import dev.drydock.manifest.VolumeUse;
 import dev.drydock.sim.orchestration.Claim;
+import dev.drydock.sim.orchestration.KubeTerms.NodeTerm;
 import dev.drydock.sim.orchestration.WorkloadSpec;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * Collects PersistentVolumeClaims, PersistentVolumes and StorageClasses, and after all files have been read, determines which
- * claims of the workloads attach to one machine at a time.
+ * claims of the workloads attach to one machine at a time, and which nodes reach their volumes.
  */
 final class Volumes {
     /** Names of classes, provisioners and drivers whose volumes are on the disk of one machine. */
@@ -29,9 +32,12 @@ final class Volumes {
     /** By namespace and name. */
     private final Map<String, Request> claims = new HashMap<>();
 
-    private final Map<String, Storage> volumesByName = new HashMap<>();
+    private final Map<String, Volume> volumesByName = new LinkedHashMap<>();
     private final Map<String, Storage> volumesByClass = new HashMap<>();
     private final Map<String, Storage> classes = new HashMap<>();
+
+    /** StatefulSets that create claims. */
+    private final List<Part> templates = new ArrayList<>();
 
     /** How machines reach a volume. */
     private enum Storage {
@@ -41,6 +47,14 @@ final class Volumes {
     }
 
     private record Request(List<String> modes, String storageClass, String volume) {}
+
+    /**
+     * A PersistentVolume.
+     *
+     * @param claim namespace and name of the claim that it is reserved for; empty if there is none
+     */
+    private record Volume(
+            Storage storage, String storageClass, List<String> modes, String claim, List<NodeTerm> nodes) {}
 
     /** Returns all claims among the volumes of a pod, before their access modes are known. */
     static List<Claim> claims(Part volumes) {
@@ -56,6 +70,16 @@ final class Volumes {
         return List.copyOf(claims);
     }
 
+    /** Remembers a workload if it creates claims. */
+    void addTemplates(Manifest workload) {
+        if (workload.spec()
+                .written()
+                .filter(spec -> spec.entries().containsKey("volumeClaimTemplates"))
+                .isPresent()) {
+            templates.add(workload.emptied().root());
+        }
+    }
+
     void add(Manifest manifest) {
         Part spec = manifest.spec();
         if (manifest.is("StorageClass")) {
@@ -64,7 +88,7 @@ final class Volumes {
                     storage(manifest.root().used().at("provisioner").text("")));
         } else if (manifest.is("PersistentVolume")) {
             Storage storage = storage(spec.used());
-            volumesByName.put(manifest.name(), storage);
+            volumesByName.put(manifest.name(), volume(spec, storage));
             volumesByClass.putIfAbsent(spec.at("storageClassName").text(""), storage);
         } else {
             claims.put(
@@ -74,6 +98,39 @@ final class Volumes {
                             spec.at("storageClassName").text(""),
                             spec.at("volumeName").text("")));
         }
+    }
+
+    private static Volume volume(Part spec, Storage storage) {
+        Part claim = spec.at("claimRef");
+        return new Volume(
+                storage,
+                spec.at("storageClassName").text(""),
+                spec.at("accessModes").texts(),
+                claim.isPresent()
+                        ? claim.at("namespace").text("") + "/"
+                                + claim.at("name").text("")
+                        : "",
+                spec.at("nodeAffinity").at("required").at("nodeSelectorTerms").each().stream()
+                        .map(term -> SchedulingReader.nodeTerm(term, 0))
+                        .toList());
+    }
+
+    /** Finds the volume that a claim names, or that is reserved for it. */
+    private Optional<Volume> bound(String key, Request request) {
+        return Optional.ofNullable(volumesByName.get(request.volume()))
+                .or(() -> volumesByName.values().stream()
+                        .filter(each -> each.claim().equals(key))
+                        .findFirst());
+    }
+
+    /** Returns the unreserved volumes of a claim's class and access modes. */
+    private List<Volume> suitable(Request request) {
+        return volumesByName.values().stream()
+                .filter(each -> request.volume().isEmpty()
+                        && each.claim().isEmpty()
+                        && each.storageClass().equals(request.storageClass())
+                        && each.modes().containsAll(request.modes()))
+                .toList();
     }
 
     private static Storage storage(Part volume) {
@@ -96,6 +153,7 @@ final class Volumes {
 
     private Storage storage(Request request) {
         return Optional.ofNullable(volumesByName.get(request.volume()))
+                .map(Volume::storage)
                 .or(() -> Optional.ofNullable(volumesByClass.get(request.storageClass())))
                 .or(() -> Optional.ofNullable(classes.get(request.storageClass())))
                 .orElseGet(() -> storage(request.storageClass()));
@@ -107,16 +165,29 @@ final class Volumes {
                 || workloads.all().stream().anyMatch(each -> each.kind() == WorkloadSpec.Kind.STATEFUL);
     }
 
-    /** Leaves each workload with the claims that attach to one machine, and reports those that cannot be simulated. */
-    void attach(Workloads workloads) {
+    /**
+     * Leaves each workload with the claims that restrict its machines, and reports those that cannot be simulated.
+     *
+     * @param hasNodes false if the files lack the Nodes that the node affinity of a volume refers to
+     */
+    void attach(Workloads workloads, boolean hasNodes) {
+        if (volumesByName.values().stream().anyMatch(each -> !each.nodes().isEmpty())) {
+            templates.forEach(each -> each.ignored(
+                    "which volumes the claims of its templates get is not simulated",
+                    new Omission(
+                            "the node affinity of volumes for the claim templates",
+                            "keep pods from starting",
+                            Concern.PODS)));
+        }
         VolumeUse use = new VolumeUse(workloads.all());
         workloads.claim(running -> running.workload().kube().orElseThrow().claims().stream()
-                .flatMap(claim -> resolved(claim, running, use).stream())
+                .flatMap(claim -> resolved(claim, running, use, hasNodes).stream())
                 .toList());
     }
 
-    private Optional<Claim> resolved(Claim claim, Workloads.Running running, VolumeUse use) {
-        Request request = claims.get(running.manifest().namespace() + "/" + claim.name());
+    private Optional<Claim> resolved(Claim claim, Workloads.Running running, VolumeUse use, boolean hasNodes) {
+        String key = running.manifest().namespace() + "/" + claim.name();
+        Request request = claims.get(key);
         Part root = running.manifest().root();
         if (request == null || request.modes().isEmpty()) {
             String what = "the unknown access mode of the volume '" + claim.name() + "'";
@@ -126,11 +197,30 @@ final class Volumes {
                     use.omission(what, running.workload(), claim));
             return Optional.empty();
         }
-        if (request.modes().contains("ReadWriteOncePod")) {
-            return Optional.of(new Claim(claim.name(), true));
-        }
-        Storage storage = storage(request);
-        if (storage == Storage.LOCAL) {
+        Optional<Volume> bound = bound(key, request);
+        List<Volume> possible = bound.map(List::of).orElseGet(() -> suitable(request));
+        List<NodeTerm> nodes =
+                hasNodes && possible.stream().noneMatch(each -> each.nodes().isEmpty())
+                        ? possible.stream()
+                                .flatMap(each -> each.nodes().stream())
+                                .distinct()
+                                .toList()
+                        : List.of();
+        boolean onePod = request.modes().contains("ReadWriteOncePod");
+        Storage storage = bound.map(Volume::storage).orElseGet(() -> storage(request));
+        if (!nodes.isEmpty()) {
+            if (bound.isEmpty()) {
+                root.warn(
+                        "the claim '" + claim.name()
+                                + "' has no volumeName: any PersistentVolume of its class in the files is assumed to be free and large enough",
+                        Concern.PODS);
+            }
+        } else if (possible.stream().anyMatch(each -> !each.nodes().isEmpty())) {
+            root.ignored(
+                    "the node affinity of the volume '" + claim.name()
+                            + "' is simulated only with a volumeName, and with Nodes in the files",
+                    VolumeUse.affinity(claim));
+        } else if (storage == Storage.LOCAL && !onePod) {
             boolean several = VolumeUse.hasSeveralPods(running.workload())
                     || use.other(running.workload(), claim).isPresent();
             root.ignored(
@@ -142,6 +232,9 @@ final class Volumes {
         }
         boolean many =
                 request.modes().contains("ReadWriteMany") || request.modes().contains("ReadOnlyMany");
-        return storage == Storage.ATTACHED && !many ? Optional.of(claim) : Optional.empty();
+        boolean attaches = onePod || (storage == Storage.ATTACHED && !many);
+        return attaches || !nodes.isEmpty()
+                ? Optional.of(new Claim(claim.name(), onePod, attaches, nodes))
+                : Optional.empty();
     }
 }

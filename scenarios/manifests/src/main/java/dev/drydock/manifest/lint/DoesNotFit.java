@@ -34,14 +34,16 @@ final class DoesNotFit implements LintRule {
         if (project.machines().isEmpty() || project.isForCompose()) {
             return;
         }
-        TrialPlacement trial = new TrialPlacement(project.machines()).place(project.workloads());
+        TrialPlacement trial = TrialPlacement.of(project);
         for (WorkloadSpec workload : project.workloads()) {
             TrialPlacement.Result result = trial.result(workload);
             if (result.pending() > 0) {
                 report.add(
                         workload,
                         project.isKubernetes() ? "spec/replicas" : "deploy/replicas",
-                        result.pending() + " of " + CountText.of(workload.replicas(), "replica") + " stay pending on "
+                        result.pending() + " of "
+                                + CountText.of(result.machines().size() + result.pending(), "replica")
+                                + " stay pending on "
                                 + CountText.of(project.machines().size(), "machine") + ": " + result.explained(),
                         remedy(workload, project));
             }

@@ -4,6 +4,7 @@ import dev.drydock.manifest.Concern;
 import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.KubeFacts.Listed;
+import dev.drydock.manifest.LuckText;
 import dev.drydock.manifest.Omissions;
 import dev.drydock.manifest.files.Manifests;
 import dev.drydock.protocol.placement.MachineSpec;
@@ -54,7 +55,12 @@ public record LintedFiles(
         Omissions omissions = project.machines().isEmpty()
                 ? Omissions.about(Concern.UPDATE)
                 : Omissions.about(Concern.UPDATE, Concern.ROOM);
-        return new LintedFiles(imported, Linter.lint(project), omissions.in(imported.omissions()));
+        // Refusals are among the problems.
+        List<String> warnings = new ArrayList<>(omissions.in(imported.omissionsOn(project.machines()).stream()
+                .filter(each -> !each.isRefusal())
+                .toList()));
+        project.placed().flatMap(LuckText::of).ifPresent(warnings::add);
+        return new LintedFiles(imported, Linter.lint(project), warnings);
     }
 
     /** Returns the same with the answers of a real API server, which replace the predicted ones. */

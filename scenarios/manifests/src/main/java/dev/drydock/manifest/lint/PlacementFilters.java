@@ -1,5 +1,6 @@
 package dev.drydock.manifest.lint;
 
+import dev.drydock.orchestrator.kube.scheduling.Labels;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.protocol.placement.Taint;
 import dev.drydock.sim.orchestration.HostPorts;
@@ -32,6 +33,9 @@ final class PlacementFilters {
         Optional<KubeTerms> kube = workload.kube();
         Optional<SwarmTerms> swarm = workload.swarm();
         if (kube.isPresent()) {
+            if (!kube.get().claims().isEmpty() && !Labels.reachVolumes(kube.get(), Labels.of(host.machine()))) {
+                return "the node affinity of its volume is not met";
+            }
             return kube(workload, kube.get(), host, all);
         }
         return swarm.map(terms -> swarm(workload, terms, host)).orElse("");

@@ -4,12 +4,18 @@ import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.KubeFacts;
 import dev.drydock.manifest.QuotaUse;
 import dev.drydock.manifest.Target;
-import dev.drydock.orchestrator.kube.scheduling.NodeDemands;
+import dev.drydock.orchestrator.kube.KubernetesFactory;
+import dev.drydock.orchestrator.kube.KubernetesPlacement;
+import dev.drydock.orchestrator.kube.Luck;
+import dev.drydock.orchestrator.kube.api.KubernetesOptions;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.sim.orchestration.Claim;
+import dev.drydock.sim.orchestration.Course;
 import dev.drydock.sim.orchestration.Dependency;
 import dev.drydock.sim.orchestration.DisruptionBudget;
 import dev.drydock.sim.orchestration.KubeTerms;
+import dev.drydock.sim.orchestration.KubeTermsBuilder;
 import dev.drydock.sim.orchestration.SwarmTerms;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.HashMap;
@@ -26,12 +32,13 @@ public final class Project {
     private final KeyLocations places;
     private final Optional<Target> target;
     private final boolean forSwarm;
+    private Luck luck;
     private final Map<String, WorkloadSpec> byName = new HashMap<>();
     private final Set<String> routed = new HashSet<>();
 
     /**
      * @param files that were imported
-     * @param machines on which it is to run, in addition to the Nodes of the files; empty if unknown
+     * @param machines on which it is to run, instead of the Nodes of the files; empty if unknown
      */
     public Project(Imported imported, List<ScenarioText> files, List<MachineSpec> machines) {
         this(imported, files, machines, Optional.empty());
@@ -43,7 +50,7 @@ public final class Project {
     public Project(Imported imported, List<ScenarioText> files, List<MachineSpec> machines, Optional<Target> target) {
         this.target = target;
         this.imported = imported;
-        this.machines = machines.isEmpty() ? imported.machines() : NodeDemands.zoned(machines, terms());
+        this.machines = imported.runOn(machines);
         this.places = new KeyLocations(imported.origin(), files);
         this.forSwarm = !isKubernetes()
                 && target.map(Target.SWARM::equals)
@@ -54,10 +61,27 @@ public final class Project {
                 .forEach(route -> routed.addAll(route.workloads()));
     }
 
-    private List<KubeTerms> terms() {
-        return imported.workloads().stream()
-                .flatMap(each -> each.kube().stream())
-                .toList();
+    /** Places manifests as {@code place} does, but without what other rules report; empty for Compose files, and without machines. */
+    Optional<Luck> placed() {
+        if (luck == null && isKubernetes() && !machines.isEmpty()) {
+            List<WorkloadSpec> admitted =
+                    workloads().stream().map(Project::admitted).toList();
+            KubernetesPlacement placement =
+                    new KubernetesPlacement(new KubernetesFactory(KubernetesOptions.DEFAULT, imported.budgets()), 1);
+            luck = Luck.of(placement, admitted, placement.place(machines, admitted, Course.SILENT));
+        }
+        return Optional.ofNullable(luck);
+    }
+
+    private static WorkloadSpec admitted(WorkloadSpec workload) {
+        KubeTerms terms = workload.kube().orElse(KubeTerms.DEFAULT);
+        return workload.under(KubeTermsBuilder.builder(terms)
+                .quotas(List.of())
+                .rejection(Optional.empty())
+                .claims(terms.claims().stream()
+                        .map(each -> new Claim(each.name(), false, false, each.nodes()))
+                        .toList())
+                .build());
     }
 
     public List<WorkloadSpec> workloads() {

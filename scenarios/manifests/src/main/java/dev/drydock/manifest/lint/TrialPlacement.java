@@ -1,5 +1,7 @@
 package dev.drydock.manifest.lint;
 
+import dev.drydock.orchestrator.placement.ContainerLayout;
+import dev.drydock.orchestrator.placement.ContainerLayout.PlacedReplica;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.ArrayList;
@@ -36,6 +38,49 @@ final class TrialPlacement {
 
     TrialPlacement(List<MachineSpec> machines) {
         machines.forEach(each -> hosts.add(new OccupiedMachine(each)));
+    }
+
+    /** Places all workloads of a project: manifests where the simulated Kubernetes puts them. */
+    static TrialPlacement of(Project project) {
+        TrialPlacement trial = new TrialPlacement(project.machines());
+        return project.placed()
+                .map(luck -> trial.follow(luck.races().getFirst(), project))
+                .orElseGet(() -> trial.place(project.workloads()));
+    }
+
+    private TrialPlacement follow(ContainerLayout layout, Project project) {
+        Map<String, List<PlacedReplica>> byWorkload = new LinkedHashMap<>();
+        for (PlacedReplica each : layout.replicas()) {
+            String name = each.demand().group();
+            byWorkload.computeIfAbsent(name, any -> new ArrayList<>()).add(each);
+            if (!each.isPending()) {
+                hosts.get(each.machine()).take(project.workload(name).orElseThrow());
+            }
+        }
+        byWorkload.forEach((name, replicas) -> {
+            List<MachineSpec> placed = replicas.stream()
+                    .filter(each -> !each.isPending())
+                    .map(each -> layout.machines().get(each.machine()))
+                    .toList();
+            int pending = replicas.size() - placed.size();
+            results.put(
+                    name,
+                    new Result(
+                            placed,
+                            pending,
+                            pending > 0 ? refusals(project.workload(name).orElseThrow()) : Map.of()));
+        });
+        return this;
+    }
+
+    private Map<String, Integer> refusals(WorkloadSpec workload) {
+        Map<String, Integer> reasons = new TreeMap<>();
+        hosts.stream()
+                .filter(host -> workload.kind() != WorkloadSpec.Kind.GLOBAL || host.count(workload) == 0)
+                .map(host -> PlacementFilters.refusal(workload, host, hosts))
+                .forEach(why ->
+                        reasons.merge(why.isEmpty() ? "another rule (drydock place names it)" : why, 1, Integer::sum));
+        return reasons;
     }
 
     /** Places all workloads, those with higher priority first. */

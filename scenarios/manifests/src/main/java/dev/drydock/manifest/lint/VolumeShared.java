@@ -57,6 +57,7 @@ final class VolumeShared implements LintRule {
         return project.kube(workload)
                 .filter(terms -> workload.replicas() > 0)
                 .map(terms -> terms.claims().stream()
+                        .filter(Claim::attaches)
                         .filter(claim -> claim.onePod() || !staysOnOneMachine(workload, terms, project))
                         .toList())
                 .orElse(List.of());

@@ -135,7 +135,8 @@ class AttachmentTest {
         MachineSpec node = imported.machines().get(0);
         assertThat(node.region()).isEqualTo("eu");
         assertThat(node.zone()).isEqualTo("eu-1");
-        assertThat(node.labels()).containsOnlyKeys("disk");
+        assertThat(node.labels())
+                .containsOnlyKeys("disk", "topology.kubernetes.io/region", "topology.kubernetes.io/zone");
         assertThat(node.capacity().cpuMillis()).isEqualTo(3920);
         assertThat(node.capacity().memoryBytes()).isEqualTo(7L << 30);
         assertThat(node.capacity().diskBytes()).isEqualTo(20L << 30);

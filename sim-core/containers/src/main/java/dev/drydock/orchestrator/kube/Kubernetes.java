@@ -39,6 +39,7 @@ import java.util.TreeMap;
 public final class Kubernetes implements Orchestrator {
     private final World world;
     private final ApiServer api;
+    private final List<Arrival> arrivals;
     private final SortedMap<String, WorkloadSpec> specs = new TreeMap<>();
     private final SortedMap<String, Reset> resets = new TreeMap<>();
     private final DeploymentController deployments;
@@ -52,7 +53,13 @@ public final class Kubernetes implements Orchestrator {
     private final MetricsServer metrics;
     private final HorizontalPodAutoscaler autoscaler;
 
-    Kubernetes(World world, List<WorkloadSpec> workloads, KubernetesOptions options, List<DisruptionBudget> declared) {
+    Kubernetes(
+            World world,
+            List<WorkloadSpec> workloads,
+            KubernetesOptions options,
+            List<DisruptionBudget> declared,
+            List<Arrival> arrivals) {
+        this.arrivals = arrivals;
         this.world = world;
         this.api = new ApiServer(world, options);
         for (WorkloadSpec spec : workloads) {
@@ -84,7 +91,7 @@ public final class Kubernetes implements Orchestrator {
         nodes.start();
         metrics.start();
         autoscaler.start();
-        api.workloads().forEach(api::announce);
+        arrivals.forEach(each -> each.announce(api));
     }
 
     @Override

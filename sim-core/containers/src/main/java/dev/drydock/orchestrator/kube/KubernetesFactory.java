@@ -39,6 +39,6 @@ public record KubernetesFactory(KubernetesOptions options, List<DisruptionBudget
 
     @Override
     public Orchestrator create(World world, List<WorkloadSpec> workloads) {
-        return new Kubernetes(world, workloads, options, budgets);
+        return new Kubernetes(world, workloads, options, budgets, Arrival.inOrder(workloads, options));
     }
 }

@@ -1,7 +1,12 @@
 package dev.drydock.orchestrator.kube;
 
+import dev.drydock.orchestrator.kube.api.ApiServer;
+import dev.drydock.orchestrator.kube.api.ApiWatcher;
 import dev.drydock.orchestrator.kube.api.KubeNode;
 import dev.drydock.orchestrator.kube.api.KubernetesOptions;
+import dev.drydock.orchestrator.kube.api.Pod;
+import dev.drydock.orchestrator.kube.api.PodTemplate;
+import dev.drydock.orchestrator.kube.deployment.DeploymentController;
 import dev.drydock.orchestrator.kube.scheduling.KubeScheduler;
 import dev.drydock.orchestrator.kube.scheduling.NodeTable;
 import dev.drydock.orchestrator.kube.scheduling.PlacedPod;
@@ -10,17 +15,22 @@ import dev.drydock.orchestrator.placement.ContainerLayout;
 import dev.drydock.orchestrator.placement.OrchestratorScheduler;
 import dev.drydock.orchestrator.placement.Scheduler;
 import dev.drydock.protocol.placement.MachineSpec;
+import dev.drydock.protocol.placement.Resources;
 import dev.drydock.protocol.placement.Taint;
 import dev.drydock.sim.Simulation;
+import dev.drydock.sim.container.Docker;
+import dev.drydock.sim.machine.Machines;
+import dev.drydock.sim.machine.RegistrySpec;
 import dev.drydock.sim.orchestration.Course;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTerms.Spread;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import dev.drydock.sim.orchestration.WorkloadSpec.Kind;
+import dev.drydock.sim.orchestration.World;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /**
@@ -84,25 +94,33 @@ public record KubernetesPlacement(KubernetesFactory factory, long seed) implemen
                                 && each.rejection().isEmpty());
     }
 
-    /**
-     * Returns the pods in the order in which they are created. The ReplicaSets take turns by name: each creates one pod,
-     * then each creates two, then four, and so on.
-     */
-    private static List<PodClass> inOrder(List<WorkloadSpec> workloads) {
-        record Batch(int size, List<PodClass> pods) {}
-        List<Batch> batches = new ArrayList<>();
-        for (WorkloadSpec workload : workloads.stream()
-                .sorted(Comparator.comparing(WorkloadSpec::name))
-                .toList()) {
-            PodClass kind = SchedulerPlacer.kind(workload.name(), workload.kind(), 1, Derivation.template(workload));
-            for (int size = 1, left = workload.replicas(); left > 0; left -= size, size *= 2) {
-                batches.add(new Batch(size, Collections.nCopies(Math.min(size, left), kind)));
-            }
+    /** Returns the pods in the order in which they reach the scheduler, by running only the controllers that create them. */
+    private List<PodClass> inOrder(List<WorkloadSpec> workloads) {
+        Simulation simulation = new Simulation(seed);
+        Machines machines = new Machines(List.of(MachineSpec.of("any", Resources.NONE)));
+        Docker docker = new Docker(simulation, machines, RegistrySpec.UNLIMITED);
+        ApiServer api = new ApiServer(new World(simulation, machines, docker, Course.SILENT), factory.options());
+        Map<String, PodClass> kinds = new LinkedHashMap<>();
+        for (WorkloadSpec each : workloads) {
+            PodTemplate template = Derivation.template(each);
+            api.add(each.name(), each.kind(), each.replicas(), template);
+            kinds.put(each.name(), SchedulerPlacer.kind(each.name(), each.kind(), 1, template));
         }
-        return batches.stream()
-                .sorted(Comparator.comparingInt(Batch::size))
-                .flatMap(batch -> batch.pods().stream())
-                .toList();
+        api.preload();
+        new DeploymentController(api);
+        List<PodClass> pods = new ArrayList<>();
+        api.watch(new ApiWatcher() {
+            @Override
+            public void pod(Pod pod) {
+                pods.add(kinds.get(pod.workload()));
+            }
+        });
+        Arrival.inOrder(workloads, factory.options()).forEach(each -> each.announce(api));
+        long wanted = workloads.stream().mapToLong(WorkloadSpec::replicas).sum();
+        while (pods.size() < wanted) {
+            simulation.runFor(1_000_000_000L);
+        }
+        return pods;
     }
 
     /** True if a machine has a taint that evicts pods or cordons it, which the scheduler alone would not handle. */

@@ -27,17 +27,19 @@ public final class NodeLabels {
         labels.put(HOSTNAME, machine.name());
         labels.put(OS, "linux");
         labels.put(ARCH, "amd64");
-        place(labels, machine.zone(), ZONE, OLD_ZONE);
-        place(labels, machine.region(), REGION, OLD_REGION);
-        place(labels, machine.rack(), "topology.kubernetes.io/rack", "rack");
+        place(labels, own, machine.zone(), ZONE, OLD_ZONE);
+        place(labels, own, machine.region(), REGION, OLD_REGION);
+        place(labels, own, machine.rack(), "topology.kubernetes.io/rack", "rack");
         labels.putAll(own);
         labels.putIfAbsent("beta." + OS, labels.get(OS));
         labels.putIfAbsent("beta." + ARCH, labels.get(ARCH));
         return labels;
     }
 
-    private static void place(SortedMap<String, String> labels, String value, String name, String other) {
-        if (!value.isEmpty()) {
+    /** A machine that has one of the two labels itself, as a Node from a file does, does not get the other. */
+    private static void place(
+            SortedMap<String, String> labels, SortedMap<String, String> own, String value, String name, String other) {
+        if (!value.isEmpty() && !own.containsKey(name) && !own.containsKey(other)) {
             labels.put(name, value);
             labels.put(other, value);
         }

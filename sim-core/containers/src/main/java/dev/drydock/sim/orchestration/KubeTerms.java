@@ -27,7 +27,7 @@ import java.util.TreeMap;
  * @param autoscaler empty without one
  * @param budget empty without one
  * @param containers settings of single containers that only Kubernetes has, by their names
- * @param claims volumes of its pods that attach to one machine at a time
+ * @param claims volumes of its pods that attach to one machine at a time, or have a node affinity
  * @param quotas that its pods count against
  * @param rejection why the API server creates none of its pods, such as a violated LimitRange; empty if it does
  * @param statedReplicas the number that {@code kubectl apply} sets, even under an autoscaler; empty if it sets none

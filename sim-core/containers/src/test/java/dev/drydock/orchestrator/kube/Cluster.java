@@ -49,7 +49,12 @@ final class Cluster implements Course {
         this.machines = new Machines(machines);
         this.engine = new Recorded(new Docker(simulation, this.machines, RegistrySpec.UNLIMITED));
         World world = new World(simulation, this.machines, engine, this);
-        this.kubernetes = new Kubernetes(world, List.of(workloads), KubernetesOptions.DEFAULT, List.of());
+        this.kubernetes = new Kubernetes(
+                world,
+                List.of(workloads),
+                KubernetesOptions.DEFAULT,
+                List.of(),
+                Arrival.inOrder(List.of(workloads), KubernetesOptions.DEFAULT));
         kubernetes.start();
     }
 

@@ -94,7 +94,12 @@ public final class ApiServer extends Entity {
 
     /** Notifies watchers of a workload. */
     public void announce(Workload workload) {
-        simulation.schedule(this, options.hopNanos(), WORKLOAD, 0, workload);
+        announce(workload, 0);
+    }
+
+    /** Notifies watchers of a workload that is written after a delay. */
+    public void announce(Workload workload, long delayNanos) {
+        simulation.schedule(this, delayNanos + options.hopNanos(), WORKLOAD, 0, workload);
     }
 
     /** Returns the workloads in the order of their names. */

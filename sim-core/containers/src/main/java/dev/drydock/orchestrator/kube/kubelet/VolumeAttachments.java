@@ -29,7 +29,7 @@ final class VolumeAttachments {
 
     /** Attaches the volumes of a pod to its machine; returns false, and attaches none, if one is on another machine. */
     boolean attach(Pod pod) {
-        List<Claim> claims = pod.template().terms().claims();
+        List<Claim> claims = attaching(pod);
         for (Claim claim : claims) {
             SortedMap<Long, Pod> others = users.get(key(pod, claim));
             Pod user = others == null ? pod : others.get(others.firstKey());
@@ -62,7 +62,7 @@ final class VolumeAttachments {
 
     /** Releases the volumes of a pod that has ended, and passes on the pods that waited for one that is now free. */
     void release(Pod pod, Consumer<Pod> resume) {
-        for (Claim claim : pod.template().terms().claims()) {
+        for (Claim claim : attaching(pod)) {
             String key = key(pod, claim);
             SortedMap<Long, Pod> pods = users.get(key);
             if (pods != null && pods.remove(pod.uid()) != null && pods.isEmpty()) {
@@ -75,5 +75,10 @@ final class VolumeAttachments {
 
     private static String key(Pod pod, Claim claim) {
         return pod.template().terms().namespace() + "/" + claim.name();
+    }
+
+    private static List<Claim> attaching(Pod pod) {
+        List<Claim> all = pod.template().terms().claims();
+        return all.isEmpty() ? all : all.stream().filter(Claim::attaches).toList();
     }
 }

@@ -67,6 +67,7 @@ public final class KubeScheduler {
                 new NodePorts(),
                 fit,
                 new VolumeRestrictions(),
+                new VolumeBinding(),
                 spread,
                 pods);
         this.scores =

@@ -86,6 +86,13 @@ public final class Labels {
         return required.isEmpty() || required.stream().anyMatch(term -> match(term, labels));
     }
 
+    /** True if a node's labels meet the node affinity of all volumes of a pod. */
+    public static boolean reachVolumes(KubeTerms terms, SortedMap<String, String> labels) {
+        return terms.claims().stream()
+                .allMatch(claim ->
+                        claim.nodes().isEmpty() || claim.nodes().stream().anyMatch(term -> match(term, labels)));
+    }
+
     /** True if the tolerations allow a pod on a node with these taints; PreferNoSchedule is ignored. */
     public static boolean tolerateAll(List<Toleration> tolerations, List<Taint> taints) {
         for (Taint taint : taints) {

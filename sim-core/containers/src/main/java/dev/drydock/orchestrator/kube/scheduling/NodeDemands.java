@@ -108,7 +108,8 @@ public final class NodeDemands {
         return placed;
     }
 
-    private static boolean asks(List<KubeTerms> all, Predicate<String> label) {
+    /** True if a rule of some pod refers to such a label of nodes. */
+    public static boolean asks(List<KubeTerms> all, Predicate<String> label) {
         return all.stream().flatMap(NodeDemands::keys).anyMatch(label);
     }
 
