@@ -2,6 +2,8 @@ package dev.drydock.bench.kube;
 
 import static dev.drydock.bench.kube.RandomCluster.map;
 
+import dev.drydock.live.kube.ControlPlane;
+import dev.drydock.live.kube.KubeApi;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,24 +16,33 @@ import java.util.stream.Collectors;
 
 /**
  * Lets a real Kubernetes scheduler and the model place the same pods in random clusters, and prints the differences and
- * the number of equal decisions. Arguments: the address of {@code kubectl proxy}, a folder for the manifests and
- * decisions, the number of clusters, the first seed.
+ * the number of equal decisions. Arguments: a folder for the manifests and decisions, the number of clusters, the
+ * first seed.
  */
 public final class AgainstKubeScheduler {
     private AgainstKubeScheduler() {}
 
-    /** Runs the comparison. Use a separate cluster: everything in it is deleted. */
+    /** Runs the comparison on a private control plane. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        Api api = new Api(arguments[0]);
-        int clusters = Integer.parseInt(arguments[2]);
-        long first = Long.parseLong(arguments[3]);
+        Path folder = Files.createDirectories(Path.of(arguments[0]));
+        int clusters = Integer.parseInt(arguments[1]);
+        long first = Long.parseLong(arguments[2]);
+        try (ControlPlane plane = ControlPlane.withoutControllers()) {
+            System.out.println("Kubernetes " + plane.version());
+            compare(plane, folder, clusters, first);
+        }
+    }
+
+    private static void compare(ControlPlane plane, Path folder, int clusters, long first)
+            throws IOException, InterruptedException {
         SortedMap<String, Integer> sums = new TreeMap<>();
         for (long seed = first; seed < first + clusters; seed++) {
             RandomCluster cluster = new RandomCluster(seed);
-            Path manifests = Path.of(arguments[1], seed + ".yaml");
+            Path manifests = folder.resolve(seed + ".yaml");
             Files.writeString(manifests, manifests(cluster));
-            List<String> decisions = new RealCluster(api, cluster).decisions(seed);
-            Files.write(Path.of(arguments[1], seed + ".txt"), decisions);
+            List<String> decisions = new RealDecisions(plane.api(), cluster).decisions(seed);
+            plane.empty();
+            Files.write(folder.resolve(seed + ".txt"), decisions);
             Replay replay = new Replay(manifests).of(decisions);
             for (String difference : replay.differences()) {
                 System.out.println("cluster " + seed + ": " + difference);
@@ -44,7 +55,7 @@ public final class AgainstKubeScheduler {
     }
 
     private static String manifests(RandomCluster cluster) {
-        List<Object> objects = new ArrayList<>(RealCluster.priorities());
+        List<Object> objects = new ArrayList<>(RealDecisions.priorities());
         objects.addAll(cluster.nodes);
         for (RandomCluster.Workload each : cluster.workloads) {
             Map<String, Object> template = map("metadata", map("labels", each.labels()), "spec", each.spec());
@@ -64,6 +75,6 @@ public final class AgainstKubeScheduler {
             }
             objects.add(object);
         }
-        return objects.stream().map(Api.JSON::writeValueAsString).collect(Collectors.joining("\n---\n", "", "\n"));
+        return objects.stream().map(KubeApi.JSON::writeValueAsString).collect(Collectors.joining("\n---\n", "", "\n"));
     }
 }

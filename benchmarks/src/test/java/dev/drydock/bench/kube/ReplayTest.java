@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clusters that {@code kube-scheduler.sh} drew, with what Kubernetes 1.34.3 decided there. */
+/** Clusters that {@link AgainstKubeScheduler} drew, with what Kubernetes 1.34.3 decided there. */
 class ReplayTest {
     private static final Path FOLDER = Path.of("src/test/resources/kube-scheduler");
 

@@ -23,6 +23,7 @@ final class Applier {
     private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
     private static final String STRICT = "?fieldValidation=Strict&fieldManager=kubectl-client-side-apply";
     private static final String NAMESPACES = "/api/v1/namespaces";
+    private static final int UNAVAILABLE = 503;
     private static final Duration EFFECT = Duration.ofSeconds(30);
 
     private final ControlPlane plane;
@@ -98,6 +99,9 @@ final class Applier {
         KubeApi.Reply reply = plane.api().send("POST", collection + STRICT, asCreated(safe));
         if (!reply.isOk()) {
             plane.check();
+            if (reply.status() >= UNAVAILABLE || reply.message().startsWith("etcdserver: request timed out")) {
+                throw new FleetException("the API server was too busy to check " + object.title() + "; try again");
+            }
             return result(object, Outcome.REFUSED, reply.message(), reply.warnings());
         }
         if (!collection.equals(NAMESPACES) && reply.body().path("metadata").has("uid")) {

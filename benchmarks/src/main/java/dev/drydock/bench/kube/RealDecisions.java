@@ -3,8 +3,8 @@ package dev.drydock.bench.kube;
 import static dev.drydock.bench.kube.RandomCluster.map;
 
 import dev.drydock.bench.kube.RandomCluster.Workload;
+import dev.drydock.live.kube.KubeApi;
 import dev.drydock.sim.random.RandomStream;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
  * {@link Replay} reads. No kubelet or controller is running: the status of nodes and pods is written directly, and pods
  * name a ReplicaSet or StatefulSet as their owner.
  */
-final class RealCluster {
+final class RealDecisions {
     private static final String CORE = "/api/v1/namespaces/default/";
     private static final String APPS = "/apis/apps/v1/namespaces/default/";
     private static final String BUDGETS = "/apis/policy/v1/namespaces/default/poddisruptionbudgets";
@@ -30,13 +30,13 @@ final class RealCluster {
     /** Maximum time between the deletions of pods that are preempted together. */
     private static final long SETTLED_MILLIS = 150;
 
-    private final Api api;
+    private final KubeApi api;
     private final RandomCluster cluster;
     private final List<String> lines = new ArrayList<>();
     private final Map<String, String> owners = new HashMap<>();
     private long started = 1_700_000_000;
 
-    RealCluster(Api api, RandomCluster cluster) {
+    RealDecisions(KubeApi api, RandomCluster cluster) {
         this.api = api;
         this.cluster = cluster;
     }
@@ -59,10 +59,9 @@ final class RealCluster {
     }
 
     /** Places all pods, in an order that depends on the seed, and returns the decisions. */
-    List<String> decisions(long seed) throws IOException, InterruptedException {
-        clean();
+    List<String> decisions(long seed) throws InterruptedException {
         for (Object each : priorities()) {
-            api.create(CLASSES, each);
+            api.post(CLASSES, each);
         }
         for (Map<String, Object> node : cluster.nodes) {
             addNode(node);
@@ -83,31 +82,21 @@ final class RealCluster {
         for (Workload each : pods) {
             place(each, numbers.merge(each.name(), 1, Integer::sum) - 1);
         }
-        clean();
         return lines;
     }
 
-    private void clean() throws IOException, InterruptedException {
-        for (JsonNode pod : api.get(CORE + "pods").path("items")) {
-            api.delete(CORE + "pods/" + pod.at("/metadata/name").asString());
-        }
-        for (String all : List.of("/api/v1/nodes", APPS + "replicasets", APPS + "statefulsets", BUDGETS)) {
-            api.delete(all);
-        }
-    }
-
-    private void addNode(Map<String, Object> node) throws IOException, InterruptedException {
+    private void addNode(Map<String, Object> node) {
         String path = "/api/v1/nodes/" + ((Map<?, ?>) node.get("metadata")).get("name");
         Map<String, Object> status =
                 new LinkedHashMap<>(map("conditions", List.of(map("type", "Ready", "status", "True"))));
         ((Map<?, ?>) node.get("status")).forEach((key, value) -> status.put((String) key, value));
-        api.create("/api/v1/nodes", node);
-        api.change(path + "/status", map("status", status));
+        api.post("/api/v1/nodes", node);
+        api.patch(path + "/status", map("status", status));
         // The API server has tainted it as not ready.
-        api.change(path, map("spec", map("taints", ((Map<?, ?>) node.get("spec")).get("taints"))));
+        api.patch(path, map("spec", map("taints", ((Map<?, ?>) node.get("spec")).get("taints"))));
     }
 
-    private void addOwner(Workload workload) throws IOException, InterruptedException {
+    private void addOwner(Workload workload) {
         if (workload.allowed().isPresent()) {
             addBudget(workload.name(), workload.allowed().get());
         }
@@ -129,12 +118,12 @@ final class RealCluster {
                 map("name", workload.name()),
                 "spec",
                 spec);
-        JsonNode made = api.create(APPS + (stateful ? "statefulsets" : "replicasets"), owner);
+        JsonNode made = api.post(APPS + (stateful ? "statefulsets" : "replicasets"), owner);
         owners.put(workload.name(), made.at("/metadata/uid").asString());
     }
 
-    private void addBudget(String workload, int allowed) throws IOException, InterruptedException {
-        api.create(
+    private void addBudget(String workload, int allowed) {
+        api.post(
                 BUDGETS,
                 map(
                         "metadata", map("name", workload),
@@ -145,7 +134,7 @@ final class RealCluster {
                 "desiredHealthy", 1,
                 "expectedPods", 1,
                 "observedGeneration", 1);
-        api.change(BUDGETS + "/" + workload + "/status", map("status", status));
+        api.patch(BUDGETS + "/" + workload + "/status", map("status", status));
         lines.add("budget " + workload + " " + allowed);
     }
 
@@ -157,7 +146,7 @@ final class RealCluster {
         return labels;
     }
 
-    private void place(Workload workload, int number) throws IOException, InterruptedException {
+    private void place(Workload workload, int number) throws InterruptedException {
         String name = workload.name() + "-" + number;
         Map<String, Object> metadata = map("name", name, "labels", labels(workload));
         if (!workload.kind().equals("Pod")) {
@@ -174,7 +163,7 @@ final class RealCluster {
                     true);
             metadata.put("ownerReferences", List.of(owner));
         }
-        api.create(CORE + "pods", map("metadata", metadata, "spec", workload.spec()));
+        api.post(CORE + "pods", map("metadata", metadata, "spec", workload.spec()));
         String pod = name + " " + workload.name() + " ";
         JsonNode decided = decided(name, true);
         if (node(decided).isEmpty()) {
@@ -191,7 +180,7 @@ final class RealCluster {
         } else {
             lines.add("placed " + pod + node(decided));
             started += 10;
-            api.change(
+            api.patch(
                     CORE + "pods/" + name + "/status",
                     map(
                             "status",
@@ -203,7 +192,7 @@ final class RealCluster {
         }
     }
 
-    private void makeRoom(String pod, String kept) throws IOException, InterruptedException {
+    private void makeRoom(String pod, String kept) throws InterruptedException {
         List<String> victims = List.of();
         for (long left = 20 * SETTLED_MILLIS; left > 0; left -= SETTLED_MILLIS) {
             Thread.sleep(SETTLED_MILLIS);
@@ -226,7 +215,7 @@ final class RealCluster {
     }
 
     /** Waits until a pod has a node or, if {@code orRefused}, was found unschedulable, and returns it. */
-    private JsonNode decided(String name, boolean orRefused) throws IOException, InterruptedException {
+    private JsonNode decided(String name, boolean orRefused) throws InterruptedException {
         JsonNode pod = api.get(CORE + "pods/" + name);
         for (int i = 0;
                 i < 2000 && node(pod).isEmpty() && !(orRefused && !refusal(pod).isEmpty());
