@@ -47,6 +47,17 @@ install_consul() {
   fi
 }
 
+# Nor has it the servers of Kubernetes.
+install_kubernetes() {
+  if ! command -v kube-apiserver >/dev/null && command -v micromamba >/dev/null; then
+    micromamba create -q -y -p "$work/kubernetes" --override-channels -c conda-forge kubernetes-server=1.34 kubernetes-client=1.34 etcd >/dev/null
+  fi
+}
+
+has_kubernetes() {
+  PATH=$work/kubernetes/bin:$PATH command -v kube-apiserver >/dev/null
+}
+
 await_docker() {
   until docker version >/dev/null 2>&1; do
     if [ -z "$docker_pid" ] || ! kill -0 "$docker_pid" 2>/dev/null || [ $((SECONDS - began)) -gt 300 ]; then
@@ -64,6 +75,10 @@ prepare_machine() {
     part "Consul" install_consul
     export PATH=$PATH:$work/consul/bin
     command -v consul >/dev/null || part "LEFT OUT: live runs of Consul, because neither consul nor micromamba is here" true
+  fi
+  if needs kubernetes; then
+    part "Kubernetes" install_kubernetes
+    has_kubernetes || part "LEFT OUT: live runs of Kubernetes, because neither kube-apiserver nor micromamba is here" true
   fi
   needs docker || return 0
   : >"$work/docker.log"

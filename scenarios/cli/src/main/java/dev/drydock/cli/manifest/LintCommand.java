@@ -15,6 +15,7 @@ import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.report.json.JsonTree;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.keys.MachineText;
+import dev.drydock.scenario.placed.LiveLint;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -72,6 +73,12 @@ public final class LintCommand implements Callable<Integer> {
     @Mixin
     private ManifestOptions compose;
 
+    @Option(
+            names = "--live",
+            description =
+                    "Also apply the manifests to a private, real Kubernetes API server, which checks every built-in kind. Needs kube-apiserver, kubectl and etcd.")
+    private boolean live;
+
     @Option(names = "--rules", description = "List all rules, with advice and source.")
     private boolean rules;
 
@@ -98,8 +105,11 @@ public final class LintCommand implements Callable<Integer> {
         junit.check();
         List<MachineSpec> fleet = machines.isBlank() ? List.of() : MachineText.read("--machines", machines);
         ImportOptions options = compose.chosen();
-        LintedFiles linted = LintedFiles.read(files, target == null ? options : options.of(target), fleet);
-        if (!linted.imported().isAccepted()) {
+        // With --live, the server decides what kubectl rejects.
+        boolean lenient = target == null || (live && target == Target.KUBERNETES);
+        LintedFiles read = LintedFiles.read(files, lenient ? options : options.of(target), fleet);
+        LintedFiles linted = live ? LiveLint.judge(read, files) : read;
+        if (!linted.isReadable()) {
             return refuse(linted.imported().errors());
         }
         out.print(json ? JsonTree.text(LintJson.of(linted)) + "\n" : LintText.of(linted, style()));
