@@ -102,7 +102,7 @@ class BudgetsAndWaitsTest {
             web("replicas: 4\nstrategy: { rollingUpdate: { maxSurge: 0 } }", "", "") + quota
         }) {
             assertThat(lint(0, advised)).doesNotContain("quota-stalls-update");
-            assertThat(update(file)).contains("web: updated");
+            assertThat(update(file)).contains("The update of web takes");
         }
     }
 
