@@ -42,7 +42,7 @@ final class Precautions {
 
     /** Returns a message about an object without copies of the whole object, and without the values of a Secret. */
     static String redact(KubeObject object, String message) {
-        String text = message.replaceAll("(?s)^.*error when patching \"object.json\": ", "")
+        String text = message.replaceAll("(?s)^.*\"object.json\": ", "")
                 .replaceAll("patch: Invalid value: \"(?:[^\"\\\\]++|\\\\.)*+\": ", "");
         if (object.kind().equals("Secret")) {
             for (String key : List.of("data", "stringData")) {

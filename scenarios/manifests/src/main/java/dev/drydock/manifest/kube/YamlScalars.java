@@ -32,7 +32,7 @@ enum YamlScalars {
 
     static YamlScalars of(YamlValue value) {
         String text = value.text().orElse("");
-        if (value.isQuoted() || text.length() > LONGEST) {
+        if (value.isQuoted() || value.isTaggedAsText() || text.length() > LONGEST) {
             return TEXT;
         }
         for (YamlScalars each : new YamlScalars[] {NOTHING, TRUTH, NUMBER}) {

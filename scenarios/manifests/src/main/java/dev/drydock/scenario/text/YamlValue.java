@@ -74,6 +74,16 @@ public final class YamlValue {
         return node instanceof ScalarNode scalar && scalar.getScalarStyle() != ScalarStyle.PLAIN;
     }
 
+    /** True for a word after {@code !!str}. The parser keeps no trace of that tag but the room that it takes. */
+    public boolean isTaggedAsText() {
+        return node instanceof ScalarNode scalar
+                && scalar.isPlain()
+                && scalar.getTag().equals(Tag.STR)
+                && node.getAnchor().isEmpty()
+                && node.getStartMark().isPresent()
+                && endIndex() - startIndex() > scalar.getValue().length();
+    }
+
     /** The elements of a list; empty for anything else. */
     public List<YamlValue> elements() {
         List<YamlValue> elements = new ArrayList<>();

@@ -14,7 +14,7 @@ class RawObjectTest {
                 apiVersion: v1
                 kind: ConfigMapList
                 items:
-                - data: {<<: {mode: 0644}, flag: yes, text: "yes"}
+                - data: {<<: {mode: 0644}, flag: yes, text: "yes", tagged: !!str 5}
                 ---
                 {apiVersion: example.org/v1, kind: Widget}
                 """)));
@@ -27,6 +27,6 @@ class RawObjectTest {
                         "kind",
                         "ConfigMap",
                         "data",
-                        Map.of("mode", 420L, "flag", true, "text", "yes")));
+                        Map.of("mode", 420L, "flag", true, "text", "yes", "tagged", "5")));
     }
 }
