@@ -16,6 +16,8 @@ import dev.drydock.report.block.Screen;
 import dev.drydock.report.json.JsonTree;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.keys.MachineText;
+import dev.drydock.scenario.placed.PlaceComparison;
+import dev.drydock.scenario.placed.RealPlacements;
 import dev.drydock.scenario.run.PolicyList;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -48,7 +50,8 @@ import picocli.CommandLine.Spec;
         },
         exitCodeList = {
             "0:everything fits",
-            "1:a container fits nowhere under a chosen policy, or else under the files' own orchestrator; with --blast also: the loss of one machine leaves replicas without room, or a group without its majority"
+            "1:a container fits nowhere under a chosen policy, or else under the files' own orchestrator; with --blast also: the loss of one machine leaves replicas without room, or a group without its majority; with --live also: Kubernetes does not place every pod, or the model disagrees",
+            "3:--live lacks the programs of Kubernetes; the message says how to install them"
         },
         footer = {
             "  # every policy",
@@ -61,6 +64,8 @@ import picocli.CommandLine.Spec;
             "  drydock place shop.yaml --policy best-fit --explain",
             "  # what a crash of each machine, rack, zone or region takes down",
             "  drydock place shop.yaml --policy swarm --blast",
+            "  # what the real scheduler and controllers of Kubernetes do",
+            "  drydock place k8s.yaml --live",
             "  # all placement policies",
             "  drydock list placements"
         })
@@ -116,10 +121,15 @@ public final class PlaceCommand implements Callable<Integer>, StopsImmediately {
     @Option(
             names = "--trials",
             paramLabel = "N",
-            defaultValue = "10",
             description =
-                    "Simulated crashes of each machine, rack, zone and region for --blast; 0 for none. Default: 10.")
-    private int trials;
+                    "Simulated crashes of each machine, rack, zone and region for --blast; 0 for none. Default: 10. With --live, the real runs. Default: 3.")
+    private Integer givenTrials;
+
+    @Option(
+            names = "--live",
+            description =
+                    "Also apply the manifests to a private Kubernetes control plane with fake nodes, and compare.")
+    private boolean live;
 
     @Option(names = "--seed", paramLabel = "N", defaultValue = "1", description = "Random seed. Default: 1.")
     private long seed;
@@ -143,7 +153,8 @@ public final class PlaceCommand implements Callable<Integer>, StopsImmediately {
 
     @Override
     public Integer call() throws Exception {
-        if (trials < 0 || trials > 10_000) {
+        int trials = givenTrials != null ? givenTrials : live ? 3 : 10;
+        if (!live && (trials < 0 || trials > 10_000)) {
             throw new InputException("--trials must be between 0 and 10000, not " + trials);
         }
         Protocols protocols = Protocols.with(plugins, sentence -> Console.warn(spec.commandLine(), sentence));
@@ -157,11 +168,17 @@ public final class PlaceCommand implements Callable<Integer>, StopsImmediately {
                 trials,
                 seed,
                 compose.chosen());
-        PrintWriter out = spec.commandLine().getOut();
+        List<Path> paths = files.stream().map(Library::find).toList();
+        if (live) {
+            PlaceComparison both =
+                    RealPlacements.compare(paths, choices, protocols, text -> Console.note(spec.commandLine(), text));
+            Screen screen = new Screen(Console.style(spec.commandLine()));
+            both.describe(screen);
+            return print(List.of(both.json()), screen, both.holds());
+        }
         List<PlaceJson.Input> all = new ArrayList<>();
         boolean fits = true;
-        List<PlaceInput> inputs =
-                PlaceInput.read(files.stream().map(Library::find).toList(), choices, protocols);
+        List<PlaceInput> inputs = PlaceInput.read(paths, choices, protocols);
         Screen screen = new Screen(Console.style(spec.commandLine()));
         for (PlaceInput input : inputs) {
             Placements placements = Placements.of(input, choices, protocols);
@@ -172,6 +189,11 @@ public final class PlaceCommand implements Callable<Integer>, StopsImmediately {
                 placements.describe(screen, Console.wraps(), inputs.size() > 1);
             }
         }
+        return print(all, screen, fits);
+    }
+
+    private int print(List<PlaceJson.Input> all, Screen screen, boolean fits) {
+        PrintWriter out = spec.commandLine().getOut();
         out.print(json ? JsonTree.text(new PlaceJson(all)) + "\n" : screen.render());
         out.flush();
         return fits ? Exit.OK : Exit.FAILED;
@@ -180,6 +202,7 @@ public final class PlaceCommand implements Callable<Integer>, StopsImmediately {
     private List<String> policies(Protocols protocols) {
         Set<String> known = new LinkedHashSet<>(protocols.placements().keySet());
         known.addAll(protocols.orchestrators().keySet());
-        return policies == null ? List.of() : PolicyList.of(policies, known);
+        List<String> usual = live ? List.of("kubernetes") : List.of();
+        return policies == null ? usual : PolicyList.of(policies, known);
     }
 }

@@ -112,7 +112,7 @@ public record PlaceInput(
     }
 
     /** Returns true for a scenario, which names its own orchestrators. */
-    boolean isScenario() {
+    public boolean isScenario() {
         return needs.equals(SCENARIO_NEEDS);
     }
 

@@ -36,10 +36,13 @@ public record PlaceJson(List<Input> inputs) {
             @Json("What is ignored in the files although it can change the answer; whole sentences.")
             List<String> warnings,
 
-            List<Placement> placements) {}
+            List<Placement> placements,
+
+            @Json("With --live; the answer and fits then follow from the real runs too.")
+            Optional<LivePlaceJson> live) {}
 
     @Json(name = "placement", value = "Placement by one policy.")
-    record Placement(
+    public record Placement(
             String policy,
             @Json("Containers with a machine.") int placed,
             @Json("Containers without one.") int pending,

@@ -3,6 +3,7 @@ package dev.drydock.manifest.place;
 import dev.drydock.manifest.Concern;
 import dev.drydock.manifest.LuckText;
 import dev.drydock.manifest.Omissions;
+import dev.drydock.orchestrator.kube.Luck;
 import dev.drydock.record.Block;
 import dev.drydock.report.block.BlockText;
 import dev.drydock.report.block.Listing;
@@ -58,6 +59,11 @@ public final class Placements {
     /** Returns true if everything fits, as the first sentence of the text says. */
     public boolean fits() {
         return answer().holds();
+    }
+
+    /** Returns the placements by Kubernetes, which must be the first policy, in several orders. */
+    public Luck luck() {
+        return results().getFirst().luck().orElseThrow();
     }
 
     private PlaceAnswer answer() {
@@ -230,6 +236,7 @@ public final class Placements {
                 all.stream()
                         .map(each -> PlaceJson.Placement.of(
                                 each.result(), choices.blast() ? Optional.of(each.blasts()) : Optional.empty()))
-                        .toList());
+                        .toList(),
+                Optional.empty());
     }
 }

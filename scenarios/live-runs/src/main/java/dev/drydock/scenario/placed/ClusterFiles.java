@@ -11,6 +11,7 @@ import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.protocol.placement.Taint;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.sim.machine.NodeLabels;
+import dev.drydock.sim.orchestration.Claim;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import dev.drydock.sim.orchestration.WorkloadSpec.Kind;
@@ -104,7 +105,9 @@ public record ClusterFiles(
     public FakeCluster start(ControlPlane plane) {
         Set<String> exclusive = model.workloads().stream()
                 .flatMap(each -> each.kube().stream())
-                .flatMap(terms -> terms.claims().stream().map(claim -> terms.namespace() + "/" + claim.name()))
+                .flatMap(terms -> terms.claims().stream()
+                        .filter(Claim::attaches)
+                        .map(claim -> terms.namespace() + "/" + claim.name()))
                 .collect(Collectors.toSet());
         return FakeCluster.start(plane, nodes, exclusive);
     }
