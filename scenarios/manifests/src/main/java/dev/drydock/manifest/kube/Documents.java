@@ -176,7 +176,7 @@ final class Documents {
         }
         RemovedVersions.objection(kind, version)
                 .ifPresent(text -> findings.refuse(
-                        file, value.placeOf("apiVersion"), kind + "/" + nameOf(value) + ".apiVersion", text));
+                        file, value.placeOf("apiVersion"), kind + "/" + nameOf(value), "apiVersion", text));
         if (kind.endsWith("Job") && group.equals("batch")) {
             jobs.add(Manifest.key(kind, namespace(value.under("metadata").orElse(value)), nameOf(value)));
         }

@@ -2,12 +2,14 @@ package dev.drydock.manifest.kube;
 
 import dev.drydock.manifest.FileFindings;
 import dev.drydock.manifest.Finding;
+import dev.drydock.manifest.Omission;
 import dev.drydock.scenario.text.TextPosition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Collects findings about manifests, with those of each object. */
@@ -44,8 +46,8 @@ final class Findings extends FileFindings {
     }
 
     /** Reports that the API server rejects an object of a kind that is not read. */
-    void refuse(String file, TextPosition place, String path, String text) {
-        refused.add(refusal(file, place, path, text));
+    void refuse(String file, TextPosition place, String object, String key, String text) {
+        refused.add(refusal(file, place, object + "." + key, text).with(Optional.of(Omission.refusal(object))));
         add(refused.getLast());
     }
 

@@ -30,6 +30,7 @@ enum TextForm {
             63,
             "letters, digits, '-', '_' and '.', with a letter or digit at both ends"),
     RELATIVE_PATH("(?s)(?!/)(?!(.*/)?\\.\\.(/|$)).*", TextForm.UNLIMITED, "a relative path without '..'"),
+    DATA_KEY("[-._A-Za-z0-9]+", 253, "letters, digits, '-', '_' and '.'"),
     HEADER("[-A-Za-z0-9]+", TextForm.UNLIMITED, "letters, digits and '-'"),
     VARIABLE("[ -<>-~]+", TextForm.UNLIMITED, "ASCII characters except '='"),
     ADDRESS(
