@@ -34,13 +34,13 @@ public final class Pods {
                 || holds(object, "Failed");
     }
 
-    static String path(JsonNode pod) {
+    public static String path(JsonNode pod) {
         return "/api/v1/namespaces/" + pod.at("/metadata/namespace").asString("") + "/pods/"
                 + pod.at("/metadata/name").asString("");
     }
 
     /** Returns a condition in the status of any object, or a missing node. */
-    static JsonNode condition(JsonNode object, String type) {
+    public static JsonNode condition(JsonNode object, String type) {
         for (JsonNode each : object.at("/status/conditions")) {
             if (each.path("type").asString("").equals(type)) {
                 return each;

@@ -21,6 +21,7 @@ import dev.drydock.regression.history.ResultJson;
 import dev.drydock.report.JsonReport;
 import dev.drydock.report.json.JsonSchema;
 import dev.drydock.report.pair.PairJson;
+import dev.drydock.scenario.placed.rollout.ChangeResult;
 import dev.drydock.scenario.text.Nearest;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -38,7 +39,7 @@ final class OutputSchemas {
         all.put("compare", List.of(JsonReport.class, PairJson.class, SinceLast.Output.class));
         all.put("live", List.of(JsonReport.class, PlacedJson.class));
         all.put("compare-live", List.of(LiveComparison.class));
-        all.put("rollout", List.of(JsonReport.class, ChangeJson.class, PlacedJson.class));
+        all.put("rollout", List.of(JsonReport.class, ChangeJson.class, PlacedJson.class, ChangeResult.class));
         all.put("report", List.of(JsonReport.class));
         all.put("check", List.of(CheckJson.class, TransactionJson.class));
         all.put("explore", List.of(ExploreJson.class));

@@ -29,6 +29,7 @@ import dev.drydock.report.json.JsonTree;
 import dev.drydock.report.text.TextStyle;
 import dev.drydock.scenario.cure.CureBudget;
 import dev.drydock.scenario.cure.CureSearch;
+import dev.drydock.scenario.placed.rollout.ClusterChange;
 import dev.drydock.scenario.run.EditedScenario;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.Mistake;
@@ -66,11 +67,12 @@ import picocli.CommandLine.Spec;
         },
         customSynopsis = {
             "drydock rollout [OPTIONS] --update=WORKLOAD FILE...",
-            "       drydock rollout [OPTIONS] OLD NEW"
+            "       drydock rollout [OPTIONS] OLD NEW",
+            "       drydock rollout [OPTIONS] --drain=NODE FILE..."
         },
         exitCodeList = {
             "0:the update succeeds under every orchestrator",
-            "1:it is refused, stuck or rolled back, the new version keeps crashing, or the trials end too early to tell; with --live also: the engine behaved differently from the model",
+            "1:it is refused, stuck or rolled back, the new version keeps crashing, or the trials end too early to tell; with --live also: the real system behaved differently from the model",
             Exit.STOPPED
         },
         footer = {
@@ -84,7 +86,9 @@ import picocli.CommandLine.Spec;
             "  # save the scenario, to change it",
             "  drydock rollout shop.yaml --update web --scenario rollout.yaml",
             "  # also perform the update on this machine's Docker engine",
-            "  drydock rollout stack.yaml --update web --live"
+            "  drydock rollout stack.yaml --update web --live",
+            "  # can this node be drained? Also ask a real Kubernetes",
+            "  drydock rollout k8s.yaml --drain m1 --live"
         })
 public final class RolloutCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", arity = "1..*", description = "Compose files or Kubernetes manifests.")
@@ -95,6 +99,12 @@ public final class RolloutCommand implements Callable<Integer> {
             paramLabel = "WORKLOAD",
             description = "Workload to update. Without --update, compares the files before and after a change.")
     private String workload;
+
+    @Option(
+            names = "--drain",
+            paramLabel = "NODE",
+            description = "Drain this Kubernetes node instead of updating a workload.")
+    private String node;
 
     @Option(
             names = "--from",
@@ -118,15 +128,17 @@ public final class RolloutCommand implements Callable<Integer> {
             names = "--orchestrator",
             completionCandidates = Names.Orchestrators.class,
             paramLabel = "LIST",
-            description = "Orchestrators to compare. Default: kubernetes and swarm, and compose for Compose files;"
-                    + " with --live only swarm; when comparing files, those that accept them.")
+            description =
+                    "Orchestrators to compare. Default: kubernetes and swarm, and compose for Compose files;"
+                            + " with --live only swarm, or kubernetes for its manifests; when comparing files, those that accept them.")
     private String orchestrators;
 
     @Option(
             names = "--live",
-            description = "Also perform the update on this machine's Docker engine, under swarm or compose, and"
-                    + " compare the times. Only the workload is deployed, with a test process of Drydock instead of its"
-                    + " image.")
+            description =
+                    "Also make the change for real, and compare. Kubernetes manifests go to a private control plane with"
+                            + " simulated pods. Of Compose files, only the workload runs on this machine's Docker engine, with a test"
+                            + " process of Drydock instead of its image.")
     private boolean live;
 
     @Option(
@@ -134,7 +146,7 @@ public final class RolloutCommand implements Callable<Integer> {
             paramLabel = "KEYS",
             description =
                     "Number of machines, optionally with keys, such as 5,cpu=8,labels={disktype=ssd}. Default:"
-                            + " the Nodes in the files, or else 3 with 4 cores and 16 GiB; with --live the machine of the Docker engine.")
+                            + " the Nodes in the files, or else 3 with 4 cores and 16 GiB; for Compose files with --live, the machine of the Docker engine.")
     private String machines;
 
     @Option(names = "--trials", paramLabel = "N", defaultValue = "20", description = "Number of trials. Default: 20.")
@@ -147,7 +159,7 @@ public final class RolloutCommand implements Callable<Integer> {
             names = "--for",
             paramLabel = "TIME",
             description =
-                    "Simulated time; the update starts after 2 minutes. Default: 30m, or longer if the update is still under way then, or the new version has yet to fail.")
+                    "Simulated time; the update starts after 2 minutes. Default: 30m, or longer if the update is still under way then, or the new version has yet to fail. With --live under Kubernetes, it bounds the real wait.")
     private String duration;
 
     @Option(
@@ -178,6 +190,9 @@ public final class RolloutCommand implements Callable<Integer> {
 
     private int call(Interruption interruption) {
         cure.check(spec);
+        if (node != null) {
+            return drain(interruption);
+        }
         if (workload == null) {
             return compare(interruption);
         }
@@ -185,28 +200,24 @@ public final class RolloutCommand implements Callable<Integer> {
             throw new InputException(
                     "--from and --update cannot be combined: --from takes the changes from" + " the files");
         }
+        Imported imported = new UpdatedFiles(files, workload, "swarm".equals(orchestrators), compose.chosen()).read();
+        if (live && (imported.origin() == Imported.Origin.KUBERNETES || "kubernetes".equals(orchestrators))) {
+            KubeRollout.requireKubernetes("--live under Kubernetes", imported, orchestrators, "remove --orchestrator");
+            return follow(scenario(imported, files, "kubernetes").update(workload, with), interruption);
+        }
         if (live && machines != null) {
             throw new InputException("--live uses the machine of the Docker engine: remove --machines");
         }
         if (live) {
             machines = "1";
         }
-        Imported imported = new UpdatedFiles(files, workload, "swarm".equals(orchestrators), compose.chosen()).read();
         if (orchestrators == null) {
             orchestrators = live ? "swarm" : RolloutScenario.accepting(imported.origin());
         }
         ScenarioText text = scenario(imported, files, orchestrators).update(workload, with);
-        ScenarioRun run;
-        try {
-            run = ScenarioRun.of(text);
-        } catch (Mistakes e) {
-            throw scenario == null ? ofOptions(e) : e;
-        }
-        run = settings.isEmpty() ? run : ScenarioRun.of(text, settings.toArray(String[]::new));
+        ScenarioRun run = load(text);
         if (scenario != null) {
-            OutputFile.of(OutputKind.ROLLOUT, scenario, spec.commandLine()).write(EditedScenario.of(run));
-            spec.commandLine().getOut().println("Scenario: " + scenario);
-            return Exit.OK;
+            return write(run);
         }
         if (live) {
             interruption.exiting(PlacedLive.STOPPING);
@@ -226,12 +237,50 @@ public final class RolloutCommand implements Callable<Integer> {
         return forecast.succeeds() ? Exit.OK : Exit.FAILED;
     }
 
+    private ScenarioRun load(ScenarioText text) {
+        ScenarioRun run;
+        try {
+            run = ScenarioRun.of(text);
+        } catch (Mistakes e) {
+            throw scenario == null ? ofOptions(e) : e;
+        }
+        return settings.isEmpty() ? run : ScenarioRun.of(text, settings.toArray(String[]::new));
+    }
+
+    private int write(ScenarioRun run) {
+        OutputFile.of(OutputKind.ROLLOUT, scenario, spec.commandLine()).write(EditedScenario.of(run));
+        spec.commandLine().getOut().println("Scenario: " + scenario);
+        return Exit.OK;
+    }
+
+    private int drain(Interruption interruption) {
+        if (workload != null || !from.isEmpty() || !with.isEmpty()) {
+            throw new InputException("--drain deploys no new version: remove --update, --from and --with");
+        }
+        Imported imported = ChangedFiles.read(files, compose.chosen());
+        KubeRollout.requireKubernetes(
+                "--drain", imported, orchestrators, "for Swarm, write a drain under nodes.changes in a scenario");
+        return follow(scenario(imported, files, "kubernetes").drain(node), interruption);
+    }
+
+    private int follow(ScenarioText text, Interruption interruption) {
+        return scenario != null ? write(load(text)) : kube().run(new ClusterChange(load(text)), files, interruption);
+    }
+
+    private KubeRollout kube() {
+        boolean ownNodes = machines == null && settings.stream().noneMatch(each -> each.startsWith("machines"));
+        return new KubeRollout(live, ownNodes, !mayLengthen(), json, spec.commandLine());
+    }
+
+    private boolean mayLengthen() {
+        return duration == null && settings.stream().noneMatch(each -> each.startsWith("duration="));
+    }
+
     private UpdateWatch watch(Interruption interruption, String command) {
-        boolean mayLengthen = duration == null && settings.stream().noneMatch(each -> each.startsWith("duration="));
         return new UpdateWatch(
                 command,
                 settings,
-                mayLengthen,
+                mayLengthen(),
                 stop -> interruption.stopping("Stopping: these are the results of the finished trials.", stop));
     }
 
@@ -269,6 +318,13 @@ public final class RolloutCommand implements Callable<Integer> {
         List<ChangeForecast> all = new ChangedFiles(
                         compose.chosen(), this::scenario, under -> watch(interruption, command + under))
                 .between(before, after, Optional.ofNullable(orchestrators));
+        if (live) {
+            Imported old = ChangedFiles.read(before, compose.chosen());
+            KubeRollout.requireKubernetes(
+                    "--live with two files", old, null, "for Compose files, use --update WORKLOAD");
+            ScenarioText unchanged = scenario(old, before, "kubernetes").unchanged();
+            return kube().run(ClusterChange.to(after, all.getFirst(), () -> load(unchanged)), before, interruption);
+        }
         Screen screen = new Screen(aboveCures(all.stream().flatMap(each -> each.run().stream())));
         all.forEach(each -> each.describe(screen, all.size() > 1, cure.isDefault()));
         if (orchestrators == null && all.size() == 1 && all.getFirst().target() == Target.COMPOSE) {
@@ -300,8 +356,8 @@ public final class RolloutCommand implements Callable<Integer> {
 
     /** Files before the change: those of {@code --from}, or the first of two. */
     private List<Path> deployedNow() {
-        if (live || scenario != null || !with.isEmpty()) {
-            throw new InputException("--live, --scenario and --with need --update WORKLOAD");
+        if (scenario != null || !with.isEmpty()) {
+            throw new InputException("--scenario and --with need --update WORKLOAD");
         }
         if (from.isEmpty() && files.size() != 2) {
             throw new InputException(
@@ -317,13 +373,14 @@ public final class RolloutCommand implements Callable<Integer> {
 
     /** Converts errors in the generated scenario to errors in the options it was made of. */
     private Mistakes ofOptions(Mistakes ofScenario) {
+        String change = workload != null ? "--update " + workload : node != null ? "--drain " + node : "--live";
         Map<String, String> options = new LinkedHashMap<>();
         options.put("measure.trials", "--trials " + trials);
         options.put("duration", "--for " + duration);
-        options.put("machines", "--machines " + machines);
+        options.put("machines", machines == null ? change : "--machines " + machines);
         options.put("nodes.orchestrator", "--orchestrator " + orchestrators);
         options.put("nodes.containers", "--now " + String.join(" --now ", now));
-        options.put("nodes.changes", "--with " + String.join(" --with ", with));
+        options.put("nodes.changes", with.isEmpty() ? change : "--with " + String.join(" --with ", with));
         return new Mistakes(
                 "the command line",
                 ofScenario.all().stream()
@@ -333,7 +390,7 @@ public final class RolloutCommand implements Callable<Integer> {
                                                 || mistake.message().contains("the " + option.getKey() + " "))
                                         .map(Map.Entry::getValue)
                                         .findFirst()
-                                        .orElse("--update " + workload),
+                                        .orElse(change),
                                 0,
                                 0,
                                 1,

@@ -28,7 +28,8 @@ public final class CureOptions {
     /** Refuses {@code --cure} beside an option that rules out a search. */
     public void check(CommandSpec spec) {
         for (String name : thorough ? new GivenOptions(spec).names() : List.<String>of()) {
-            if (List.of("--no-cure", "--trial", "--shard", "--find", "--live").contains(name)) {
+            if (List.of("--no-cure", "--trial", "--shard", "--find", "--live", "--drain")
+                    .contains(name)) {
                 throw new InputException("--cure cannot be combined with " + name + ": remove one of them");
             }
         }

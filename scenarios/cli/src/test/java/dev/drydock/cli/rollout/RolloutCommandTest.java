@@ -214,10 +214,10 @@ class RolloutCommandTest {
     }
 
     @Test
-    void onlySwarmAndComposeAreLive() {
+    void composeFilesAreLiveOnlyUnderSwarmAndCompose() {
         assertThat(drydock("rollout", shop.toString(), "--update", "web", "--live", "--orchestrator", "kubernetes"))
                 .isEqualTo(2);
-        assertThat(done.err()).contains("live runs support swarm and compose, not kubernetes");
+        assertThat(done.err()).contains("--live under Kubernetes needs Kubernetes manifests");
         assertThat(drydock("rollout", shop.toString(), "--update", "web", "--live", "--orchestrator", "swarm,compose"))
                 .isEqualTo(2);
         assertThat(done.err()).contains("--live needs a single orchestrator");

@@ -101,7 +101,8 @@ public record ChangedFiles(ImportOptions reading, Scenarios scenarios, Function<
         return target.name().toLowerCase(Locale.ROOT);
     }
 
-    private static Imported read(List<Path> files, ImportOptions options) {
+    /** Reads files, and refuses them if they have errors. */
+    public static Imported read(List<Path> files, ImportOptions options) {
         for (Path file : files) {
             if (!Files.isRegularFile(file)) {
                 throw new InputException("no such file: " + file);

@@ -6,6 +6,7 @@ import dev.drydock.manifest.Imported.Origin;
 import dev.drydock.scenario.keys.MachineText;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.YamlPrinter;
+import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +49,20 @@ public record RolloutScenario(
         return text("Update of " + workload, List.of(workload), List.of(change));
     }
 
+    /** Returns the scenario in which a machine is drained. */
+    public ScenarioText drain(String machine) {
+        return text("Drain of " + machine, all(), List.of("drain: " + quoted(machine)));
+    }
+
+    /** Returns the scenario in which the files are only deployed. */
+    public ScenarioText unchanged() {
+        return text("The deployed files", all(), List.of());
+    }
+
+    private List<String> all() {
+        return imported.workloads().stream().map(WorkloadSpec::name).toList();
+    }
+
     /**
      * Returns the scenario.
      *
@@ -70,7 +85,7 @@ public record RolloutScenario(
             lines.add("  containers:");
             updated.forEach(each -> lines.add("    " + quoted(each) + ": { " + String.join(", ", now) + " }"));
         }
-        lines.add("  changes:");
+        lines.add(changes.isEmpty() ? "  changes: []" : "  changes:");
         changes.forEach(each -> lines.add("    - { at: 2m, " + each + " }"));
         return new ScenarioText(place.toString(), String.join("\n", lines) + "\n");
     }

@@ -79,8 +79,9 @@ public record LivePlacement(
     public static LivePlacement of(DeploymentSpec spec) {
         String orchestrator = spec.orchestrator().name();
         if (!orchestrator.equals("swarm") && !orchestrator.equals("compose")) {
-            throw new InputException("nodes.orchestrator: live runs support swarm and compose, not " + orchestrator
-                    + "; choose one with --set nodes.orchestrator=swarm");
+            throw new InputException(
+                    "nodes.orchestrator: live runs support swarm and compose, not " + orchestrator
+                            + "; choose one with --set nodes.orchestrator=swarm, or give Kubernetes manifests to drydock rollout --live");
         }
         if (spec.orchestrator().needsGroup()) {
             throw new InputException(

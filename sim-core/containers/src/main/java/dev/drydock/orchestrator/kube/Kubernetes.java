@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * A Kubernetes cluster: API server, scheduler, controllers, and a kubelet on each machine. A replicated workload is a
@@ -279,6 +280,11 @@ public final class Kubernetes implements Orchestrator {
     public void usage(String workload, Usage usage) {
         api.workload(workload);
         metrics.measure(workload, usage);
+    }
+
+    /** Passes a pod to the observer whenever it is written. */
+    public void observe(Consumer<Pod> observer) {
+        api.index(observer);
     }
 
     /** Returns the pods of a workload that are not fully removed, the oldest first. */

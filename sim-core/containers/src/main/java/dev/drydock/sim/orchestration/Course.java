@@ -38,6 +38,9 @@ public interface Course {
     /** A replica was placed, or could not be placed. */
     default void decided(Decision decision) {}
 
+    /** A Deployment has given the ReplicaSet of a revision, from 1, another size. */
+    default void resized(String workload, int revision, int replicas) {}
+
     /** The status of an update or rollback of a workload has changed. */
     default void rollout(String workload, RolloutStatus status) {}
 }

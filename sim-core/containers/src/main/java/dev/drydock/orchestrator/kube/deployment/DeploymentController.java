@@ -145,6 +145,7 @@ public final class DeploymentController extends WorkloadController {
         if (from != to) {
             set.replicas = to;
             set.changed = true;
+            course.resized(workload.name(), set.revision, to);
             course.remark(
                     workload.name(),
                     "scaled " + (to > from ? "up" : "down") + " replica set " + set.name + " from " + from + " to "

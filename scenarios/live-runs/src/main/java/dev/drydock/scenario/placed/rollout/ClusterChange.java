@@ -1,0 +1,323 @@
+package dev.drydock.scenario.placed.rollout;
+
+import dev.drydock.live.kube.ControlPlane;
+import dev.drydock.live.kube.FakeCluster;
+import dev.drydock.live.kube.KubeObject;
+import dev.drydock.manifest.ImportOptions;
+import dev.drydock.manifest.Imported;
+import dev.drydock.manifest.ReplicaReset;
+import dev.drydock.manifest.change.Consequence;
+import dev.drydock.manifest.change.DeployEffect;
+import dev.drydock.manifest.files.Manifests;
+import dev.drydock.manifest.rollout.ChangeForecast;
+import dev.drydock.manifest.rollout.UpdateForecast;
+import dev.drydock.orchestrator.deployment.DeploymentSpec;
+import dev.drydock.orchestrator.kube.Derivation;
+import dev.drydock.orchestrator.kube.KubernetesFactory;
+import dev.drydock.orchestrator.kube.api.KubernetesOptions;
+import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.text.TimeText;
+import dev.drydock.scenario.IgnoredInFiles;
+import dev.drydock.scenario.Scenario;
+import dev.drydock.scenario.WorkloadNames;
+import dev.drydock.scenario.placed.ClusterFiles;
+import dev.drydock.scenario.placed.KubeObjects;
+import dev.drydock.scenario.run.ScenarioRun;
+import dev.drydock.scenario.run.TrialSeeds;
+import dev.drydock.sim.container.ContainerSpec;
+import dev.drydock.sim.machine.MachinesSpec;
+import dev.drydock.sim.orchestration.Change;
+import dev.drydock.sim.orchestration.KubeTerms;
+import dev.drydock.sim.orchestration.KubeTermsBuilder;
+import dev.drydock.sim.orchestration.WorkloadSpec;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** An update or a drain of Kubernetes manifests, which can be predicted, and made on a real control plane. */
+public final class ClusterChange {
+    /** When the scenarios of {@code drydock rollout} make their change. */
+    static final Duration START = Duration.ofMinutes(2);
+
+    private static final Duration SHORTEST_WAIT = Duration.ofMinutes(2);
+    private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
+
+    private final ScenarioRun run;
+    private final DeploymentSpec spec;
+    private final List<Change> changes = new ArrayList<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
+    private final Map<String, WorkloadSpec> before = new LinkedHashMap<>();
+    private final Map<String, WorkloadSpec> after = new LinkedHashMap<>();
+    private final Map<WorkloadSpec, PodFate> fates = new HashMap<>();
+    private List<Path> newFiles = List.of();
+    private Optional<String> refusal = Optional.empty();
+
+    /** @param run of a {@link RolloutScenario} under Kubernetes */
+    public ClusterChange(ScenarioRun run) {
+        this.run = run;
+        Scenario scenario = run.loaded().variants().getFirst().scenario();
+        spec = scenario.trial(run.protocols()).deployment().orElseThrow();
+        if (run.loaded().variants().size() > 1
+                || !(spec.orchestrator() instanceof KubernetesFactory)
+                || !spec.machines().faults().isEmpty()
+                || !spec.upgrades().isEmpty()) {
+            throw new InputException(
+                    "--live and --drain follow one change under Kubernetes, without variants or faults: remove those from the options");
+        }
+        spec.workloads().forEach(each -> before.put(each.name(), each));
+        spec.changes().forEach(each -> add(each.change()));
+        if (versions()
+                .flatMap(each -> each.containers().stream())
+                .anyMatch(each -> !each.behaviour().needs().isEmpty())) {
+            throw new InputException(
+                    "--live and --drain do not support pods that need others to be ready: remove 'needs'");
+        }
+        run.loaded().remarks().stream().filter(each -> !each.forecast()).forEach(each -> warnings.add(each.toString()));
+        warnings.addAll(IgnoredInFiles.warnings(List.of(scenario)));
+    }
+
+    /**
+     * Returns the change that applies new files.
+     *
+     * @param unchanged deploys the old files; for a forecast without updates
+     */
+    public static ClusterChange to(List<Path> newFiles, ChangeForecast forecast, Supplier<ScenarioRun> unchanged) {
+        ClusterChange change =
+                new ClusterChange(forecast.run().map(UpdateForecast::run).orElseGet(unchanged));
+        change.newFiles = newFiles;
+        change.warnings.addAll(forecast.warnings());
+        Map<String, WorkloadSpec> wanted = byName(read(newFiles));
+        for (Consequence each : forecast.consequences()) {
+            WorkloadSpec to = wanted.get(each.workload());
+            if (each.effect() == DeployEffect.REFUSED) {
+                change.refusal = Optional.of(Stream.of(each.workload(), String.join(", ", each.keys()), each.note())
+                        .filter(part -> !part.isEmpty())
+                        .collect(Collectors.joining(": ")));
+            } else if (each.effect() == DeployEffect.CREATED && to != null) {
+                change.after.put(to.name(), to);
+                change.warnings.add(
+                        "The new workload " + to.name() + " is not compared, and takes room only on the real cluster.");
+            } else if (each.effect() == DeployEffect.SCALED
+                    && forecast.run().isEmpty()
+                    && to != null
+                    && !ReplicaReset.isScaled(to)) {
+                change.add(new Change.Scale(to.name(), to.replicas()));
+            }
+        }
+        return change;
+    }
+
+    private void add(Change change) {
+        changes.add(change);
+        if (change instanceof Change.Update update) {
+            after.put(update.workload(), before.get(update.workload()).revised(update.containers()));
+        } else if (change instanceof Change.Redeploy redeploy) {
+            after.put(redeploy.workload(), redeploy.to());
+        }
+    }
+
+    /** Simulates all trials, until the outcome is known or, if {@code bounded}, the scenario's duration is over. */
+    public ChangeResult predict(boolean bounded) {
+        long limit = bounded ? timeLeft().toNanos() : Long.MAX_VALUE;
+        List<ChangeCourse> trials = IntStream.rangeClosed(1, run.trials())
+                .mapToObj(trial -> new ModelledChange(this, TrialSeeds.of(seed(), trial)).run(limit))
+                .toList();
+        List<String> all = new ArrayList<>(warnings);
+        List<String> lacking = workloads().stream()
+                .filter(each -> each.kind() != WorkloadSpec.Kind.GLOBAL
+                        && trials.stream()
+                                .anyMatch(trial -> trial.workload(each.name()).readyBefore() < each.replicas()))
+                .map(WorkloadSpec::name)
+                .toList();
+        if (!lacking.isEmpty()) {
+            all.add("In the model, not all pods of " + WorkloadNames.of(lacking)
+                    + " are ready even before the change.");
+        }
+        return ChangeResult.predicted(title(), trials, all);
+    }
+
+    private Duration timeLeft() {
+        Duration left = Duration.ofNanos(spec.measure().durationNanos()).minus(START);
+        if (!left.isPositive()) {
+            throw new InputException("--for must be more than the 2m before the change, not "
+                    + TimeText.secondsArgument(spec.measure().durationNanos()));
+        }
+        return left;
+    }
+
+    /**
+     * Predicts the change, and makes it on a control plane of its own.
+     *
+     * @param files those that the scenario deploys
+     * @param ownNodes false if the scenario's machines replace the Nodes in the files
+     * @param bounded whether the scenario's duration ends the real wait
+     */
+    public ChangeResult perform(List<Path> files, boolean ownNodes, boolean bounded, Consumer<String> progress) {
+        Imported imported = read(files);
+        requireAsWritten(before.values(), imported);
+        requireAsWritten(after.values(), newFiles.isEmpty() ? imported : read(newFiles));
+        ClusterFiles old = ClusterFiles.of(KubeObjects.read(files), spec, ownNodes, imported.originalNames());
+        Optional<List<KubeObject>> next = Optional.of(newFiles)
+                .filter(each -> !each.isEmpty())
+                .map(each -> ClusterFiles.of(KubeObjects.read(each), spec, ownNodes, imported.originalNames())
+                        .objects());
+        ChangeRequest request = new ChangeRequest(this, old, next);
+        ChangeResult predicted = predict(false);
+        List<ChangeCourse> done = predicted.model().stream()
+                .filter(each -> each.outcome() == ChangeCourse.Outcome.DONE)
+                .toList();
+        long expected =
+                predicted.model().stream().mapToLong(ChangeCourse::nanos).max().orElseThrow();
+        long pause =
+                done.stream().mapToLong(ChangeCourse::longestPauseNanos).max().orElse(0);
+        Duration limit = bounded
+                ? timeLeft()
+                : Duration.ofNanos(Math.clamp(3 * expected, SHORTEST_WAIT.toNanos(), LONGEST_WAIT.toNanos()));
+        progress.accept("Starting Kubernetes; it gets at most " + limit.toSeconds() + " s for the " + title() + " ...");
+        try (ControlPlane plane = ControlPlane.start();
+                FakeCluster cluster = old.start(plane)) {
+            List<String> notes = new ArrayList<>(plane.warnings());
+            notes.addAll(request.deploy(cluster));
+            if (versions().anyMatch(ReplicaReset::isScaled)) {
+                notes.add("Autoscalers get no metrics here, and only keep the replicas within their bounds.");
+            }
+            RealChange real = new RealChange(this, old, plane, cluster.nodes(), progress);
+            ChangeCourse course = real.follow(() -> request.make(plane, cluster, limit), limit, pause);
+            notes.addAll(request.notes());
+            return predicted.beside(course, plane.version(), real.wasBusy(), notes);
+        }
+    }
+
+    private static Imported read(List<Path> files) {
+        return Manifests.read(files, ImportOptions.DEFAULT);
+    }
+
+    private static Map<String, WorkloadSpec> byName(Imported imported) {
+        return imported.workloads().stream().collect(Collectors.toMap(WorkloadSpec::name, each -> each));
+    }
+
+    private static void requireAsWritten(Collection<WorkloadSpec> workloads, Imported files) {
+        Map<String, WorkloadSpec> written = byName(files);
+        for (WorkloadSpec each : workloads) {
+            if (!written.containsKey(each.name())
+                    || !forControllers(each).equals(forControllers(written.get(each.name())))) {
+                throw new InputException(
+                        "with --live, Kubernetes gets the files as they are, so options may only set how the containers of "
+                                + each.name()
+                                + " behave, such as start, ready, stop, preStop and probes: write the other keys into the manifest");
+            }
+        }
+    }
+
+    /** Returns the settings that matter to others than the kubelet. */
+    private static List<Object> forControllers(WorkloadSpec workload) {
+        KubeTerms terms = KubeTermsBuilder.builder(Derivation.terms(workload).stating(Optional.empty()))
+                .containers(new TreeMap<>())
+                .build();
+        return List.of(
+                workload.kind(),
+                workload.replicas(),
+                workload.requests(),
+                terms,
+                workload.containers().stream().map(ContainerSpec::limits).toList());
+    }
+
+    private String title() {
+        return newFiles.isEmpty()
+                ? drainedNode()
+                        .map(node -> "drain of " + node)
+                        .orElseGet(
+                                () -> "update of " + WorkloadNames.of(changed().toList()))
+                : "change of the files";
+    }
+
+    long seed() {
+        return run.loaded().scenario().seed();
+    }
+
+    MachinesSpec machines() {
+        return spec.machines();
+    }
+
+    KubernetesOptions options() {
+        return ((KubernetesFactory) spec.orchestrator()).options();
+    }
+
+    /** Returns the workloads as they are first deployed. */
+    List<WorkloadSpec> workloads() {
+        return spec.workloads();
+    }
+
+    List<Change> changes() {
+        return changes;
+    }
+
+    /** Returns why the model expects the API server to refuse the change, if it does. */
+    Optional<String> refusal() {
+        return refusal;
+    }
+
+    /** Returns the workloads that are updated or scaled. */
+    Stream<String> changed() {
+        return changes.stream()
+                .flatMap(each -> each instanceof Change.OfWorkload of ? Stream.of(of.workload()) : Stream.empty());
+    }
+
+    Optional<Integer> drained() {
+        return changes.stream()
+                .flatMap(each -> each instanceof Change.Drain drain ? Stream.of(drain.machine()) : Stream.empty())
+                .findFirst();
+    }
+
+    Optional<String> drainedNode() {
+        return drained().map(machine -> machines().machines().get(machine).name());
+    }
+
+    boolean knows(String workload) {
+        return before.containsKey(workload);
+    }
+
+    /** Returns the old or new version of a workload; for one that the model lacks, a container with the usual times. */
+    WorkloadSpec version(String workload, boolean updated) {
+        WorkloadSpec old = before.getOrDefault(workload, WorkloadSpec.of(workload, 1, ContainerSpec.of(workload)));
+        return updated ? after.getOrDefault(workload, old) : old;
+    }
+
+    private Stream<WorkloadSpec> versions() {
+        return Stream.concat(before.values().stream(), after.values().stream());
+    }
+
+    PodFate fate(WorkloadSpec version) {
+        return fates.computeIfAbsent(version, each -> PodFate.of(each, machines(), options(), seed()));
+    }
+
+    /** True if the new pods of a workload fail after they were ready, unlike the old ones. */
+    boolean breaks(String workload) {
+        return fate(version(workload, true)).fails()
+                && !fate(version(workload, false)).fails();
+    }
+
+    /** Returns the longest time that any pod may take to become available and to stop. */
+    long longestTurnNanos() {
+        return versions()
+                .mapToLong(each -> fate(each).readyNanos().orElse(0)
+                        + Derivation.terms(each).minReadyNanos()
+                        + Derivation.terms(each).graceNanos())
+                .max()
+                .orElseThrow();
+    }
+}
