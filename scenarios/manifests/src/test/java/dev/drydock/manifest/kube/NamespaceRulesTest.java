@@ -94,7 +94,9 @@ class NamespaceRulesTest {
     void limitsOnClaimsAreOnlyNamedIfThereAreClaims() {
         String quota = with("ResourceQuota", "{ hard: { requests.storage: 1Gi } }", "{}");
         assertThat(accepted(quota).omissions()).isEmpty();
-        assertThat(accepted(quota + "\n---\n{ apiVersion: v1, kind: PersistentVolumeClaim, metadata: { name: a } }")
+        assertThat(accepted(
+                                quota + "\n---\n{ apiVersion: v1, kind: PersistentVolumeClaim, metadata: { name: a },"
+                                        + " spec: { accessModes: [ ReadWriteOnce ], resources: { requests: { storage: 1Gi } } } }")
                         .omissions())
                 .extracting(Omission::what)
                 .containsExactly("'requests.storage' of the ResourceQuota 'team'");

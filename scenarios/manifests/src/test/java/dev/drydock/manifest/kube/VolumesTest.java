@@ -22,7 +22,7 @@ class VolumesTest {
 
     private static String claim(String spec) {
         return WEB + "---\n{ apiVersion: v1, kind: PersistentVolumeClaim, metadata: { name: data }, spec: { " + spec
-                + " } }\n---\n";
+                + ", resources: { requests: { storage: 1Gi } } } }\n---\n";
     }
 
     @Test
