@@ -253,8 +253,12 @@ public final class ClusterChange {
         return spec.machines();
     }
 
+    KubernetesFactory orchestrator() {
+        return (KubernetesFactory) spec.orchestrator();
+    }
+
     KubernetesOptions options() {
-        return ((KubernetesFactory) spec.orchestrator()).options();
+        return orchestrator().options();
     }
 
     /** Returns the workloads as they are first deployed. */

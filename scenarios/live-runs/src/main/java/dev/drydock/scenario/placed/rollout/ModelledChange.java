@@ -1,7 +1,6 @@
 package dev.drydock.scenario.placed.rollout;
 
 import dev.drydock.orchestrator.kube.Kubernetes;
-import dev.drydock.orchestrator.kube.KubernetesFactory;
 import dev.drydock.orchestrator.kube.api.Pod;
 import dev.drydock.scenario.placed.rollout.ChangeCourse.Outcome;
 import dev.drydock.scenario.placed.rollout.PodTally.Stage;
@@ -50,14 +49,14 @@ final class ModelledChange implements Course {
                 .collect(Collectors.toSet());
         Machines machines = new Machines(change.machines().machines());
         Docker engine = new Docker(simulation, machines, change.machines().registry(), Cgroups.KUBERNETES);
-        cluster = (Kubernetes) new KubernetesFactory(change.options())
-                .create(new World(simulation, machines, engine, this), change.workloads());
+        cluster = (Kubernetes)
+                change.orchestrator().create(new World(simulation, machines, engine, this), change.workloads());
         cluster.observe(this::count);
     }
 
     /** Deploys, makes the change, and follows it for at most this time. */
     ChangeCourse run(long limitNanos) {
-        cluster.start();
+        cluster.startAtOnce();
         runUntil(() -> change.workloads().stream().allMatch(each -> isWhole(each.name())), Long.MAX_VALUE);
         simulation.runFor(ClusterChange.START.toNanos());
         tally.begin(simulation.now());
