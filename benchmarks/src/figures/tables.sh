@@ -122,6 +122,10 @@ table_growth() {
   done
   for each in swarm kubernetes; do
     small="$here/rollout.yaml;nodes.orchestrator=$each"
+    if [ "$each" = kubernetes ]; then
+      # At the default rate limit, the larger update would not finish in its trial.
+      small="$here/rollout.yaml;nodes.orchestrator={kubernetes: {controllerBurst: 10000}}"
+    fi
     growth_row "100 to 1,000 replicas of a rollout under \`$each\`, and their machines" 10 "$small" \
       "$small;machines.count=100;nodes.containers.web.replicas=1000;nodes.containers.web.update.parallelism=200;services.api.traffic.arrivals.poisson=100/s"
   done

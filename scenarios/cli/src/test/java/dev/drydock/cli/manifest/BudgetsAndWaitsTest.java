@@ -82,7 +82,9 @@ class BudgetsAndWaitsTest {
         String four = web("replicas: 4", "", "");
         Path file = files.folder().resolve("a.yaml");
         assertThat(lint(1, four + quota))
-                .contains("quota-stalls-update", "maxSurge: 0, or a quota with room for 1 more pod");
+                .contains(
+                        "quota-stalls-update",
+                        "maxSurge: 0 and maxUnavailable: 1, or a quota with room for 1 more pod");
         assertThat(said(
                         1,
                         "rollout",

@@ -60,7 +60,9 @@ final class QuotaStallsUpdate implements LintRule {
                     "an update adds " + CountText.of(surge, "pod") + " (maxSurge), but the quota has room for "
                             + (room == 0 ? "none" : room)
                             + ": each refusal doubles the wait before the next try, so the update can stall for up to 1,000 s at a time",
-                    "maxSurge: " + room + ", or a quota with room for " + CountText.of(surge - room, "more pod"));
+                    (room == 0 ? "maxSurge: 0 and maxUnavailable: 1" : "maxSurge: 1 and maxUnavailable: 0")
+                            + ", or a quota with room for " + CountText.of(surge - room, "more pod")
+                            + " and for those that terminate");
         }
     }
 }
