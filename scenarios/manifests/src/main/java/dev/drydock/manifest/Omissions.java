@@ -77,9 +77,9 @@ public final class Omissions {
                     .ifPresent(why -> all.add(
                             new Omission("the rules for the pods", "keep pods from starting", Concern.PODS, name)));
             terms.claims()
-                    .forEach(claim -> all.add((claim.nodes().isEmpty()
+                    .forEach(claim -> all.add((claim.pool().isEmpty()
                                     ? use.omission(claim.described(), workload, claim)
-                                    : VolumeUse.affinity(claim))
+                                    : VolumeUse.affinity(claim.name()))
                             .of(name)));
             terms.autoscaler()
                     .ifPresent(autoscaler -> all.add(

@@ -57,9 +57,8 @@ public final class VolumeUse {
     }
 
     /** Returns what is at stake if the node affinity of a claim's volume is ignored. */
-    public static Omission affinity(Claim claim) {
-        return new Omission(
-                "the node affinity of the volume '" + claim.name() + "'", "keep pods from starting", Concern.PODS);
+    public static Omission affinity(String claim) {
+        return new Omission("the node affinity of the volume '" + claim + "'", "keep pods from starting", Concern.PODS);
     }
 
     /** Returns what is at stake if a claim attaches to one machine and is ignored. */

@@ -20,10 +20,11 @@ class OneReadingTest {
     private static final String NODES = node("a", 4) + node("b", 4);
     private static final String APART =
             "affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [ { labelSelector: { matchLabels: { app: web } }, topologyKey: kubernetes.io/hostname } ] } }";
-    private static final String VOLUME = object(
-                    "v1",
-                    "PersistentVolume",
-                    "capacity: { storage: 1Gi }, accessModes: [ ReadWriteOnce ], local: { path: /data }, nodeAffinity: { required: { nodeSelectorTerms: [ { matchExpressions: [ { key: kubernetes.io/hostname, operator: In, values: [ a ] } ] } ] } }")
+    private static final String DISK = object(
+            "v1",
+            "PersistentVolume",
+            "capacity: { storage: 1Gi }, accessModes: [ ReadWriteOnce ], local: { path: /data }, nodeAffinity: { required: { nodeSelectorTerms: [ { matchExpressions: [ { key: kubernetes.io/hostname, operator: In, values: [ a ] } ] } ] } }");
+    private static final String VOLUME = DISK
             + object(
                     "v1",
                     "PersistentVolumeClaim",
@@ -145,10 +146,20 @@ class OneReadingTest {
     }
 
     @Test
-    void theVolumesOfClaimTemplatesAreNamed() throws IOException {
-        String set = web("serviceName: web\nvolumeClaimTemplates: [ { metadata: { name: d } } ]", "", "")
-                .replace("Deployment", "StatefulSet");
-        assertThat(place(0, set + NODES + VOLUME)).contains("volumes for the claim templates of web");
+    void eachPodOfAStatefulSetNeedsAFreeVolumeThatIsLargeEnough() throws IOException {
+        String set = web(
+                                "replicas: 1\nserviceName: web\nvolumeClaimTemplates: [ { metadata: { name: d }, spec: { storageClassName: disk, accessModes: [ ReadWriteOnce ], resources: { requests: { storage: 500Mi } } } } ]",
+                                "",
+                                "")
+                        .replace("Deployment", "StatefulSet")
+                + NODES + DISK.replace("local:", "storageClassName: disk, local:")
+                + "---\n{ apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: { name: disk }, provisioner: kubernetes.io/no-provisioner, volumeBindingMode: WaitForFirstConsumer }";
+        assertThat(place(0, set)).contains("\"machine\" : \"a\"", "\"warnings\" : [ ]");
+        assertThat(place(1, set.replace("replicas: 1", "replicas: 2")))
+                .contains("web-1: 0/2", "didn't find available persistent volumes");
+        place(1, set.replace("500Mi", "2Gi"));
+        // The new pod gets the volume of the old one.
+        update(0, files.write("a.yaml", set));
     }
 
     @Test

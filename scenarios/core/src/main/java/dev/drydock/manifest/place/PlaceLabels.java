@@ -114,7 +114,7 @@ final class PlaceLabels {
         }
         List<String> notes = new ArrayList<>();
         pending.forEach((label, workloads) -> notes.add("Not placed: " + String.join(", ", workloads)
-                + ". No machine has the label " + label + "; to add it, use --machines '3,labels="
+                + ". No machine has the label " + label + "; add it to your Nodes, or use --machines '3,labels="
                 + label.inBraces().replace("'", "\"") + "'."));
         return notes;
     }

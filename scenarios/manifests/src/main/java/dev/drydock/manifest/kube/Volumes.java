@@ -3,12 +3,11 @@ package dev.drydock.manifest.kube;
 import dev.drydock.manifest.Concern;
 import dev.drydock.manifest.Omission;
 import dev.drydock.manifest.VolumeUse;
+import dev.drydock.manifest.kube.VolumePools.Request;
 import dev.drydock.sim.orchestration.Claim;
-import dev.drydock.sim.orchestration.KubeTerms.NodeTerm;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,12 +31,14 @@ final class Volumes {
     /** By namespace and name. */
     private final Map<String, Request> claims = new HashMap<>();
 
-    private final Map<String, Volume> volumesByName = new LinkedHashMap<>();
+    private final Map<String, Storage> volumesByName = new HashMap<>();
     private final Map<String, Storage> volumesByClass = new HashMap<>();
     private final Map<String, Storage> classes = new HashMap<>();
 
-    /** StatefulSets that create claims. */
-    private final List<Part> templates = new ArrayList<>();
+    private final VolumePools pools = new VolumePools();
+
+    /** By the key of their StatefulSet. */
+    private final Map<String, List<Request>> templates = new HashMap<>();
 
     /** How machines reach a volume. */
     private enum Storage {
@@ -45,16 +46,6 @@ final class Volumes {
         LOCAL,
         SHARED
     }
-
-    private record Request(List<String> modes, String storageClass, String volume) {}
-
-    /**
-     * A PersistentVolume.
-     *
-     * @param claim namespace and name of the claim that it is reserved for; empty if there is none
-     */
-    private record Volume(
-            Storage storage, String storageClass, List<String> modes, String claim, List<NodeTerm> nodes) {}
 
     /** Returns all claims among the volumes of a pod, before their access modes are known. */
     static List<Claim> claims(Part volumes) {
@@ -70,67 +61,40 @@ final class Volumes {
         return List.copyOf(claims);
     }
 
-    /** Remembers a workload if it creates claims. */
+    /** Remembers the claims that a workload creates for its pods. */
     void addTemplates(Manifest workload) {
-        if (workload.spec()
+        workload.spec()
                 .written()
-                .filter(spec -> spec.entries().containsKey("volumeClaimTemplates"))
-                .isPresent()) {
-            templates.add(workload.emptied().root());
-        }
+                .ifPresent(spec -> templates.put(
+                        workload.key(),
+                        Refusals.elements(spec, "volumeClaimTemplates").stream()
+                                .map(each -> Request.of(
+                                        Refusals.text(each, "metadata", "name") + "-" + workload.name(), true, each))
+                                .toList()));
     }
 
     void add(Manifest manifest) {
         Part spec = manifest.spec();
         if (manifest.is("StorageClass")) {
+            pools.addClass(manifest);
             classes.put(
                     manifest.name(),
                     storage(manifest.root().used().at("provisioner").text("")));
         } else if (manifest.is("PersistentVolume")) {
             Storage storage = storage(spec.used());
-            volumesByName.put(manifest.name(), volume(spec, storage));
+            volumesByName.put(manifest.name(), storage);
+            pools.addVolume(manifest);
             volumesByClass.putIfAbsent(spec.at("storageClassName").text(""), storage);
         } else {
-            claims.put(
-                    manifest.namespace() + "/" + manifest.name(),
-                    new Request(
-                            spec.at("accessModes").texts(),
-                            spec.at("storageClassName").text(""),
-                            spec.at("volumeName").text("")));
+            // Reading them reports wrong types, and marks them as used.
+            spec.at("accessModes").texts();
+            spec.at("storageClassName").text("");
+            spec.at("volumeName").text("");
+            Request request =
+                    Request.of(manifest.name(), false, manifest.root().written().orElseThrow());
+            claims.put(manifest.namespace() + "/" + manifest.name(), request);
+            pools.addClaim(manifest.namespace(), request);
         }
-    }
-
-    private static Volume volume(Part spec, Storage storage) {
-        Part claim = spec.at("claimRef");
-        return new Volume(
-                storage,
-                spec.at("storageClassName").text(""),
-                spec.at("accessModes").texts(),
-                claim.isPresent()
-                        ? claim.at("namespace").text("") + "/"
-                                + claim.at("name").text("")
-                        : "",
-                spec.at("nodeAffinity").at("required").at("nodeSelectorTerms").each().stream()
-                        .map(term -> SchedulingReader.nodeTerm(term, 0))
-                        .toList());
-    }
-
-    /** Finds the volume that a claim names, or that is reserved for it. */
-    private Optional<Volume> bound(String key, Request request) {
-        return Optional.ofNullable(volumesByName.get(request.volume()))
-                .or(() -> volumesByName.values().stream()
-                        .filter(each -> each.claim().equals(key))
-                        .findFirst());
-    }
-
-    /** Returns the unreserved volumes of a claim's class and access modes. */
-    private List<Volume> suitable(Request request) {
-        return volumesByName.values().stream()
-                .filter(each -> request.volume().isEmpty()
-                        && each.claim().isEmpty()
-                        && each.storageClass().equals(request.storageClass())
-                        && each.modes().containsAll(request.modes()))
-                .toList();
     }
 
     private static Storage storage(Part volume) {
@@ -153,7 +117,6 @@ final class Volumes {
 
     private Storage storage(Request request) {
         return Optional.ofNullable(volumesByName.get(request.volume()))
-                .map(Volume::storage)
                 .or(() -> Optional.ofNullable(volumesByClass.get(request.storageClass())))
                 .or(() -> Optional.ofNullable(classes.get(request.storageClass())))
                 .orElseGet(() -> storage(request.storageClass()));
@@ -171,18 +134,18 @@ final class Volumes {
      * @param hasNodes false if the files lack the Nodes that the node affinity of a volume refers to
      */
     void attach(Workloads workloads, boolean hasNodes) {
-        if (volumesByName.values().stream().anyMatch(each -> !each.nodes().isEmpty())) {
-            templates.forEach(each -> each.ignored(
-                    "which volumes the claims of its templates get is not simulated",
-                    new Omission(
-                            "the node affinity of volumes for the claim templates",
-                            "keep pods from starting",
-                            Concern.PODS)));
-        }
         VolumeUse use = new VolumeUse(workloads.all());
-        workloads.claim(running -> running.workload().kube().orElseThrow().claims().stream()
-                .flatMap(claim -> resolved(claim, running, use, hasNodes).stream())
-                .toList());
+        workloads.claim(running -> {
+            List<Claim> all = new ArrayList<>();
+            for (Claim claim : running.workload().kube().orElseThrow().claims()) {
+                resolved(claim, running, use, hasNodes).ifPresent(all::add);
+            }
+            for (Request each : templates.getOrDefault(running.manifest().key(), List.of())) {
+                pools.of(each, running.manifest(), hasNodes)
+                        .ifPresent(pool -> all.add(new Claim(each.name(), false, false, Optional.of(pool))));
+            }
+            return all;
+        });
     }
 
     private Optional<Claim> resolved(Claim claim, Workloads.Running running, VolumeUse use, boolean hasNodes) {
@@ -197,30 +160,10 @@ final class Volumes {
                     use.omission(what, running.workload(), claim));
             return Optional.empty();
         }
-        Optional<Volume> bound = bound(key, request);
-        List<Volume> possible = bound.map(List::of).orElseGet(() -> suitable(request));
-        List<NodeTerm> nodes =
-                hasNodes && possible.stream().noneMatch(each -> each.nodes().isEmpty())
-                        ? possible.stream()
-                                .flatMap(each -> each.nodes().stream())
-                                .distinct()
-                                .toList()
-                        : List.of();
+        Optional<Claim.Pool> pool = pools.of(request, running.manifest(), hasNodes);
         boolean onePod = request.modes().contains("ReadWriteOncePod");
-        Storage storage = bound.map(Volume::storage).orElseGet(() -> storage(request));
-        if (!nodes.isEmpty()) {
-            if (bound.isEmpty()) {
-                root.warn(
-                        "the claim '" + claim.name()
-                                + "' has no volumeName: any PersistentVolume of its class in the files is assumed to be free and large enough",
-                        Concern.PODS);
-            }
-        } else if (possible.stream().anyMatch(each -> !each.nodes().isEmpty())) {
-            root.ignored(
-                    "the node affinity of the volume '" + claim.name()
-                            + "' is simulated only with a volumeName, and with Nodes in the files",
-                    VolumeUse.affinity(claim));
-        } else if (storage == Storage.LOCAL && !onePod) {
+        Storage storage = storage(request);
+        if (storage == Storage.LOCAL && !onePod && pool.isEmpty()) {
             boolean several = VolumeUse.hasSeveralPods(running.workload())
                     || use.other(running.workload(), claim).isPresent();
             root.ignored(
@@ -233,8 +176,8 @@ final class Volumes {
         boolean many =
                 request.modes().contains("ReadWriteMany") || request.modes().contains("ReadOnlyMany");
         boolean attaches = onePod || (storage == Storage.ATTACHED && !many);
-        return attaches || !nodes.isEmpty()
-                ? Optional.of(new Claim(claim.name(), onePod, attaches, nodes))
+        return attaches || pool.isPresent()
+                ? Optional.of(new Claim(claim.name(), onePod, attaches, pool))
                 : Optional.empty();
     }
 }

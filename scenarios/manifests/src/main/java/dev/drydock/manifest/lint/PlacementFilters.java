@@ -33,7 +33,10 @@ final class PlacementFilters {
         Optional<KubeTerms> kube = workload.kube();
         Optional<SwarmTerms> swarm = workload.swarm();
         if (kube.isPresent()) {
-            if (!kube.get().claims().isEmpty() && !Labels.reachVolumes(kube.get(), Labels.of(host.machine()))) {
+            if (kube.get().claims().stream()
+                    .flatMap(claim -> claim.pool().stream())
+                    .anyMatch(pool ->
+                            pool.volumes().stream().noneMatch(each -> Labels.reach(each, Labels.of(host.machine()))))) {
                 return "the node affinity of its volume is not met";
             }
             return kube(workload, kube.get(), host, all);

@@ -79,7 +79,7 @@ public final class Project {
                 .quotas(List.of())
                 .rejection(Optional.empty())
                 .claims(terms.claims().stream()
-                        .map(each -> new Claim(each.name(), false, false, each.nodes()))
+                        .map(each -> new Claim(each.name(), false, false, each.pool()))
                         .toList())
                 .build());
     }

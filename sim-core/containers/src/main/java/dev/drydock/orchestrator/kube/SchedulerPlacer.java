@@ -87,6 +87,7 @@ final class SchedulerPlacer {
         }
         stale.clear();
         PodClass kind = kind(pod);
+        scheduler.volumes().next(pod.identity().ordinal());
         boolean explains = course.wantsDecisions();
         int machine = api.workload(pod.workload()).kind() == Kind.GLOBAL
                 ? scheduler.scheduleOn(pod.uid(), kind, pod.identity().ordinal(), explains)
@@ -101,6 +102,7 @@ final class SchedulerPlacer {
         }
         if (found.isPresent()) {
             pod.refused("");
+            scheduler.volumes().bind(kind, nodes.node(machine));
             forget(pod);
         } else {
             if (!explains && !text.equals(pod.refusal())) {

@@ -37,6 +37,7 @@ public final class KubeScheduler {
     private final SortedMap<String, Integer> reasons = new TreeMap<>();
     private final Set<Filter> rejectors = new LinkedHashSet<>();
     private final List<Integer> resolvable = new ArrayList<>();
+    private final VolumeBinding volumes = new VolumeBinding();
     private final Nominations nominations = new Nominations();
     /** Number of nodes skipped for the last pod because it names other nodes. */
     private int unnamed;
@@ -67,7 +68,7 @@ public final class KubeScheduler {
                 new NodePorts(),
                 fit,
                 new VolumeRestrictions(),
-                new VolumeBinding(),
+                volumes,
                 spread,
                 pods);
         this.scores =
@@ -301,6 +302,11 @@ public final class KubeScheduler {
     /** Returns the nodes reserved for pods. */
     public Nominations nominations() {
         return nominations;
+    }
+
+    /** Returns the plugin that knows which volume each claim has. */
+    public VolumeBinding volumes() {
+        return volumes;
     }
 
     NodeTable nodes() {

@@ -3,6 +3,7 @@ package dev.drydock.orchestrator.kube.scheduling;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.protocol.placement.Taint;
 import dev.drydock.sim.machine.NodeLabels;
+import dev.drydock.sim.orchestration.Claim;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTerms.NodeTerm;
 import dev.drydock.sim.orchestration.KubeTerms.Requirement;
@@ -86,11 +87,9 @@ public final class Labels {
         return required.isEmpty() || required.stream().anyMatch(term -> match(term, labels));
     }
 
-    /** True if a node's labels meet the node affinity of all volumes of a pod. */
-    public static boolean reachVolumes(KubeTerms terms, SortedMap<String, String> labels) {
-        return terms.claims().stream()
-                .allMatch(claim ->
-                        claim.nodes().isEmpty() || claim.nodes().stream().anyMatch(term -> match(term, labels)));
+    /** True if a node's labels meet the node affinity of a volume. */
+    public static boolean reach(Claim.Volume volume, SortedMap<String, String> labels) {
+        return volume.nodes().isEmpty() || volume.nodes().stream().anyMatch(term -> match(term, labels));
     }
 
     /** True if the tolerations allow a pod on a node with these taints; PreferNoSchedule is ignored. */
