@@ -1,7 +1,6 @@
 package dev.drydock.manifest;
 
 import dev.drydock.orchestrator.kube.Luck;
-import dev.drydock.scenario.WorkloadNames;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,7 +22,7 @@ public final class LuckText {
         return Optional.of(
                 luck.racesFitting() == 0
                         ? "All pods can fit if the workloads are applied in another order."
-                        : "If the workloads are applied in another order, pods of " + WorkloadNames.of(luck.atRisk())
+                        : "If the workloads are applied in another order, pods of " + Omissions.listed(luck.atRisk())
                                 + " may stay pending.");
     }
 

@@ -163,6 +163,15 @@ class OneReadingTest {
     }
 
     @Test
+    void aPlacementDoesNotWaitButNamesAPause() throws IOException {
+        place(
+                0,
+                web("replicas: 2\nserviceName: web\nminReadySeconds: 300", "", "")
+                        .replace("Deployment", "StatefulSet"));
+        assertThat(place(0, web("paused: true", "", ""))).contains("created paused gets none");
+    }
+
+    @Test
     void aNodeHasItsZoneOnlyUnderItsOwnLabel() throws IOException {
         String text = NODES + pods("web", 1, 1, "nodeSelector: { LABEL/zone: za }");
         place(0, text.replace("LABEL", "topology.kubernetes.io"));

@@ -1,5 +1,6 @@
 package dev.drydock.manifest.kube;
 
+import dev.drydock.manifest.Concern;
 import dev.drydock.manifest.Definition;
 import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.KubeFacts;
@@ -146,6 +147,15 @@ public final class KubernetesManifests {
         } else {
             references.add(manifest);
             volumes.addTemplates(manifest);
+            if (manifest.spec()
+                    .written()
+                    .filter(spec -> Refusals.text(spec, "paused").equals("true"))
+                    .isPresent()) {
+                manifest.root()
+                        .warn(
+                                "the pods are assumed to exist, although a Deployment that is created paused gets none",
+                                Concern.ROOM);
+            }
             Manifest kept = defines ? manifest : manifest.emptied();
             reader.read(manifest, manifest.name()).ifPresent(workload -> ownership.add(manifest, kept, workload));
         }

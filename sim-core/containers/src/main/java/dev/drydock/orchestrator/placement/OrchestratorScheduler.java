@@ -13,6 +13,7 @@ import dev.drydock.sim.machine.Machines;
 import dev.drydock.sim.machine.RegistrySpec;
 import dev.drydock.sim.orchestration.Course;
 import dev.drydock.sim.orchestration.KubeTerms;
+import dev.drydock.sim.orchestration.KubeTermsBuilder;
 import dev.drydock.sim.orchestration.Orchestrator;
 import dev.drydock.sim.orchestration.OrchestratorFactory;
 import dev.drydock.sim.orchestration.PodRequests;
@@ -84,7 +85,7 @@ public record OrchestratorScheduler(String name, OrchestratorFactory factory, lo
         return new ContainerLayout(specs, placed);
     }
 
-    /** Returns a workload as it is deployed here: with its images present, and without failures or health checks. */
+    /** Returns a workload as it is deployed here: with its images present, and without failures, health checks or waits. */
     public static WorkloadSpec healthy(WorkloadSpec workload) {
         return WorkloadSpecBuilder.builder(workload)
                 .containers(workload.containers().stream()
@@ -94,6 +95,9 @@ public record OrchestratorScheduler(String name, OrchestratorFactory factory, lo
                 .kube(workload.kube().map(KubeTerms.Defect::removedFrom))
                 .dependsOn(List.of())
                 .published(List.of())
+                .kube(workload.kube()
+                        .map(terms ->
+                                KubeTermsBuilder.builder(terms).minReadyNanos(0).build()))
                 .build();
     }
 
