@@ -33,8 +33,10 @@ public final class FakeNodes implements AutoCloseable {
     private final List<BiConsumer<Watch.Change, JsonNode>> listeners = new CopyOnWriteArrayList<>();
 
     /** One thread, so that reports keep their order. */
-    private final ScheduledThreadPoolExecutor requests = new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().daemon().name("fake nodes").factory(), new ThreadPoolExecutor.DiscardPolicy());
+    private final ScheduledThreadPoolExecutor requests = thread("fake nodes");
+
+    /** Another, so that no lease expires behind many reports. */
+    private final ScheduledThreadPoolExecutor leases = thread("leases");
 
     private final Watch watch;
     private volatile boolean handedOver;
@@ -46,11 +48,16 @@ public final class FakeNodes implements AutoCloseable {
         this.api = api;
         this.exclusive = exclusive;
         this.watch = api.watch("/api/v1/pods", this::changed);
-        var unused = requests.scheduleWithFixedDelay(
+        var unused = leases.scheduleWithFixedDelay(
                 guarded(() -> names.forEach(name -> api.patch(LEASES + "/" + name, lease(name)))),
                 RENEW_SECONDS,
                 RENEW_SECONDS,
                 TimeUnit.SECONDS);
+    }
+
+    private static ScheduledThreadPoolExecutor thread(String name) {
+        return new ScheduledThreadPoolExecutor(
+                1, Thread.ofPlatform().daemon().name(name).factory(), new ThreadPoolExecutor.DiscardPolicy());
     }
 
     /** Registers a Node, which is ready unless its conditions say otherwise. */
@@ -203,6 +210,8 @@ public final class FakeNodes implements AutoCloseable {
     public void close() {
         watch.close();
         requests.shutdownNow();
+        leases.shutdownNow();
         requests.close();
+        leases.close();
     }
 }

@@ -70,7 +70,10 @@ public record WorkloadState(
                         .contains(condition.path("reason").asString(""))
                 && pod.at("/status/nominatedNodeName").asString("").isEmpty();
         return decided
-                ? condition.path("message").asString("").replaceFirst("(?s)\\.?( no new claims.*| preemption:.*)?$", "")
+                ? condition
+                        .path("message")
+                        .asString("")
+                        .replaceFirst("(?s)\\.( no new claims.*| preemption:.*| not found)?$", "")
                 : "";
     }
 }
