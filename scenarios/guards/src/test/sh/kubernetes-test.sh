@@ -54,11 +54,11 @@ is_clean() {
   [ -z "$(processes)" ] && ! compgen -G 'planes/drydock-kubernetes-*' >/dev/null
 }
 
-# answers STATUS FILTER ARGUMENT...
+# answers STATUS FILTER ARGUMENT...: STATUS is a regular expression.
 answers() {
   local status=0
   "${live[@]}" "${@:3}" --live --json >out 2>err || status=$?
-  [ "$status" = "$1" ] || fail "$3 must end with status $1, not $status"
+  [[ $status =~ ^$1$ ]] || fail "$3 must end with status $1, not $status"
   jq -e "$2" out >/dev/null || fail "this must be true of $3: $2"
   [ ! -e called ] || fail "$3 must use no address of a manifest, and none of the user's settings"
   is_clean || fail "$3 must leave nothing behind"
@@ -96,6 +96,7 @@ items:
 - {apiVersion: example.org/v2, kind: Widget, metadata: {name: good, namespace: shop}}
 - {apiVersion: example.org/v2, kind: Widget, metadata: {name: bad}, colour: red}
 - {apiVersion: example.org/v1, kind: Gadget, metadata: {name: undefined}}
+- {apiVersion: v1, kind: Service, metadata: {name: fixed}, spec: {clusterIP: 198.19.0.9, ports: [{port: 80}]}}
 - {apiVersion: v1, kind: ConfigMap, metadata: {name: number}, data: {port: 80}}
 - {apiVersion: networking.k8s.io/v1beta1, kind: Ingress, metadata: {name: removed}}
 - {apiVersion: batch/v1, kind: Job, metadata: {name: restarts}, spec: {template: {spec: {containers: [{name: a, image: "a:1"}]}}}}
@@ -127,11 +128,32 @@ YAML
 }
 cluster 4 >four.yaml
 cluster 2 >two.yaml
+cat >>four.yaml <<'YAML'
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: db}
+spec:
+  serviceName: db
+  selector: {matchLabels: {app: db}}
+  template:
+    metadata: {labels: {app: db}}
+    spec: {containers: [{name: main, image: "db:1"}]}
+  volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]
+YAML
 
 echo "lint has the server's answers"
 answers 1 '[.found[] | select(.rule == "server-refuses").workload] == ["Widget/bad", "ConfigMap/number", "Ingress/removed", "Job/restarts", "Secret/twice"]
   and .unchecked == ["Gadget/undefined"] and ([.warnings[] | select(test("would call"))] | length) == 3' lint objects.yaml
 ! grep -qE 'hush|aHVzaC' out err || fail "the values of a Secret must not be printed"
+
+echo "place leaves the fourth pod pending, also after the control plane was emptied"
+answers 1 '.inputs[0].live | .agrees and (.runs | length) == 2
+  and all(.runs[]; ([.workloads[] | [.name, .placed, .pending]] | sort) == [["db", 1, 0], ["web", 3, 1]])' place four.yaml --trials 2
+
+echo "an update keeps both pods ready; only its duration may differ"
+answers '[01]' '.real.outcome == "done" and .real.workloads[0].fewestReady == 2 and .real.workloads[0].sizes[-1] == {old: 0, updated: 2}
+  and .differences - ["duration"] == []' rollout two.yaml --update web --trials 3 --now 'ready: 0s'
 
 echo "nothing is left after kill -9"
 "${live[@]}" lint objects.yaml --live >out 2>err &

@@ -83,7 +83,23 @@ final class Applier {
                 return result(object, Outcome.LEFT_OUT, "the server would call its address", tried.warnings());
             }
         }
+        moveIntoRange(safe);
         return store(object, collection, safe, removed);
+    }
+
+    /** Gives the fixed address of a Service the prefix of this control plane, since the user's range is unknown. */
+    private static void moveIntoRange(JsonNode object) {
+        if (object.path("kind").asString("").equals("Service") && object.path("spec") instanceof ObjectNode spec) {
+            for (String key : List.of("clusterIP", "clusterIPs")) {
+                if (spec.has(key)) {
+                    spec.set(
+                            key,
+                            KubeApi.JSON.readTree(spec.get(key)
+                                    .toString()
+                                    .replaceAll("\"((1?\\d?\\d|2[0-4]\\d|25[0-5])\\.){2}", "\"10.96.")));
+                }
+            }
+        }
     }
 
     private Applied store(KubeObject object, String collection, JsonNode safe, String removed) {

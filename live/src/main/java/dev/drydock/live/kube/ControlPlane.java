@@ -31,7 +31,7 @@ public final class ControlPlane implements AutoCloseable {
             --initial-cluster=default=unix://127.0.0.1:0
             """;
 
-    /** Services get kubeadm's range, which fixed addresses in manifests most often assume. Nothing is sent there. */
+    /** Services get kubeadm's range of addresses. Nothing is sent there. */
     private static final String SERVER_FLAGS = """
             --etcd-servers=unix://localhost:0 --bind-address=127.0.0.1 --advertise-address=127.0.0.1 --cert-dir=.
             --endpoint-reconciler-type=none --token-auth-file=tokens --anonymous-auth=false --authorization-mode=RBAC

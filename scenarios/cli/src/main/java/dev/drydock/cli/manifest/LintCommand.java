@@ -66,8 +66,9 @@ public final class LintCommand implements Callable<Integer> {
     @Option(
             names = "--target",
             paramLabel = "TARGET",
-            description = "Tool that must accept the files: compose for 'docker compose up', swarm for 'docker"
-                    + " stack deploy', kubernetes for 'kubectl apply'. Anything it rejects is an error.")
+            description =
+                    "Tool that must accept the files: compose for 'docker compose up', swarm for 'docker"
+                            + " stack deploy', kubernetes for 'kubectl apply'. What it is known to reject is an error; for kubernetes, --live finds more.")
     private Target target;
 
     @Mixin
