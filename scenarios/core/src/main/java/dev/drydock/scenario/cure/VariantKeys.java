@@ -48,6 +48,7 @@ final class VariantKeys {
                 .filter(all -> all.usesNodes(scenario.machines()))
                 .isPresent();
         this.resolved = form.print(scenario);
+        scenario.machines().filter(all -> !all.isDescribed() && !usesNodes).ifPresent(one -> note("machines.count", 1));
         scenario.nodes()
                 .flatMap(Nodes::deployed)
                 .map(Deployed::workloads)
