@@ -13,6 +13,8 @@ public final class WorkItem {
     int waiting;
     /** True if a pod was refused in this round. */
     boolean refused;
+    /** True if it was queued while it was busy. */
+    boolean dirty;
     /** End of the last round if it failed, otherwise -1. */
     long failedNanos = -1;
 
@@ -20,8 +22,14 @@ public final class WorkItem {
     private long dueNanos = -1;
 
     /** True while its round waits for the rate limit; no other round starts meanwhile. */
-    public boolean isBusy() {
+    boolean isBusy() {
         return waiting > 0;
+    }
+
+    /** Returns true if a round may start now; otherwise it is queued again after the current one. */
+    public boolean tryBegin() {
+        dirty = isBusy();
+        return !dirty;
     }
 
     /** True if its last round failed, and the next is not due yet. */

@@ -67,7 +67,7 @@ public abstract class WorkloadController extends ClusterPart implements ApiWatch
         Workload workload = (Workload) payload;
         if (kindOfEvent == NOW) {
             queued.remove(workload.name());
-            if (!isBusy(workload)) {
+            if (workload.item.tryBegin()) {
                 sync(workload);
                 endRound(workload, workload.item);
             }
@@ -131,7 +131,7 @@ public abstract class WorkloadController extends ClusterPart implements ApiWatch
         WorkItem item = request.item();
         item.waiting--;
         request.write().run();
-        if (!item.isBusy() && !item.refused) {
+        if (!item.isBusy() && (item.dirty || !item.refused)) {
             enqueue(request.workload());
         }
         endRound(request.workload(), item);

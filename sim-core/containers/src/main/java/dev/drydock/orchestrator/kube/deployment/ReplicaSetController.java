@@ -67,7 +67,7 @@ final class ReplicaSetController extends WorkloadController {
     protected void sync(Workload workload) {
         boolean changed = false;
         for (ReplicaSet set : sets(workload.name())) {
-            if (set.item.isBusy()) {
+            if (!set.item.tryBegin()) {
                 continue;
             }
             // Pods created or deleted in this round count only in the status of the next.
