@@ -16,10 +16,9 @@ import picocli.CommandLine;
 /**
  * Prints the course of a drain, or of any change on a real Kubernetes control plane.
  *
- * @param ownNodes false if {@code --machines} replaces the Nodes in the files
  * @param bounded true if the user has set the duration
  */
-record KubeRollout(boolean live, boolean ownNodes, boolean bounded, boolean json, CommandLine command) {
+record KubeRollout(boolean live, boolean bounded, boolean json, CommandLine command) {
 
     /** Refuses other files and orchestrators than those of Kubernetes. */
     static void requireKubernetes(String option, Imported files, String orchestrators, String otherwise) {
@@ -32,9 +31,8 @@ record KubeRollout(boolean live, boolean ownNodes, boolean bounded, boolean json
     /** Returns the exit status. */
     int run(ClusterChange change, List<Path> deployed, Interruption interruption) {
         interruption.exiting(live ? "Stopping: removing the control plane ..." : "Stopped.");
-        ChangeResult result = live
-                ? change.perform(deployed, ownNodes, bounded, text -> Console.note(command, text))
-                : change.predict(bounded);
+        ChangeResult result =
+                live ? change.perform(deployed, bounded, text -> Console.note(command, text)) : change.predict(bounded);
         command.getOut()
                 .append(json ? JsonTree.text(result) + "\n" : new ChangeAnswer(result).render(Console.style(command)))
                 .flush();

@@ -268,8 +268,7 @@ public final class RolloutCommand implements Callable<Integer> {
     }
 
     private KubeRollout kube() {
-        boolean ownNodes = machines == null && settings.stream().noneMatch(each -> each.startsWith("machines"));
-        return new KubeRollout(live, ownNodes, !mayLengthen(), json, spec.commandLine());
+        return new KubeRollout(live, !mayLengthen(), json, spec.commandLine());
     }
 
     private boolean mayLengthen() {

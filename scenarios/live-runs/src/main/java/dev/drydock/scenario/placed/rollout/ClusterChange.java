@@ -58,6 +58,7 @@ public final class ClusterChange {
 
     private final ScenarioRun run;
     private final DeploymentSpec spec;
+    private final boolean ownNodes;
     private final List<Change> changes = new ArrayList<>();
     private final Set<String> warnings = new LinkedHashSet<>();
     private final Map<String, WorkloadSpec> before = new LinkedHashMap<>();
@@ -71,6 +72,7 @@ public final class ClusterChange {
         this.run = run;
         Scenario scenario = run.loaded().variants().getFirst().scenario();
         spec = scenario.trial(run.protocols()).deployment().orElseThrow();
+        ownNodes = scenario.nodes().orElseThrow().deployed().orElseThrow().usesNodes(scenario.machines());
         if (run.loaded().variants().size() > 1
                 || !(spec.orchestrator() instanceof KubernetesFactory)
                 || !spec.machines().faults().isEmpty()
@@ -163,10 +165,9 @@ public final class ClusterChange {
      * Predicts the change, and makes it on a control plane of its own.
      *
      * @param files those that the scenario deploys
-     * @param ownNodes false if the scenario's machines replace the Nodes in the files
      * @param bounded whether the scenario's duration ends the real wait
      */
-    public ChangeResult perform(List<Path> files, boolean ownNodes, boolean bounded, Consumer<String> progress) {
+    public ChangeResult perform(List<Path> files, boolean bounded, Consumer<String> progress) {
         Imported imported = read(files);
         requireAsWritten(before.values(), imported);
         requireAsWritten(after.values(), newFiles.isEmpty() ? imported : read(newFiles));
