@@ -118,8 +118,8 @@ final class TableText {
             }
             parts.add(part(columns));
         }
-        // Without an empty line, the headings of a long table would look like one of its rows.
-        return String.join(table.rows().size() > 2 ? "\n" : "", parts);
+        // Without an empty line, the headings would look like a row. A short screen saves it in small tables.
+        return String.join(table.rows().size() > 2 || !style.isShort() ? "\n" : "", parts);
     }
 
     private void wrapLast(List<Integer> columns, int narrowest) {

@@ -166,8 +166,8 @@ public final class Placements {
         List<PlaceResult> shown = shown();
         if (isComparable()) {
             blocks.add(new Block.Heading(input.name()));
-            blocks.addAll(PlaceText.matrices(shown, judged(), false));
             blocks.addAll(warned(shown));
+            blocks.addAll(PlaceText.matrices(shown, judged(), false));
         } else {
             blocks.addAll(PlaceNotes.withoutNeeds(input, shown, warned(shown)));
         }
