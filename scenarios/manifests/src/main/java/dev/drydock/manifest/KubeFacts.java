@@ -29,12 +29,22 @@ public record KubeFacts(
     public record Listed(String file, String title, boolean isChecked) {}
 
     /**
-     * A name of a port or key that the container or object does not have.
+     * A name or selector that leads nowhere.
      *
-     * @param blocks true if it keeps pods from becoming ready
+     * @param workload or other object that has it
      * @param instead what to write
      */
-    public record BrokenReference(String workload, Finding finding, boolean blocks, String instead) {}
+    public record BrokenReference(String workload, Finding finding, Harm harm, String instead) {}
+
+    /** What follows from a broken reference. */
+    public enum Harm {
+        /** Pods do not become ready. */
+        BLOCKS_PODS,
+        /** The setting or object has no effect. */
+        NO_EFFECT,
+        /** Nothing, if the cluster has what the files lack. */
+        UNKNOWN
+    }
 
     /** The type and the cluster IP of a Service; each is empty if it is not stated. */
     public record ServiceAddress(String namespace, String name, String type, String clusterIp) {

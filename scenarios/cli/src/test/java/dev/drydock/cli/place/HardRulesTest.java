@@ -79,4 +79,20 @@ class HardRulesTest {
                 .hasSize(2)
                 .allMatch(rules -> rules.get(0).asString().equals("max_replicas_per_node of api"));
     }
+
+    @Test
+    void swarmIsMeasuredByWhatItReserves() throws IOException {
+        Path file = cache(4, "resources: { requests: { cpu: 3 } }", "");
+        assertThat(place(file, "3", "kubernetes,swarm"))
+                .containsSubsequence(
+                        " kubernetes 3 1 3 4 4 ",
+                        "swarm ignores requests beyond the first container of cache",
+                        " swarm 4 0 3 1 1 ");
+    }
+
+    @Test
+    void warningsStandBetweenTheAnswerAndTheTables() throws IOException {
+        assertThat(place(cache(2, "schedulerName: other", ""), "3", "kubernetes,best-fit"))
+                .containsSubsequence("Both containers fit", "Warning: This ignores 'schedulerName'", "policy placed");
+    }
 }

@@ -5,6 +5,7 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.placement.Resources;
 import dev.drydock.scenario.form.Quantity;
 import dev.drydock.sim.container.ContainerSpec;
+import dev.drydock.sim.orchestration.PodResources;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.List;
 import java.util.function.Predicate;
@@ -82,7 +83,8 @@ public record AssumedNeeds(Resources amounts) {
     private static List<String> names(DeploymentSpec deployment, Predicate<Resources> is) {
         return deployment.workloads().stream()
                 .filter(workload -> workload.containers().stream()
-                        .map(ContainerSpec::requests)
+                        .map(each ->
+                                PodResources.orElse(PodResources.of(workload).requests(), each.requests()))
                         .anyMatch(is))
                 .map(WorkloadSpec::name)
                 .toList();

@@ -3,6 +3,7 @@ package dev.drydock.manifest.place;
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
 import dev.drydock.orchestrator.kube.Derivation;
 import dev.drydock.orchestrator.kube.scheduling.Labels;
+import dev.drydock.orchestrator.swarm.SwarmPlacement;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.protocol.placement.Taint;
 import dev.drydock.scenario.Deployed.Chosen;
@@ -48,6 +49,10 @@ final class HardRules {
             workload.kube().ifPresent(terms -> ofManifest(workload, terms));
             workload.swarm().ifPresent(terms -> ofStack(workload, terms));
             add(byResources && hasClashingPorts(workload), "the host ports", workload);
+            add(
+                    bySwarm && !SwarmPlacement.reserved(workload).requests().equals(workload.requests()),
+                    "requests beyond the first container",
+                    workload);
         }
         List<String> phrases = new ArrayList<>();
         ignored.forEach((rule, workloads) -> phrases.add(rule + " of " + WorkloadNames.of(workloads)));

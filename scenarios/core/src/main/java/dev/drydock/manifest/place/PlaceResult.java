@@ -21,6 +21,7 @@ import dev.drydock.scenario.Deployed.Chosen;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.sim.orchestration.Course;
 import dev.drydock.sim.orchestration.Decision;
+import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -63,14 +64,16 @@ record PlaceResult(
         DeploymentSpec deployment = input.deployment();
         Scheduler scheduler = scheduler(input, protocols, seed);
         List<MachineSpec> machines = deployment.machines().machines();
+        List<WorkloadSpec> workloads = scheduler instanceof SwarmPlacement
+                ? deployment.workloads().stream().map(SwarmPlacement::reserved).toList()
+                : deployment.workloads();
         List<Decision> decisions = new ArrayList<>();
-        ContainerLayout layout =
-                scheduler.place(machines, deployment.workloads(), explain ? listening(decisions) : Course.SILENT);
+        ContainerLayout layout = scheduler.place(machines, workloads, explain ? listening(decisions) : Course.SILENT);
         Packing packing = Packing.of(layout);
         List<Decision> reasons = explain ? decisions : new ArrayList<>();
         boolean refuses = layout.pending() > 0 && input.chosen().policy().isEmpty();
         if (refuses && !explain && (long) layout.replicas().size() * machines.size() <= MOST_LOOKS) {
-            scheduler.place(machines, deployment.workloads(), listening(reasons));
+            scheduler.place(machines, workloads, listening(reasons));
         }
         String refusal = reasons.stream()
                 .filter(each ->
@@ -79,34 +82,34 @@ record PlaceResult(
                 .map(each -> each.replica() + ": " + each.text())
                 .orElse("");
         boolean byKubernetes = input.chosen().name().equals("kubernetes");
-        int least = byKubernetes ? PodLimit.leastNodes(machines, deployment.workloads()) : 1;
+        int least = byKubernetes ? PodLimit.leastNodes(machines, workloads) : 1;
         return new PlaceResult(
                 name(input.chosen()),
                 byKubernetes,
                 deployment,
                 layout,
                 packing,
-                MachinesNeeded.lowerBound(machines, deployment.workloads()),
+                MachinesNeeded.lowerBound(machines, workloads),
                 isOverbooked(packing)
                         ? OptionalInt.empty()
                         : MachinesNeeded.of(
-                                suffice(scheduler, deployment, layout),
+                                suffice(scheduler, workloads, layout),
                                 machines,
-                                deployment.workloads(),
+                                workloads,
                                 least,
                                 TIMES * machines.size()),
                 decisions,
                 HardRules.ignoredBy(input.chosen(), deployment),
                 refusal,
                 scheduler instanceof KubernetesPlacement kubernetes
-                        ? Optional.of(Luck.of(kubernetes, deployment.workloads(), layout))
+                        ? Optional.of(Luck.of(kubernetes, workloads, layout))
                         : Optional.empty());
     }
 
     /** Returns the scheduler's test of machines, which does not repeat the placement that is known. */
     private static Predicate<List<MachineSpec>> suffice(
-            Scheduler scheduler, DeploymentSpec deployment, ContainerLayout known) {
-        Predicate<List<MachineSpec>> suffice = scheduler.suffice(deployment.workloads());
+            Scheduler scheduler, List<WorkloadSpec> workloads, ContainerLayout known) {
+        Predicate<List<MachineSpec>> suffice = scheduler.suffice(workloads);
         return machines -> machines.equals(known.machines()) ? known.pending() == 0 : suffice.test(machines);
     }
 

@@ -27,6 +27,7 @@ final class Attachments {
     private final List<Imported.Route> routes = new ArrayList<>();
     private final List<DisruptionBudget> budgets = new ArrayList<>();
     private final Set<String> routeNames = new HashSet<>();
+    private final Map<String, WorkloadReference> references = new LinkedHashMap<>();
     private final Workloads workloads;
 
     /**
@@ -43,6 +44,7 @@ final class Attachments {
     /** Adds an object; it replaces an earlier one with the same name. */
     void add(Manifest manifest) {
         all.remove(manifest.key());
+        references.remove(manifest.key());
         switch (manifest.kind().name()) {
             case "Service" -> service(manifest);
             case "HorizontalPodAutoscaler" -> autoscaler(manifest);
@@ -63,6 +65,19 @@ final class Attachments {
         return budgets;
     }
 
+    List<WorkloadReference> references() {
+        return List.copyOf(references.values());
+    }
+
+    private void refer(Manifest from, Part place, Selector selector) {
+        if (!selector.requirements().isEmpty()) {
+            references.put(
+                    from.key(),
+                    WorkloadReference.of(
+                            from, place, "pod with " + selector.described(), in -> workloads.chosen(in, selector)));
+        }
+    }
+
     private void service(Manifest manifest) {
         Part spec = manifest.spec();
         Part chooser = spec.at("selector");
@@ -73,7 +88,7 @@ final class Attachments {
             port.at("protocol");
             port.at("targetPort");
         }
-        spec.at("type").text("");
+        boolean isAlias = spec.at("type").text("").equals("ExternalName");
         if (!chooser.isPresent()) {
             manifest.root().harmless("it has no selector, so its endpoints are unknown");
             return;
@@ -81,12 +96,11 @@ final class Attachments {
         Selector selector = Selector.ofLabels(chooser);
         String namespace = manifest.namespace();
         String name = manifest.name();
-        Part place = chooser.emptied();
+        if (!isAlias) {
+            refer(manifest, chooser, selector);
+        }
         all.put(manifest.key(), () -> {
             List<Workloads.Running> chosen = workloads.chosen(namespace, selector);
-            if (chosen.isEmpty()) {
-                place.warn("the selector matches no workload in these files (" + selector.described() + ")");
-            }
             routes.add(new Imported.Route(
                     routeNames.add(name) ? name : namespace + "-" + name,
                     chosen.stream().map(each -> each.workload().name()).toList(),
@@ -102,17 +116,23 @@ final class Attachments {
         String namespace = manifest.namespace();
         Autoscaler autoscaler = AutoscalerReader.read(manifest);
         Part place = target.emptied();
-        all.put(manifest.key(), () -> {
-            Optional<Workloads.Running> scaled = workloads.named(kind, namespace, name);
-            if (scaled.isEmpty()) {
-                place.warn("the autoscaler has no effect: there is no " + kind + " '" + name + "' in these files");
-            } else if (kind.equals("DaemonSet") || kind.equals("Pod")) {
-                place.error("a " + kind + " cannot be scaled");
-            } else {
-                place.objectFindings().belongTo(scaled.get().workload().name());
-                workloads.scale(scaled.get(), autoscaler);
-            }
-        });
+        references.put(
+                manifest.key(),
+                WorkloadReference.of(
+                        manifest,
+                        target,
+                        kind + " '" + name + "'",
+                        in -> workloads.named(kind, in, name).stream().toList()));
+        all.put(
+                manifest.key(),
+                () -> workloads.named(kind, namespace, name).ifPresent(scaled -> {
+                    if (kind.equals("DaemonSet") || kind.equals("Pod")) {
+                        place.error("a " + kind + " cannot be scaled");
+                    } else {
+                        place.objectFindings().belongTo(scaled.workload().name());
+                        workloads.scale(scaled, autoscaler);
+                    }
+                }));
     }
 
     private void budget(Manifest manifest) {
@@ -137,14 +157,12 @@ final class Attachments {
         Selector selector = Selector.of(chooser);
         String namespace = manifest.namespace();
         Part place = chooser.emptied();
+        refer(manifest, chooser, selector);
         all.put(manifest.key(), () -> protect(budget, selector, namespace, name, place));
     }
 
     private void protect(Budget budget, Selector selector, String namespace, String name, Part place) {
         List<Workloads.Running> chosen = workloads.chosen(namespace, selector);
-        if (chosen.isEmpty()) {
-            place.warn("the selector matches no workload in these files (" + selector.described() + ")");
-        }
         DisruptionBudget added = new DisruptionBudget(
                 namespace,
                 name,

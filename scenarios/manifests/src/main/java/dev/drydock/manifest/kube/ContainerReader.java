@@ -8,6 +8,7 @@ import dev.drydock.sim.container.HealthCheck;
 import dev.drydock.sim.container.ImageSpec;
 import dev.drydock.sim.container.RestartPolicy;
 import dev.drydock.sim.orchestration.KubeTerms.PodContainer;
+import dev.drydock.sim.orchestration.PodResources;
 import dev.drydock.sim.random.Distribution;
 import java.util.ArrayList;
 import java.util.List;
@@ -179,7 +180,8 @@ final class ContainerReader {
                 -1,
                 grace(part.at("startupProbe")),
                 grace(part.at("livenessProbe")),
-                Optional.empty());
+                Optional.empty(),
+                PodResources.NONE);
     }
 
     /** Termination grace period after this probe has failed; if empty, that of the pod applies. */

@@ -19,6 +19,9 @@ final class Inventory {
     private final Map<String, Set<String>> dataKeys = new HashMap<>();
     private final Map<String, String> classOfClaim = new HashMap<>();
     private final Map<String, ServiceAddress> services = new LinkedHashMap<>();
+    private final Set<String> withoutNamespace = new HashSet<>();
+    private final Set<String> withOtherPods = new HashSet<>();
+    private final Set<String> withInjection = new HashSet<>();
 
     /** Adds an object; it replaces an earlier one with the same name. */
     void add(String file, String kind, String version, String namespace, YamlValue value) {
@@ -29,6 +32,17 @@ final class Inventory {
         objects.add(new Listed(file, kind + "/" + (name.isEmpty() ? "?" : name), isChecked));
         String key = key(kind, namespace, name);
         defined.add(key);
+        if (Refusals.text(value, "metadata", "namespace").isEmpty()) {
+            withoutNamespace.add(key);
+        }
+        if (Kinds.read(kind, version).isEmpty()
+                && UnusedObjects.mayRunPods(version.substring(0, Math.max(0, version.indexOf('/'))), kind)) {
+            withOtherPods.add(namespace);
+        }
+        Refusals.under(value, "spec", "template", "metadata")
+                .or(() -> value.under("metadata"))
+                .flatMap(UnusedObjects::injection)
+                .ifPresent(any -> withInjection.add(kind.equals("Namespace") ? name : namespace));
         switch (version + " " + kind) {
             case "v1 ConfigMap", "v1 Secret" -> dataKeys.put(key, dataKeys(value));
             case "v1 PersistentVolumeClaim" -> classOfClaim.put(key, storageClass(value));
@@ -72,6 +86,21 @@ final class Inventory {
     /** Like the other method, by the name of the claim. */
     String storageClass(String namespace, String claim) {
         return classOfClaim.getOrDefault(key("PersistentVolumeClaim", namespace, claim), "");
+    }
+
+    /** False if {@code kubectl apply --namespace} decides where the object goes. */
+    boolean statesNamespace(Manifest manifest) {
+        return !withoutNamespace.contains(manifest.key());
+    }
+
+    /** True if objects that are not simulated may run pods in a namespace. */
+    boolean mayHaveOtherPods(String namespace) {
+        return withOtherPods.contains(namespace);
+    }
+
+    /** True if a webhook adds containers to pods in a namespace. */
+    boolean injectsContainers(String namespace) {
+        return withInjection.contains(namespace);
     }
 
     boolean has(String kind, String namespace, String name) {

@@ -95,7 +95,7 @@ public final class KubernetesManifests {
         attachments.attach();
         volumes.attach(workloads, !machines.isEmpty());
         Inventory inventory = documents.inventory();
-        List<KubeFacts.BrokenReference> broken = references.resolve(workloads, inventory);
+        List<KubeFacts.BrokenReference> broken = references.resolve(workloads, attachments.references(), inventory);
         nodes.reportAssumed(workloads.all());
         rules.reportIdle(workloads.all());
         rules.reportLimitsOnClaims(volumes.anyClaims(workloads));

@@ -80,7 +80,7 @@ final class ObjectFindings {
         }
     }
 
-    void warn(TextPosition place, String path, Omission warning) {
+    Finding warn(TextPosition place, String path, Omission warning) {
         found.add(new Finding(
                 Finding.Kind.WARNING,
                 file,
@@ -89,6 +89,7 @@ final class ObjectFindings {
                 shown(path),
                 warning.what(),
                 Optional.of(warning)));
+        return found.getLast();
     }
 
     /** Adds a warning, and returns it. */

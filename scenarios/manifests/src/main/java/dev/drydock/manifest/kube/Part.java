@@ -56,7 +56,7 @@ final class Part implements ValueInFile {
         return new Part(objectFindings, null, Optional.of(place()), false, path);
     }
 
-    private TextPosition place() {
+    TextPosition place() {
         return place.orElseGet(() -> nearest.place());
     }
 

@@ -1,5 +1,8 @@
 package dev.drydock.manifest.kube;
 
+import dev.drydock.manifest.Concern;
+import dev.drydock.manifest.Omission;
+import dev.drydock.protocol.placement.Resources;
 import dev.drydock.sim.container.ContainerSpec;
 import dev.drydock.sim.orchestration.HostPort;
 import dev.drydock.sim.orchestration.HostPort.Protocol;
@@ -7,6 +10,8 @@ import dev.drydock.sim.orchestration.HostPorts;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTerms.PodContainer;
 import dev.drydock.sim.orchestration.KubeTermsBuilder;
+import dev.drydock.sim.orchestration.PodRequests;
+import dev.drydock.sim.orchestration.PodResources;
 import dev.drydock.sim.orchestration.Quota;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,6 +81,13 @@ final class PodReader {
             }
             return Optional.empty();
         }
+        Resources sum = PodRequests.of(
+                containers,
+                init,
+                KubeTermsBuilder.builder(KubeTerms.DEFAULT).containers(known).build(),
+                Resources.NONE);
+        PodResources shared = shared(spec.at("resources"), sum);
+        known.replaceAll((name, container) -> container.sharing(shared));
         known.values().removeIf(PodContainer.USUAL::equals);
         KubeTerms terms =
                 terms(spec, grace).namespace(namespace).containers(known).build();
@@ -88,25 +100,53 @@ final class PodReader {
                 new Pod(containers, init, metadata.at("labels").map(), admitted(terms, spec, reader.needs(), whole)));
     }
 
+    /**
+     * Reads the resources of the whole pod. A limit is also its request, unless the pod or a container has one (API,
+     * defaultPodRequests).
+     *
+     * @param sum what its containers request
+     */
+    private static PodResources shared(Part part, Resources sum) {
+        Resources requests = Needs.resources(Needs.amounts(part.at("requests")));
+        Resources limits = Needs.resources(Needs.amounts(part.at("limits")));
+        if (!limits.equals(Resources.NONE)) {
+            part.at("limits")
+                    .ignored(
+                            "limits of a whole pod do not slow or kill its containers here",
+                            new Omission("the pod-level limits", "slow or kill containers", Concern.REQUESTS));
+            requests = PodResources.orElse(
+                    requests, PodResources.orElse(Resources.of(sum.cpuMillis(), sum.memoryBytes()), limits));
+        }
+        Resources reserved = PodResources.orElse(requests, sum);
+        if (!reserved.max(sum).equals(reserved)) {
+            part.objectFindings()
+                    .refuse(
+                            part.place(),
+                            part.path(),
+                            "a pod must request at least as much as its containers together");
+        }
+        return new PodResources(requests, limits);
+    }
+
     /** Adds the quotas of a pod, and the reason why the API server rejects it whatever else runs. */
     private KubeTerms admitted(KubeTerms terms, Part spec, List<Needs> containers, Needs whole) {
+        // A quota asks nothing of single containers if the pod has resources of its own.
+        boolean shares = terms.containers().values().stream()
+                .anyMatch(each -> !each.shared().equals(PodResources.NONE));
         List<ResourceQuota> quotas = rules.quotas(
-                terms.namespace(), containers, spec.at("priorityClassName").text(""));
-        // Resources of the whole pod, which are not simulated, may state what its containers do not.
-        boolean unknown = spec.written()
-                .flatMap(value -> Refusals.under(value, "resources"))
-                .filter(value -> !value.entries().isEmpty())
-                .isPresent();
+                terms.namespace(),
+                shares ? List.of(whole) : containers,
+                spec.at("priorityClassName").text(""));
         Optional<String> rejection = Stream.concat(
                         rules.ranges(terms.namespace()).stream()
                                 .flatMap(range -> range.violation(containers, whole).stream()),
-                        quotas.stream().flatMap(quota -> quota.violation(containers).stream()))
+                        quotas.stream().flatMap(quota -> quota.violation(shares ? List.of() : containers).stream()))
                 .findFirst();
         return KubeTermsBuilder.builder(terms)
                 .quotas(quotas.stream().map(ResourceQuota::quota).toList())
                 .rejection(spec.written()
                         .flatMap(pod -> rules.insecurity(terms.namespace(), pod))
-                        .or(() -> rejection.filter(any -> !unknown)))
+                        .or(() -> rejection))
                 .build();
     }
 

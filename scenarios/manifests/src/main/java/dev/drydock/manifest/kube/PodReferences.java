@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 final class PodReferences {
     private final List<ToObject> objects = new ArrayList<>();
     private final List<UnknownPort> ports = new ArrayList<>();
+    private final List<String> portNames = new ArrayList<>();
 
     /** A name and its position, without the rest of its object. */
     record Name(String text, TextPosition place, String path) {
@@ -47,6 +48,11 @@ final class PodReferences {
         return ports;
     }
 
+    /** The names of the ports of all containers. */
+    List<String> portNames() {
+        return portNames;
+    }
+
     private void pod(YamlValue pod, List<YamlValue> claimTemplates) {
         add("ServiceAccount", Name.under(pod, "serviceAccountName").or(() -> Name.under(pod, "serviceAccount")));
         add("PriorityClass", Name.under(pod, "priorityClassName"));
@@ -70,6 +76,7 @@ final class PodReferences {
     }
 
     private void container(YamlValue container, List<YamlValue> volumes) {
+        portNames.addAll(names(container, "ports"));
         List<YamlValue> sources = new ArrayList<>(Refusals.elements(container, "envFrom"));
         Refusals.elements(container, "env")
                 .forEach(variable -> variable.under("valueFrom").ifPresent(sources::add));

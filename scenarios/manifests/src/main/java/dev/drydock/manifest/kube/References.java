@@ -3,6 +3,7 @@ package dev.drydock.manifest.kube;
 import dev.drydock.manifest.Concern;
 import dev.drydock.manifest.Finding;
 import dev.drydock.manifest.KubeFacts.BrokenReference;
+import dev.drydock.manifest.KubeFacts.Harm;
 import dev.drydock.manifest.Omission;
 import dev.drydock.manifest.kube.PodReferences.Name;
 import dev.drydock.manifest.kube.PodReferences.ToObject;
@@ -16,9 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
- * Resolves the references of pods after all files have been read. A missing port or key is certainly wrong, and becomes
+ * Resolves the references of pods, and those to pods, after all files have been read.
+ * A missing port or key is certainly wrong, and becomes
  * a defect of the container. A missing object may be in the cluster already, which answers then state as an assumption.
  */
 final class References {
@@ -36,10 +39,78 @@ final class References {
         byObject.put(manifest.root().objectFindings(), new PodReferences(manifest));
     }
 
-    /** Adds findings and defects to the workloads, and returns what is certainly wrong. */
-    List<BrokenReference> resolve(Workloads workloads, Inventory inventory) {
+    /** Adds findings and defects to the workloads, and returns what leads nowhere. */
+    List<BrokenReference> resolve(Workloads workloads, List<WorkloadReference> toWorkloads, Inventory inventory) {
         workloads.impair(running -> new Resolver(running, inventory).defects());
+        Set<String> namespaces = new TreeSet<>();
+        workloads.each((manifest, workload) -> namespaces.add(manifest.namespace()));
+        for (WorkloadReference reference : toWorkloads) {
+            List<Workloads.Running> found =
+                    reference.lookUp().apply(reference.from().namespace());
+            if (found.isEmpty()) {
+                unmatched(reference, namespaces, inventory);
+            } else {
+                targetPorts(reference, found, inventory);
+            }
+        }
         return broken;
+    }
+
+    /** The workloads may be in other files, so only a match in another namespace counts as a mistake. */
+    private void unmatched(WorkloadReference reference, Set<String> namespaces, Inventory inventory) {
+        Manifest from = reference.from();
+        Name target = reference.target();
+        if (inventory.mayHaveOtherPods(from.namespace())) {
+            warn(reference, target, "finds no simulated " + target.text());
+            return;
+        }
+        String text = "finds no " + target.text() + " in the namespace '" + from.namespace() + "'";
+        Optional<Manifest> elsewhere = namespaces.stream()
+                .flatMap(namespace -> reference.lookUp().apply(namespace).stream())
+                .map(Workloads.Running::manifest)
+                .findFirst();
+        if (elsewhere.isEmpty()) {
+            add(from, warn(reference, target, text), Harm.UNKNOWN, "correct it, or add the file with its workload");
+            return;
+        }
+        String other = elsewhere.get().namespace();
+        boolean certain = inventory.statesNamespace(from) && inventory.statesNamespace(elsewhere.get());
+        add(
+                from,
+                warn(reference, target, text + ", only in '" + other + "'"),
+                certain ? Harm.NO_EFFECT : Harm.UNKNOWN,
+                certain ? "namespace: " + other : "the same namespace in both objects");
+    }
+
+    private void targetPorts(WorkloadReference reference, List<Workloads.Running> selected, Inventory inventory) {
+        Set<String> known = new TreeSet<>();
+        selected.forEach(each -> known.addAll(
+                byObject.get(each.manifest().root().objectFindings()).portNames()));
+        Manifest from = reference.from();
+        boolean certain =
+                !inventory.injectsContainers(from.namespace()) && !inventory.mayHaveOtherPods(from.namespace());
+        for (Name port : reference.ports()) {
+            if (!known.contains(port.text())) {
+                add(
+                        from,
+                        warn(
+                                reference,
+                                port,
+                                "sends requests to the port '" + port.text() + "', which none of its pods has"),
+                        certain ? Harm.NO_EFFECT : Harm.UNKNOWN,
+                        known.isEmpty() ? "the number of the port" : "targetPort: " + Nearest.oneOf(known));
+            }
+        }
+    }
+
+    private static Finding warn(WorkloadReference reference, Name at, String predicate) {
+        Manifest from = reference.from();
+        String clause = "the " + from.kind().name() + " '" + from.name() + "' " + predicate;
+        return from.root().objectFindings().warn(at.place(), at.path(), Omission.warning(clause, reference.concern()));
+    }
+
+    private void add(Manifest from, Finding finding, Harm harm, String instead) {
+        broken.add(new BrokenReference(from.name(), finding, harm, instead));
     }
 
     /** Resolves the references of one workload. */
@@ -129,7 +200,7 @@ final class References {
 
         private void report(Name name, String text, boolean blocks, String instead) {
             Finding finding = findings.warn(name.place(), name.path(), text);
-            broken.add(new BrokenReference(workload, finding, blocks, instead));
+            broken.add(new BrokenReference(workload, finding, blocks ? Harm.BLOCKS_PODS : Harm.NO_EFFECT, instead));
         }
     }
 }

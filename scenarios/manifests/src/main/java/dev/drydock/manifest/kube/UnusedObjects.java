@@ -56,13 +56,19 @@ final class UnusedObjects {
             case "ClusterPolicy", "Policy" -> ofPods(what, "change or reject pods");
             case "DestinationRule", "VirtualService" ->
                 Optional.of(new Omission(what, "change where requests go", Concern.REQUESTS));
-            case "IstioOperator" -> ofPods(what, "run pods");
+            default -> mayRunPods(group, kind) ? ofPods(what, "run pods") : Optional.empty();
+        };
+    }
+
+    /** True if an object of a kind that is not read may have pods of its own. */
+    static boolean mayRunPods(String group, String kind) {
+        return switch (kind) {
+            case "Job", "CronJob", "IstioOperator" -> true;
+            case "VerticalPodAutoscaler", "ScaledObject", "ClusterPolicy", "Policy" -> false;
             default ->
-                Kinds.builtIn(group).isPresent()
-                                || HARMLESS_GROUP.matcher(group).matches()
-                                || HARMLESS_KIND.matcher(kind).matches()
-                        ? Optional.empty()
-                        : ofPods(what, "run pods");
+                Kinds.builtIn(group).isEmpty()
+                        && !HARMLESS_GROUP.matcher(group).matches()
+                        && !HARMLESS_KIND.matcher(kind).matches();
         };
     }
 

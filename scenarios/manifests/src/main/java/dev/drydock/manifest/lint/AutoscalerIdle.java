@@ -6,6 +6,7 @@ import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTerms.Autoscaler;
 import dev.drydock.sim.orchestration.KubeTerms.Metric;
 import dev.drydock.sim.orchestration.KubeTerms.Target;
+import dev.drydock.sim.orchestration.PodResources;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.Optional;
 
@@ -64,6 +65,9 @@ final class AutoscalerIdle implements LintRule {
 
     private static void check(WorkloadSpec workload, Target target, Report report) {
         boolean cpu = target.metric() == Metric.CPU_UTILISATION;
+        if (target.container().isEmpty() && amount(PodResources.of(workload).requests(), cpu) > 0) {
+            return;
+        }
         String what = cpu ? "cpu" : "memory";
         long request = 0;
         long limit = 0;

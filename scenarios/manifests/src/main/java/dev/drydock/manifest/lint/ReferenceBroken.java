@@ -1,6 +1,6 @@
 package dev.drydock.manifest.lint;
 
-/** Reports the names of ports and keys that the reader could not resolve. */
+/** Reports the names and selectors that the reader could not resolve. */
 final class ReferenceBroken implements LintRule {
     @Override
     public String name() {
@@ -14,7 +14,7 @@ final class ReferenceBroken implements LintRule {
 
     @Override
     public String advice() {
-        return "Name only ports that the probed container has, and keys that the ConfigMap or Secret has.";
+        return "Refer only to ports, keys and workloads that exist in the same namespace.";
     }
 
     @Override
@@ -27,6 +27,13 @@ final class ReferenceBroken implements LintRule {
         project.facts()
                 .broken()
                 .forEach(each -> report.add(
-                        each.blocks() ? Level.ERROR : Level.WARNING, each.workload(), each.finding(), each.instead()));
+                        switch (each.harm()) {
+                            case BLOCKS_PODS -> Level.ERROR;
+                            case NO_EFFECT -> Level.WARNING;
+                            case UNKNOWN -> Level.ADVICE;
+                        },
+                        each.workload(),
+                        each.finding(),
+                        each.instead()));
     }
 }

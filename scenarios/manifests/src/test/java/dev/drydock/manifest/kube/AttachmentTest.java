@@ -88,7 +88,7 @@ class AttachmentTest {
         assertThat(told(accepted(HPA.formatted("v2", "")), Kind.WARNING))
                 .singleElement()
                 .asString()
-                .contains("the autoscaler has no effect");
+                .contains("finds no Deployment");
     }
 
     @Test

@@ -202,7 +202,6 @@ class EveryFieldTest {
                 "nodeName: m1",
                 "schedulerName: volcano",
                 "runtimeClassName: kata",
-                "resources: { limits: { cpu: 1 } }",
                 "schedulingGates: [ { name: a } ]",
                 "volumes: [ { name: v, gcePersistentDisk: { pdName: a } } ]"
             })

@@ -162,7 +162,7 @@ class KubernetesManifestsTest {
             """);
         assertThat(told(imported, Kind.WARNING))
                 .containsExactly(
-                        "4:19 Service/web.spec.selector: the selector matches no workload in these files (app=wbe)");
+                        "4:19 Service/web.spec.selector: the Service 'web' finds no pod with app=wbe in the namespace 'default'");
         assertThat(imported.routes()).containsExactly(new Imported.Route("web", List.of(), List.of(80)));
     }
 

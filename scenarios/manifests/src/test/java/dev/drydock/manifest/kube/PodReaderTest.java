@@ -9,6 +9,7 @@ import static dev.drydock.manifest.kube.Manifests.told;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.manifest.Finding.Kind;
+import dev.drydock.manifest.Imported;
 import dev.drydock.protocol.placement.Resources;
 import dev.drydock.protocol.placement.Taint;
 import dev.drydock.sim.container.ContainerSpec;
@@ -16,12 +17,15 @@ import dev.drydock.sim.container.HealthCheck;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTerms.Operator;
 import dev.drydock.sim.orchestration.KubeTerms.Requirement;
+import dev.drydock.sim.orchestration.Quota;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PodReaderTest {
     private static final long SECOND = 1_000_000_000L;
@@ -173,5 +177,23 @@ class PodReaderTest {
                 .contains("resources.requests.memory", "did you mean 512Mi?");
         assertThat(told(accepted(deployment("", "", "resources: { limits: { memory: 1.5Gi } }")), Kind.WARNING))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        requests: {cpu: 3}      | requests: {cpu: 1} | 3000 | 0    | 0
+        requests: {memory: 1Gi} | limits: {cpu: 1}   | 1000 | 1000 | 0
+        limits: {cpu: 3}        | requests: {cpu: 1} | 1000 | 3000 | 0
+        limits: {cpu: 3}        | requests: {}       | 3000 | 3000 | 0
+        requests: {cpu: 1}      | requests: {cpu: 2} | 1000 | 0    | 1
+        """)
+    void resourcesOfThePodReplaceThoseOfItsContainers(
+            String pod, String container, long request, long limit, int refusals) {
+        Imported imported = accepted(deployment("", "resources: {" + pod + "}", "resources: {" + container + "}"));
+        WorkloadSpec web = only(imported);
+        assertThat(web.requests().cpuMillis()).isEqualTo(request);
+        assertThat(Quota.usage(web.containers(), web.init(), web.kube().orElseThrow()))
+                .containsEntry("limits.cpu", limit);
+        assertThat(imported.facts().refusals()).hasSize(refusals);
     }
 }

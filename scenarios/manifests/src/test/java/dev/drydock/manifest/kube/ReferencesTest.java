@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.manifest.Concern;
 import dev.drydock.manifest.Imported;
+import dev.drydock.manifest.KubeFacts.BrokenReference;
+import dev.drydock.manifest.KubeFacts.Harm;
 import dev.drydock.manifest.Omissions;
 import dev.drydock.sim.orchestration.KubeTerms.Defect;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,5 +63,39 @@ class ReferencesTest {
                         .findFirst()
                         .orElse(null))
                 .isEqualTo(assumed == null ? null : "This assumes that the cluster has " + assumed + ".");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        policy/v1 | PodDisruptionBudget | shop | selector: {matchLabels: {app: web}} |
+        policy/v1 | PodDisruptionBudget | default | selector: {matchLabels: {app: web}} | NO_EFFECT
+        policy/v1 | PodDisruptionBudget | | selector: {matchLabels: {app: web}} | UNKNOWN
+        policy/v1 | PodDisruptionBudget | shop | selector: {matchLabels: {app: db}} | UNKNOWN
+        policy/v1 | PodDisruptionBudget | argo | selector: {matchLabels: {app: web}} |
+        v1 | Service | shop | selector: {app: web}, ports: [{port: 80, targetPort: http}] |
+        v1 | Service | shop | selector: {app: web}, ports: [{port: 80, targetPort: 81}] |
+        v1 | Service | shop | selector: {app: web}, ports: [{port: 80, targetPort: htttp}] | NO_EFFECT
+        v1 | Service | other | selector: {app: web}, ports: [{port: 80}] | NO_EFFECT
+        v1 | Service | other | selector: {app: web}, type: ExternalName, externalName: a.example |
+        autoscaling/v2 | HorizontalPodAutoscaler | other | maxReplicas: 2, scaleTargetRef: {kind: Deployment, name: web} | NO_EFFECT
+        autoscaling/v2 | HorizontalPodAutoscaler | shop | maxReplicas: 2, scaleTargetRef: {kind: Deployment, name: db} | UNKNOWN
+        autoscaling/v2 | HorizontalPodAutoscaler | argo | maxReplicas: 2, scaleTargetRef: {kind: Rollout, name: r} |
+        """)
+    void referencesToWorkloadsAreOnlyWrongIfNothingElseCanMatch(
+            String version, String kind, String namespace, String spec, Harm harm) {
+        String web = deployment("", "", "ports: [ { name: http, containerPort: 80 } ]")
+                .replace("{ name: web }", "{ name: web, namespace: shop }");
+        Imported imported = accepted(
+                web + """
+            ---
+            { apiVersion: argoproj.io/v1alpha1, kind: Rollout, metadata: { name: r, namespace: argo } }
+            ---
+            { apiVersion: %s, kind: %s, metadata: { name: a%s }, spec: { %s } }
+            """.formatted(version, kind, namespace == null ? "" : ", namespace: " + namespace, spec));
+        assertThat(imported.facts().broken().stream()
+                        .map(BrokenReference::harm)
+                        .findFirst()
+                        .orElse(null))
+                .isEqualTo(harm);
     }
 }

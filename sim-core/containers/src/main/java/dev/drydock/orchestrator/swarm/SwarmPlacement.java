@@ -9,9 +9,12 @@ import dev.drydock.orchestrator.swarm.scheduling.TaskGroup;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.orchestration.Course;
+import dev.drydock.sim.orchestration.KubeTermsBuilder;
 import dev.drydock.sim.orchestration.WorkloadSpec;
+import dev.drydock.sim.orchestration.WorkloadSpecBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
@@ -26,6 +29,18 @@ import java.util.function.Predicate;
 public record SwarmPlacement(SwarmFactory factory, long seed) implements Scheduler {
     /** The tasks of a replicated service. */
     private record Service(TaskGroup group, int replicas) {}
+
+    /** Returns a workload with only the requests that Swarm reserves for it: those of its first container. */
+    public static WorkloadSpec reserved(WorkloadSpec workload) {
+        return WorkloadSpecBuilder.builder(workload)
+                .containers(List.of(workload.containers().getFirst()))
+                .init(List.of())
+                .kube(workload.kube()
+                        .map(terms -> KubeTermsBuilder.builder(terms)
+                                .containers(new TreeMap<>())
+                                .build()))
+                .build();
+    }
 
     @Override
     public String name() {

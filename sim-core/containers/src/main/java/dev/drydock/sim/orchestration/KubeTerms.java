@@ -207,33 +207,40 @@ public record KubeTerms(
      *     run before it; -1 for others
      * @param startupGrace replaces the pod's grace period after its startup probe has failed, in nanoseconds
      * @param livenessGrace the same for its liveness probe
+     * @param shared the resources of its whole pod; the same for all containers
      */
     public record PodContainer(
             long preStopNanos,
             int sidecarAfter,
             Optional<Long> startupGrace,
             Optional<Long> livenessGrace,
-            Optional<Defect> defect) {
+            Optional<Defect> defect,
+            PodResources shared) {
         public static final PodContainer USUAL = new PodContainer(0);
 
         /** A container that is not a sidecar and always has the grace period of its pod. */
         public PodContainer(long preStopNanos) {
-            this(preStopNanos, -1, Optional.empty(), Optional.empty(), Optional.empty());
+            this(preStopNanos, -1, Optional.empty(), Optional.empty(), Optional.empty(), PodResources.NONE);
         }
 
         /** Returns the same with a hook of this duration. */
         public PodContainer hooked(long nanos) {
-            return new PodContainer(nanos, sidecarAfter, startupGrace, livenessGrace, defect);
+            return new PodContainer(nanos, sidecarAfter, startupGrace, livenessGrace, defect, shared);
         }
 
         /** Returns the same as a sidecar that starts after this number of other init containers. */
         public PodContainer after(int ending) {
-            return new PodContainer(preStopNanos, ending, startupGrace, livenessGrace, defect);
+            return new PodContainer(preStopNanos, ending, startupGrace, livenessGrace, defect, shared);
         }
 
         /** Returns the same with another defect. */
         public PodContainer with(Optional<Defect> other) {
-            return new PodContainer(preStopNanos, sidecarAfter, startupGrace, livenessGrace, other);
+            return new PodContainer(preStopNanos, sidecarAfter, startupGrace, livenessGrace, other, shared);
+        }
+
+        /** Returns the same in a pod with these resources. */
+        public PodContainer sharing(PodResources ofPod) {
+            return new PodContainer(preStopNanos, sidecarAfter, startupGrace, livenessGrace, defect, ofPod);
         }
 
         public boolean isSidecar() {

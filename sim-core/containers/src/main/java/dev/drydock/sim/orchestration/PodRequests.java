@@ -14,7 +14,7 @@ public final class PodRequests {
     private PodRequests() {}
 
     /**
-     * Returns the resources reserved for a pod.
+     * Returns the resources reserved for a pod. Its own requests replace the sum.
      *
      * @param containers that run together, sidecars included
      * @param init that end before the others start, in their order
@@ -23,6 +23,10 @@ public final class PodRequests {
      */
     public static Resources of(
             List<ContainerSpec> containers, List<ContainerSpec> init, KubeTerms terms, Resources usual) {
+        return PodResources.orElse(PodResources.of(containers, terms).requests(), sum(containers, init, terms, usual));
+    }
+
+    static Resources sum(List<ContainerSpec> containers, List<ContainerSpec> init, KubeTerms terms, Resources usual) {
         Resources most = Resources.NONE;
         for (ContainerSpec container : containers) {
             most = most.plus(requested(container, usual));

@@ -28,7 +28,11 @@ public record Quota(String name, boolean scoped, SortedMap<String, Long> hard) {
         SortedMap<String, Long> usage = new TreeMap<>();
         usage.put("pods", 1L);
         put(usage, "requests.", PodRequests.of(containers, init, terms, Resources.NONE));
-        put(usage, "limits.", PodRequests.of(atLimits(containers), atLimits(init), terms, Resources.NONE));
+        Resources limits = PodRequests.sum(atLimits(containers), atLimits(init), terms, Resources.NONE);
+        put(
+                usage,
+                "limits.",
+                PodResources.orElse(PodResources.of(containers, terms).limits(), limits));
         return usage;
     }
 

@@ -18,6 +18,7 @@ import dev.drydock.sim.orchestration.Change;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTerms.PodContainer;
 import dev.drydock.sim.orchestration.KubeTermsBuilder;
+import dev.drydock.sim.orchestration.PodResources;
 import dev.drydock.sim.orchestration.WorkloadSpec.Kind;
 import dev.drydock.sim.random.Distribution;
 import java.util.List;
@@ -165,8 +166,8 @@ class PreStopTest {
                 Optional.empty(),
                 Optional.of(new Behaviour.Sickens(Distribution.constant(12 * SECOND), Optional.empty())));
         for (long grace : List.of(3L, 60L)) {
-            PodContainer known =
-                    new PodContainer(0, -1, Optional.empty(), Optional.of(grace * SECOND), Optional.empty());
+            PodContainer known = new PodContainer(
+                    0, -1, Optional.empty(), Optional.of(grace * SECOND), Optional.empty(), PodResources.NONE);
             KubeTerms terms = KubeTermsBuilder.builder(rolling(1, 0))
                     .containers(new TreeMap<>(Map.of("web", known)))
                     .build();
