@@ -134,4 +134,14 @@ class BlocksTest {
         assertThat(text(80, table)).contains(key);
         assertThat(text(80, table).lines()).allMatch(line -> line.length() <= 80);
     }
+
+    @Test
+    void anEmptyLineSeparatesThePartsOfASplitTable() {
+        Cell wide = Cell.of("1".repeat(30));
+        Block table = new Block.Table(
+                List.of(Column.text("name"), Column.number("a"), Column.number("b")),
+                List.of(List.of(Cell.of("x"), wide, wide)));
+
+        assertThat(text(60, table)).contains("1\n\nname");
+    }
 }
