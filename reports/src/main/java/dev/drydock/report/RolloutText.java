@@ -161,7 +161,7 @@ public record RolloutText(RunRecord record, List<String> workloads, List<String>
                         ? WorkloadsSection.NEVER_ALL
                         : least.map(each -> Quantities.percent(each.min())).orElse("")));
         row.add(Cell.of(Variants.summary(variant, prefix + Measures.DEGRADED)
-                .map(each -> Means.value(variant, each))
+                .map(each -> each.max() == 0 ? "0 s" : Means.value(variant, each))
                 .orElse("")));
         row.add(Cell.of(Variants.summary(variant, prefix + Measures.ROLLOUTS_FAILED)
                 .map(each -> new UpdateVerdict(variant, List.of(workload)).failedTrials(workload) + " of "

@@ -60,7 +60,7 @@ public record WorkloadState(
     }
 
     /** Says why a pod gets no node; empty while the scheduler has not tried, or makes room for it. */
-    static String unscheduled(JsonNode pod) {
+    public static String unscheduled(JsonNode pod) {
         String scheduler = pod.at("/spec/schedulerName").asString("default-scheduler");
         if (!scheduler.equals("default-scheduler")) {
             return "the scheduler '" + scheduler + "' does not run here";

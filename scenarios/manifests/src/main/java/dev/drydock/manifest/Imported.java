@@ -7,7 +7,9 @@ import dev.drydock.sim.orchestration.DisruptionBudget;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -106,6 +108,13 @@ public record Imported(
                     "differ from the " + CountText.of(used.size(), "simulated machine"),
                     Concern.PODS));
         }
+        return all;
+    }
+
+    /** Returns a new map of the workloads, in their order. */
+    public Map<String, WorkloadSpec> byName() {
+        Map<String, WorkloadSpec> all = new LinkedHashMap<>();
+        workloads.forEach(each -> all.put(each.name(), each));
         return all;
     }
 

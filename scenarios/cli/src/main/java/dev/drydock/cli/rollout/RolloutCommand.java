@@ -15,6 +15,7 @@ import dev.drydock.manifest.Target;
 import dev.drydock.manifest.rollout.ChangeForecast;
 import dev.drydock.manifest.rollout.ChangeJson;
 import dev.drydock.manifest.rollout.ChangedFiles;
+import dev.drydock.manifest.rollout.RolloutOptions;
 import dev.drydock.manifest.rollout.RolloutScenario;
 import dev.drydock.manifest.rollout.UpdateForecast;
 import dev.drydock.manifest.rollout.UpdateWatch;
@@ -32,14 +33,10 @@ import dev.drydock.scenario.cure.CureSearch;
 import dev.drydock.scenario.placed.rollout.ClusterChange;
 import dev.drydock.scenario.run.EditedScenario;
 import dev.drydock.scenario.run.ScenarioRun;
-import dev.drydock.scenario.text.Mistake;
-import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -200,10 +197,12 @@ public final class RolloutCommand implements Callable<Integer> {
             throw new InputException(
                     "--from and --update cannot be combined: --from takes the changes from" + " the files");
         }
-        Imported imported = new UpdatedFiles(files, workload, "swarm".equals(orchestrators), compose.chosen()).read();
+        UpdatedFiles updated = new UpdatedFiles(files, workload, "swarm".equals(orchestrators), compose.chosen());
+        Imported imported = updated.read();
+        workload = updated.workloadIn(imported);
         if (live && (imported.origin() == Imported.Origin.KUBERNETES || "kubernetes".equals(orchestrators))) {
             KubeRollout.requireKubernetes("--live under Kubernetes", imported, orchestrators, "remove --orchestrator");
-            return follow(scenario(imported, files, "kubernetes").update(workload, with), interruption);
+            return follow(options().scenario(imported, files, "kubernetes").update(workload, with), interruption);
         }
         if (live && machines != null) {
             throw new InputException("--live uses the machine of the Docker engine: remove --machines");
@@ -214,8 +213,8 @@ public final class RolloutCommand implements Callable<Integer> {
         if (orchestrators == null) {
             orchestrators = live ? "swarm" : RolloutScenario.accepting(imported.origin());
         }
-        ScenarioText text = scenario(imported, files, orchestrators).update(workload, with);
-        ScenarioRun run = load(text);
+        ScenarioText text = options().scenario(imported, files, orchestrators).update(workload, with);
+        ScenarioRun run = options().load(text);
         if (scenario != null) {
             return write(run);
         }
@@ -237,14 +236,20 @@ public final class RolloutCommand implements Callable<Integer> {
         return forecast.succeeds() ? Exit.OK : Exit.FAILED;
     }
 
-    private ScenarioRun load(ScenarioText text) {
-        ScenarioRun run;
-        try {
-            run = ScenarioRun.of(text);
-        } catch (Mistakes e) {
-            throw scenario == null ? ofOptions(e) : e;
-        }
-        return settings.isEmpty() ? run : ScenarioRun.of(text, settings.toArray(String[]::new));
+    private RolloutOptions options() {
+        String change = workload != null ? "--update " + workload : node != null ? "--drain " + node : "the files";
+        return new RolloutOptions(
+                Optional.ofNullable(scenario),
+                compose.chosen(),
+                change,
+                Optional.ofNullable(orchestrators),
+                Optional.ofNullable(machines),
+                now,
+                with,
+                trials,
+                seed,
+                Optional.ofNullable(duration),
+                settings);
     }
 
     private int write(ScenarioRun run) {
@@ -260,26 +265,23 @@ public final class RolloutCommand implements Callable<Integer> {
         Imported imported = ChangedFiles.read(files, compose.chosen());
         KubeRollout.requireKubernetes(
                 "--drain", imported, orchestrators, "for Swarm, write a drain under nodes.changes in a scenario");
-        return follow(scenario(imported, files, "kubernetes").drain(node), interruption);
+        return follow(options().scenario(imported, files, "kubernetes").drain(node), interruption);
     }
 
     private int follow(ScenarioText text, Interruption interruption) {
-        return scenario != null ? write(load(text)) : kube().run(new ClusterChange(load(text)), files, interruption);
+        ScenarioRun run = options().load(text);
+        return scenario != null ? write(run) : kube().run(new ClusterChange(run), files, interruption);
     }
 
     private KubeRollout kube() {
-        return new KubeRollout(live, !mayLengthen(), json, spec.commandLine());
-    }
-
-    private boolean mayLengthen() {
-        return duration == null && settings.stream().noneMatch(each -> each.startsWith("duration="));
+        return new KubeRollout(live, !options().mayLengthen(), json, spec.commandLine());
     }
 
     private UpdateWatch watch(Interruption interruption, String command) {
         return new UpdateWatch(
                 command,
                 settings,
-                mayLengthen(),
+                options().mayLengthen(),
                 stop -> interruption.stopping("Stopping: these are the results of the finished trials.", stop));
     }
 
@@ -314,15 +316,19 @@ public final class RolloutCommand implements Callable<Integer> {
         List<Path> before = deployedNow();
         List<Path> after = newFiles();
         String command = new GivenOptions(spec).repeatingCommand(files, "--orchestrator") + " --orchestrator ";
-        List<ChangeForecast> all = new ChangedFiles(
-                        compose.chosen(), this::scenario, under -> watch(interruption, command + under))
-                .between(before, after, Optional.ofNullable(orchestrators));
+        List<ChangeForecast> all =
+                new ChangedFiles(options(), under -> watch(interruption, command + under)).between(before, after);
         if (live) {
             Imported old = ChangedFiles.read(before, compose.chosen());
             KubeRollout.requireKubernetes(
                     "--live with two files", old, null, "for Compose files, use --update WORKLOAD");
-            ScenarioText unchanged = scenario(old, before, "kubernetes").unchanged();
-            return kube().run(ClusterChange.to(after, all.getFirst(), () -> load(unchanged)), before, interruption);
+            ScenarioText unchanged =
+                    options().scenario(old, before, "kubernetes").unchanged();
+            return kube().run(
+                            ClusterChange.to(
+                                    after, all.getFirst(), () -> options().load(unchanged)),
+                            before,
+                            interruption);
         }
         Screen screen = new Screen(aboveCures(all.stream().flatMap(each -> each.run().stream())));
         all.forEach(each -> each.describe(screen, all.size() > 1, cure.isDefault()));
@@ -337,20 +343,6 @@ public final class RolloutCommand implements Callable<Integer> {
                 .toList();
         print(json ? JsonTree.text(ChangeJson.of(searched)) + "\n" : "");
         return all.stream().allMatch(ChangeForecast::succeeds) ? Exit.OK : Exit.FAILED;
-    }
-
-    private RolloutScenario scenario(Imported imported, List<Path> deployed, String under) {
-        return new RolloutScenario(
-                place(),
-                imported,
-                deployed,
-                compose.chosen(),
-                under,
-                machines == null ? "" : machines,
-                now,
-                trials,
-                seed,
-                duration == null ? UpdateWatch.USUAL : duration);
     }
 
     /** Files before the change: those of {@code --from}, or the first of two. */
@@ -368,42 +360,5 @@ public final class RolloutCommand implements Callable<Integer> {
 
     private List<Path> newFiles() {
         return from.isEmpty() ? files.subList(1, 2) : files;
-    }
-
-    /** Converts errors in the generated scenario to errors in the options it was made of. */
-    private Mistakes ofOptions(Mistakes ofScenario) {
-        String change = workload != null ? "--update " + workload : node != null ? "--drain " + node : "--live";
-        Map<String, String> options = new LinkedHashMap<>();
-        options.put("measure.trials", "--trials " + trials);
-        options.put("duration", "--for " + duration);
-        options.put("machines", machines == null ? change : "--machines " + machines);
-        options.put("nodes.orchestrator", "--orchestrator " + orchestrators);
-        options.put("nodes.containers", "--now " + String.join(" --now ", now));
-        options.put("nodes.changes", with.isEmpty() ? change : "--with " + String.join(" --with ", with));
-        return new Mistakes(
-                "the command line",
-                ofScenario.all().stream()
-                        .map(mistake -> new Mistake(
-                                options.entrySet().stream()
-                                        .filter(option -> mistake.path().startsWith(option.getKey())
-                                                || mistake.message().contains("the " + option.getKey() + " "))
-                                        .map(Map.Entry::getValue)
-                                        .findFirst()
-                                        .orElse(change),
-                                0,
-                                0,
-                                1,
-                                "",
-                                // This command has no --plugin.
-                                mistake.message().replaceFirst(" \\(--plugin .*", ""),
-                                ""))
-                        .toList());
-    }
-
-    /** Path of the scenario file, whether it is written or not; paths in the scenario are relative to it. */
-    private Path place() {
-        return scenario != null
-                ? scenario.toAbsolutePath()
-                : Path.of("rollout.yaml").toAbsolutePath();
     }
 }

@@ -54,7 +54,9 @@ class KubeRolloutTest {
         assertThat(stuck.out()).contains("disruption budget").endsWith("Failed: the drain of m1 is stuck.\n");
         Done full = rollout(0, "--drain=m1", "--machines=2,cpu=2");
         assertThat(full.status()).isOne();
-        assertThat(full.out()).containsIgnoringWhitespaces("Insufficient cpu", "leaves web with 2 of 4 pods ready");
+        assertThat(full.out())
+                .containsIgnoringWhitespaces(
+                        "evicted but not back", "Insufficient cpu", "leaves web with 2 of 4 pods ready");
     }
 
     @Test

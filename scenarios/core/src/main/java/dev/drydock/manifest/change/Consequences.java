@@ -98,6 +98,6 @@ public final class Consequences {
         List<String> all = List.copyOf(reasons);
         reasons.removeIf(key -> all.stream().anyMatch(other -> other.startsWith(key + ".")));
         reasons.sort(SHORT_FIRST);
-        return new Consequence(after.name(), heaviest, reasons, rules.note(after, heaviest));
+        return new Consequence(after.name(), heaviest, reasons, rules.note(after, heaviest) + rules.caveat(reasons));
     }
 }

@@ -2,6 +2,7 @@ package dev.drydock.manifest.change;
 
 import dev.drydock.manifest.Definition;
 import dev.drydock.manifest.Target;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -29,6 +30,11 @@ interface DeployRules {
      */
     default Optional<Map.Entry<String, DeployEffect>> whenReplaced(Definition workload, String other) {
         return Optional.empty();
+    }
+
+    /** Continues the advice if these keys are the cause; empty if there is nothing to add. */
+    default String caveat(List<String> keys) {
+        return "";
     }
 
     /** The name of a key for the user. */

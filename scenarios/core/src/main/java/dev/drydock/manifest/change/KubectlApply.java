@@ -2,6 +2,7 @@ package dev.drydock.manifest.change;
 
 import dev.drydock.manifest.Definition;
 import dev.drydock.record.CommandLineText;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
@@ -11,6 +12,7 @@ import java.util.Set;
  */
 final class KubectlApply implements DeployRules {
     private static final String TEMPLATE = "spec.template.";
+    private static final String POD_SPEC = TEMPLATE + "spec.";
     private static final Set<String> STATEFUL_SET = Set.of(
             "replicas",
             "ordinals",
@@ -82,7 +84,15 @@ final class KubectlApply implements DeployRules {
 
     @Override
     public String shown(String key) {
-        return key.startsWith(TEMPLATE) ? key.substring(TEMPLATE.length()).replaceFirst("^spec\\.", "") : key;
+        // The object has metadata of its own, so that of the template keeps its whole path.
+        return key.startsWith(POD_SPEC) ? key.substring(POD_SPEC.length()) : key;
+    }
+
+    @Override
+    public String caveat(List<String> keys) {
+        return keys.stream().anyMatch(key -> key.startsWith("spec.volumeClaimTemplates"))
+                ? "; existing claims keep their size and settings, so edit each claim to expand it"
+                : "";
     }
 
     @Override

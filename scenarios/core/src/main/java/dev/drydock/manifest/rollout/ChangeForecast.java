@@ -3,6 +3,7 @@ package dev.drydock.manifest.rollout;
 import dev.drydock.manifest.Target;
 import dev.drydock.manifest.change.Consequence;
 import dev.drydock.manifest.change.DeployEffect;
+import dev.drydock.protocol.text.CountText;
 import dev.drydock.report.RolloutText;
 import dev.drydock.report.block.Listing;
 import dev.drydock.report.block.Screen;
@@ -21,7 +22,11 @@ import java.util.function.UnaryOperator;
  * @param warnings what the prediction ignores although it can change it; whole sentences
  */
 public record ChangeForecast(
-        Target target, List<Consequence> consequences, Optional<UpdateForecast> run, List<String> warnings) {
+        Target target,
+        List<Consequence> consequences,
+        Optional<UpdateForecast> run,
+        Growth growth,
+        List<String> warnings) {
     private static final String INDENT = "  ";
 
     public ChangeForecast {
@@ -29,14 +34,16 @@ public record ChangeForecast(
         warnings = List.copyOf(warnings);
     }
 
-    /** Returns true unless a change is refused, or an update fails or is undecided. */
+    /** Returns true unless a change is refused, new replicas cannot start, or an update fails or is undecided. */
     public boolean succeeds() {
-        return refused().isEmpty() && run.map(UpdateForecast::succeeds).orElse(true);
+        return refused().isEmpty()
+                && growth.shortfalls().isEmpty()
+                && run.map(UpdateForecast::succeeds).orElse(true);
     }
 
     /** Returns the same after a search for cures. */
     public ChangeForecast searched(UnaryOperator<UpdateForecast> search) {
-        return new ChangeForecast(target, consequences, run.map(search), warnings);
+        return new ChangeForecast(target, consequences, run.map(search), growth, warnings);
     }
 
     private List<String> refused() {
@@ -72,11 +79,27 @@ public record ChangeForecast(
             said.joined();
             RolloutText.warn(screen, warnings);
         }
+        if (growth.machines() > 0) {
+            screen.say(Need.ESSENTIAL, added()).joined().last();
+        }
         if (!refused().isEmpty()) {
             screen.say(Need.ESSENTIAL, "Failed: the change of " + WorkloadNames.of(refused()) + " is refused.")
                     .joined()
                     .last();
         }
+    }
+
+    private String added() {
+        String where = "on " + CountText.of(growth.machines(), "machine");
+        if (growth.shortfalls().isEmpty()) {
+            return "The added replicas fit " + where + ".";
+        }
+        List<String> others = growth.shortfalls().stream()
+                .skip(1)
+                .map(Growth.Shortfall::workload)
+                .toList();
+        return "Failed: " + where + ", " + growth.shortfalls().getFirst().text() + "."
+                + (others.isEmpty() ? "" : " Replicas of " + WorkloadNames.of(others) + " are missing too.");
     }
 
     private List<String> rows(List<Consequence> shown, TextStyle style) {

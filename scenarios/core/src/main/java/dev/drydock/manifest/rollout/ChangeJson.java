@@ -25,13 +25,17 @@ public record ChangeJson(
             List<String> warnings,
 
             @Json("The simulated update, if something is replaced.")
-            Optional<JsonReport> updates) {
+            Optional<JsonReport> updates,
+
+            @Json(value = "Where scaling up, or a new workload, fails.", omitEmpty = true)
+            List<Growth.Shortfall> shortfalls) {
         static Forecast of(ChangeForecast forecast) {
             return new Forecast(
                     forecast.target().command(),
                     forecast.consequences().stream().map(Workload::of).toList(),
                     forecast.warnings(),
-                    forecast.run().map(UpdateForecast::json));
+                    forecast.run().map(UpdateForecast::json),
+                    forecast.growth().shortfalls());
         }
     }
 
@@ -39,10 +43,16 @@ public record ChangeJson(
     record Workload(
             String name,
             @Json("Such as replaced.") String effect,
-            @Json("Changed keys.") List<String> keys,
+
+            @Json("Changed keys; those of a pod template are relative to it.")
+            List<String> keys,
+
             @Json(omitEmpty = true) String note) {
         static Workload of(Consequence each) {
-            return new Workload(each.workload(), each.effect().text(), each.keys(), each.note());
+            List<String> keys = each.keys().stream()
+                    .map(key -> key.replaceFirst("^spec\\.template\\.", ""))
+                    .toList();
+            return new Workload(each.workload(), each.effect().text(), keys, each.note());
         }
     }
 

@@ -24,7 +24,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,24 +38,15 @@ import java.util.stream.Collectors;
  * Predicts what deploying changed files does, for each command that accepts them: which workloads change, why, and how
  * long that takes.
  *
- * @param reading applies to the old and the new files
- * @param scenarios create the scenario in which the files are deployed
  * @param watches simulate the updates under the orchestrator with that name
  */
-public record ChangedFiles(ImportOptions reading, Scenarios scenarios, Function<String, UpdateWatch> watches) {
+public record ChangedFiles(RolloutOptions given, Function<String, UpdateWatch> watches) {
     private static final int MAX_WORKLOADS = 100;
 
-    /** Creates the scenario in which files are deployed. */
-    public interface Scenarios {
-        RolloutScenario of(Imported imported, List<Path> files, String orchestrators);
-    }
-
-    /**
-     * Returns a prediction for each command.
-     *
-     * @param orchestrators comma-separated; empty for those that accept the files
-     */
-    public List<ChangeForecast> between(List<Path> before, List<Path> after, Optional<String> orchestrators) {
+    /** Returns a prediction for each command. */
+    public List<ChangeForecast> between(List<Path> before, List<Path> after) {
+        ImportOptions reading = given.reading();
+        Optional<String> orchestrators = given.orchestrators();
         Origin origin = read(before, reading).origin();
         if (read(after, reading).origin() != origin) {
             throw new InputException("Compose files cannot be compared with Kubernetes manifests");
@@ -74,7 +64,7 @@ public record ChangedFiles(ImportOptions reading, Scenarios scenarios, Function<
     }
 
     private boolean isStack(List<Path> files) {
-        return Manifests.read(files, reading.of(Target.SWARM)).isAccepted();
+        return Manifests.read(files, given.reading().of(Target.SWARM)).isAccepted();
     }
 
     private static List<Target> targets(Origin origin, Optional<String> orchestrators) {
@@ -124,11 +114,11 @@ public record ChangedFiles(ImportOptions reading, Scenarios scenarios, Function<
      * @param strictness how strictly the new files are read
      */
     private ChangeForecast forecast(List<Path> before, List<Path> after, Target target, ImportOptions strictness) {
-        ImportOptions options = reading.of(target);
-        Imported old = read(before, reading);
+        ImportOptions options = given.reading().of(target);
+        Imported old = read(before, given.reading());
         Imported now = read(after, strictness);
-        Map<String, WorkloadSpec> running = byName(old);
-        Map<String, WorkloadSpec> wanted = byName(now);
+        Map<String, WorkloadSpec> running = old.byName();
+        Map<String, WorkloadSpec> wanted = now.byName();
         List<Definition> was = Manifests.definitions(before, options);
         List<Definition> is = Manifests.definitions(after, options);
         List<Consequence> consequences = Consequences.of(active(was, running), active(is, wanted), target).stream()
@@ -147,15 +137,19 @@ public record ChangedFiles(ImportOptions reading, Scenarios scenarios, Function<
                 .filter(running::containsKey)
                 .limit(MAX_WORKLOADS)
                 .toList();
+        RolloutScenario scenario = given.scenario(old, before, orchestrator(target));
+        Growth growth = new AddedReplicas(
+                        given, scenario, given.scenario(now, after, orchestrator(target)), consequences)
+                .judge(warnings::add);
         warnings.addAll(Omissions.about()
                 .in(Omissions.ofDefects(now.workloads().stream()
                         .filter(each -> !updated.contains(each.name()))
                         .toList())));
         if (updated.isEmpty()) {
             warnings.addAll(Omissions.about().in(now.omissions()));
-            return new ChangeForecast(target, consequences, Optional.empty(), warnings);
+            return new ChangeForecast(target, consequences, Optional.empty(), growth, warnings);
         }
-        RolloutScenario scenario = scenarios.of(old, before, orchestrator(target));
+
         List<String> changes = new ArrayList<>();
         for (String each : dependenciesFirst(updated, wanted)) {
             changes.add("update: " + RolloutScenario.quoted(each) + ", to: " + scenario.names(after));
@@ -173,7 +167,7 @@ public record ChangedFiles(ImportOptions reading, Scenarios scenarios, Function<
                 .of(text, updated)
                 .orElseThrow(() -> new InputException("no trial finished; shorten them with --for"));
         warnings.addAll(updates.record().warnings());
-        return new ChangeForecast(target, consequences, Optional.of(updates), warnings);
+        return new ChangeForecast(target, consequences, Optional.of(updates), growth, warnings);
     }
 
     /** A service without a running container is replaced at once, so it must already see the updates that it waits for. */
@@ -189,12 +183,6 @@ public record ChangedFiles(ImportOptions reading, Scenarios scenarios, Function<
             ordered.add(next);
         }
         return ordered;
-    }
-
-    private static Map<String, WorkloadSpec> byName(Imported imported) {
-        Map<String, WorkloadSpec> all = new HashMap<>();
-        imported.workloads().forEach(each -> all.put(each.name(), each));
-        return all;
     }
 
     /** Finds Jobs whose pod template changes, which {@code kubectl apply} refuses as long as they exist. */

@@ -10,13 +10,15 @@ import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Files that contain the workload to update.
  *
+ * @param asked its name, or {@code NAMESPACE/NAME}
  * @param forSwarm whether they must be a stack that Swarm accepts
  */
-public record UpdatedFiles(List<Path> files, String workload, boolean forSwarm, ImportOptions reading) {
+public record UpdatedFiles(List<Path> files, String asked, boolean forSwarm, ImportOptions reading) {
 
     /** Reads the files, and checks that they contain the workload. */
     public Imported read() {
@@ -29,6 +31,7 @@ public record UpdatedFiles(List<Path> files, String workload, boolean forSwarm, 
         if (forSwarm && imported.origin() == Imported.Origin.COMPOSE) {
             requireTakenBySwarm();
         }
+        String workload = workloadIn(imported);
         List<String> names =
                 imported.workloads().stream().map(WorkloadSpec::name).toList();
         if (imported.isAccepted() && !names.contains(workload)) {
@@ -39,7 +42,7 @@ public record UpdatedFiles(List<Path> files, String workload, boolean forSwarm, 
                         "'" + workload + "' belongs to a profile that is not enabled: name it with --profile");
             }
             throw new InputException(imported.explaining("unknown workload '" + workload
-                    + "' in --update; the files have " + (names.isEmpty() ? "none" : String.join(", ", names))
+                    + "' in --update; the files have " + (names.isEmpty() ? "none" : listed(imported))
                     + Nearest.to(workload, names)
                             .map(near -> "; did you mean '" + near + "'?")
                             .orElse("")));
@@ -53,6 +56,29 @@ public record UpdatedFiles(List<Path> files, String workload, boolean forSwarm, 
                             "'" + workload + "' has 0 replicas in these files, so an update replaces nothing");
                 });
         return imported;
+    }
+
+    /** Returns the name that the workload has in scenarios. */
+    public String workloadIn(Imported imported) {
+        return imported.workloads().stream()
+                .filter(each -> qualified(each, imported).equals(asked))
+                .map(WorkloadSpec::name)
+                .findFirst()
+                .orElse(asked);
+    }
+
+    private static String qualified(WorkloadSpec workload, Imported imported) {
+        return workload.kube().map(terms -> terms.namespace() + "/").orElse("")
+                + imported.originalNames().getOrDefault(workload.name(), workload.name());
+    }
+
+    private static String listed(Imported imported) {
+        return imported.workloads().stream()
+                .map(each -> each.name()
+                        + (imported.originalNames().containsKey(each.name())
+                                ? " (" + qualified(each, imported) + ")"
+                                : ""))
+                .collect(Collectors.joining(", "));
     }
 
     private void requireTakenBySwarm() {

@@ -92,10 +92,10 @@ public record OrchestratorScheduler(String name, OrchestratorFactory factory, lo
                         .map(OrchestratorScheduler::healthy)
                         .toList())
                 .init(reserving(workload))
-                .kube(workload.kube().map(KubeTerms.Defect::removedFrom))
                 .dependsOn(List.of())
                 .published(List.of())
                 .kube(workload.kube()
+                        .map(KubeTerms.Defect::removedFrom)
                         .map(terms ->
                                 KubeTermsBuilder.builder(terms).minReadyNanos(0).build()))
                 .build();

@@ -1,5 +1,6 @@
 package dev.drydock.scenario.placed.rollout;
 
+import dev.drydock.manifest.Omissions;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.Block;
@@ -83,17 +84,17 @@ public record ChangeAnswer(ChangeResult result) {
             if (seen.stream().anyMatch(Workload::isAffected)) {
                 rows.add(row(
                         name + ": fewest ready",
-                        of -> count(of, name, Workload::fewestReady) + " of "
-                                + count(of, name, Workload::readyBefore)));
+                        of -> count(of, name, Workload::fewestReady) + " (" + count(of, name, Workload::readyBefore)
+                                + " before)"));
             }
             if (seen.stream().anyMatch(each -> each.readyAfter() != each.readyBefore())) {
                 rows.add(row(name + ": ready at the end", of -> count(of, name, Workload::readyAfter)));
             }
             if (seen.stream().anyMatch(each -> !each.sizes().isEmpty())) {
-                rows.add(row(
-                        name + ": ReplicaSets, old+new",
-                        of -> steps(of.getFirst().workload(name))));
-                rows.add(row(name + ": their highest sum", of -> count(of, name, Workload::peak)));
+                rows.add(row(name + ": wanted pods", of -> steps(of.getFirst().workload(name))));
+            }
+            if (seen.stream().anyMatch(each -> each.sizes().size() > 1)) {
+                rows.add(row(name + ": most wanted at once", of -> count(of, name, Workload::peak)));
             }
         }
         return Tables.withoutEmptyColumns(
@@ -112,12 +113,17 @@ public record ChangeAnswer(ChangeResult result) {
     }
 
     private static String outcomes(List<ChangeCourse> courses) {
-        Map<Outcome, Long> counts = courses.stream()
-                .collect(Collectors.groupingBy(ChangeCourse::outcome, TreeMap::new, Collectors.counting()));
+        Map<String, Long> counts = courses.stream()
+                .collect(Collectors.groupingBy(ChangeAnswer::outcome, TreeMap::new, Collectors.counting()));
         return counts.entrySet().stream()
-                .map(each -> (counts.size() > 1 ? each.getValue() + " " : "")
-                        + each.getKey().name().toLowerCase(Locale.ROOT))
+                .map(each -> (counts.size() > 1 ? each.getValue() + " " : "") + each.getKey())
                 .collect(Collectors.joining(", "));
+    }
+
+    private static String outcome(ChangeCourse course) {
+        return course.outcome() == Outcome.DONE && !course.succeeds()
+                ? "evicted but not back"
+                : course.outcome().name().toLowerCase(Locale.ROOT);
     }
 
     private static String duration(List<ChangeCourse> courses) {
@@ -148,13 +154,18 @@ public record ChangeAnswer(ChangeResult result) {
     }
 
     private static String steps(Workload workload) {
-        List<String> steps = workload.sizes().stream()
-                .map(each -> each.old() + "+" + each.updated())
-                .toList();
-        if (steps.size() > 3) {
+        List<String> steps = workload.sizes().stream().map(ChangeAnswer::sizes).toList();
+        if (steps.size() > 1) {
             return steps.getFirst() + " ... " + steps.getLast();
         }
-        return steps.isEmpty() ? "unchanged" : String.join(", ", steps);
+        return steps.isEmpty() ? "unchanged" : steps.getFirst();
+    }
+
+    private static String sizes(ChangeCourse.Sizes sizes) {
+        if (sizes.updated() == 0) {
+            return Integer.toString(sizes.old());
+        }
+        return (sizes.old() == 0 ? "" : sizes.old() + " old, ") + sizes.updated() + " new";
     }
 
     String answer() {
@@ -180,11 +191,11 @@ public record ChangeAnswer(ChangeResult result) {
     }
 
     private static String shortage(ChangeCourse course) {
-        return course.leftShort().stream()
-                .findFirst()
-                .map(each -> ", but leaves " + each.name() + " with " + each.readyAfter() + " of "
-                        + CountText.of(each.readyBefore(), "pod") + " ready")
-                .orElse("");
+        List<String> all = course.leftShort().stream()
+                .map(each ->
+                        each.name() + " with " + each.readyAfter() + " of " + CountText.of(each.readyBefore(), "pod"))
+                .toList();
+        return all.isEmpty() ? "" : ", but leaves " + Omissions.listed(all) + " ready";
     }
 
     private String comparison(ChangeCourse course) {
@@ -230,7 +241,7 @@ public record ChangeAnswer(ChangeResult result) {
             case OUTCOME -> "the outcome";
             case FEWEST_READY -> "the fewest ready pods";
             case READY_AFTER -> "the ready pods at the end";
-            case SIZES -> "the sizes of the ReplicaSets";
+            case SIZES -> "the wanted pods";
             case DURATION -> "the duration";
         };
     }

@@ -15,7 +15,7 @@ public record ChangeCourse(
         @Json("The longest time without progress before that.")
         long longestPauseNanos,
 
-        @Json("Why it was not done, or why evicted pods did not come back; may be empty.")
+        @Json("Why it was not done, why old pods stay, or why evicted pods did not come back; may be empty.")
         String reason,
 
         List<Workload> workloads) {

@@ -36,6 +36,13 @@ final class ChangeRequest {
         this.change = change;
         this.old = old;
         this.next = next;
+        for (KubeObject each : old.objects()) {
+            if (each.kind().equals("Deployment")
+                    && each.json().at("/spec/paused").asBoolean(false)) {
+                throw new InputException("--live deploys the files first, and " + each.title()
+                        + " gets no pods if it is created paused: remove 'paused' from " + each.file());
+            }
+        }
         changed = change.changed().map(this::controller).toList();
     }
 

@@ -102,7 +102,7 @@ public final class ClusterChange {
                 new ClusterChange(forecast.run().map(UpdateForecast::run).orElseGet(unchanged));
         change.newFiles = newFiles;
         change.warnings.addAll(forecast.warnings());
-        Map<String, WorkloadSpec> wanted = byName(read(newFiles));
+        Map<String, WorkloadSpec> wanted = read(newFiles).byName();
         for (Consequence each : forecast.consequences()) {
             WorkloadSpec to = wanted.get(each.workload());
             if (each.effect() == DeployEffect.REFUSED) {
@@ -120,6 +120,9 @@ public final class ClusterChange {
                 change.add(new Change.Scale(to.name(), to.replicas()));
             }
         }
+        forecast.growth().shortfalls().stream()
+                .filter(each -> !change.knows(each.workload()))
+                .forEach(each -> change.warnings.add("In the model, " + each.text() + "."));
         return change;
     }
 
@@ -207,12 +210,8 @@ public final class ClusterChange {
         return Manifests.read(files, ImportOptions.DEFAULT);
     }
 
-    private static Map<String, WorkloadSpec> byName(Imported imported) {
-        return imported.workloads().stream().collect(Collectors.toMap(WorkloadSpec::name, each -> each));
-    }
-
     private static void requireAsWritten(Collection<WorkloadSpec> workloads, Imported files) {
-        Map<String, WorkloadSpec> written = byName(files);
+        Map<String, WorkloadSpec> written = files.byName();
         for (WorkloadSpec each : workloads) {
             if (!written.containsKey(each.name())
                     || !forControllers(each).equals(forControllers(written.get(each.name())))) {
@@ -243,7 +242,12 @@ public final class ClusterChange {
                         .map(node -> "drain of " + node)
                         .orElseGet(
                                 () -> "update of " + WorkloadNames.of(changed().toList()))
-                : "change of the files";
+                : "rollout";
+    }
+
+    /** True if the change applies new files, which need not be meant to replace pods. */
+    boolean appliesFiles() {
+        return !newFiles.isEmpty();
     }
 
     long seed() {

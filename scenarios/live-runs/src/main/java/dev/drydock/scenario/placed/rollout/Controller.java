@@ -72,7 +72,16 @@ record Controller(String kind, JsonNode json) {
     /** True if it has all its pods, and those from the partition on are new and available. */
     boolean isComplete() {
         int kept = json.at("/spec/updateStrategy/rollingUpdate/partition").asInt(0);
-        return isObserved() && updated() >= wanted() - kept && existing() == wanted() && available() >= wanted();
+        return updated() >= wanted() - kept && isWhole();
+    }
+
+    /** True if it has all its pods, and is set to keep them although they are old. */
+    boolean isHeld() {
+        return hold().isPresent() && isWhole();
+    }
+
+    private boolean isWhole() {
+        return isObserved() && existing() == wanted() && available() >= wanted();
     }
 
     /** True if its controller has seen this number of ready pods, and waits for none of them to become available. */

@@ -266,6 +266,7 @@ final class RealChange {
     private void judge(long pauseNanos) {
         List<String> open = changed.stream()
                 .filter(each -> !controllers.get(each).isComplete())
+                .filter(each -> !(change.appliesFiles() && controllers.get(each).isHeld()))
                 .toList();
         if (done.isEmpty() && open.isEmpty() && tally.isDrained()) {
             done = OptionalLong.of(now);
@@ -281,7 +282,12 @@ final class RealChange {
                     && now - done.getAsLong() > SECOND / 2
                     && changed.stream().allMatch(each -> controllers.get(each).ready() == tally.ready(each));
             if (accepted && counted) {
-                end(Outcome.DONE, "");
+                end(
+                        Outcome.DONE,
+                        changed.stream()
+                                .flatMap(each -> controllers.get(each).hold().stream())
+                                .findFirst()
+                                .orElse(""));
             } else if (accepted && calm) {
                 obstacle(tally.notBack()).ifPresent(reason -> end(Outcome.DONE, reason));
             }

@@ -3,6 +3,7 @@ package dev.drydock.scenario.placed.rollout;
 import dev.drydock.live.kube.KubeApi;
 import dev.drydock.live.kube.Pods;
 import dev.drydock.live.kube.WorkloadId;
+import dev.drydock.live.kube.WorkloadState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,11 +23,9 @@ record RealObstacles(KubeApi api, SimulatedPods simulated) {
     }
 
     private static Optional<String> pending(JsonNode pod) {
-        JsonNode scheduled = Pods.condition(pod, "PodScheduled");
-        return scheduled.path("status").asString("").equals("False")
-                ? Optional.of("pod " + WorkloadId.own(pod).name() + " is pending: "
-                        + scheduled.path("message").asString("").split(" no new claims| preemption:", -1)[0])
-                : Optional.empty();
+        return Optional.of(WorkloadState.unscheduled(pod))
+                .filter(why -> !why.isEmpty() && Pods.node(pod).isEmpty())
+                .map(why -> "pod " + WorkloadId.own(pod).name() + " is pending: " + why);
     }
 
     /** Returns why admission refuses a pod that a controller lacks. */
