@@ -48,7 +48,7 @@ public final class MachinesNeeded {
             int least,
             int most) {
         int low = Math.max(least, lowerBound(machines, workloads));
-        int steps = steps(workloads);
+        int steps = steps(workloads, machines.size());
         for (int count = low; count <= Math.min(most, low + steps); count++) {
             if (suffice.test(first(machines, count))) {
                 return OptionalInt.of(count);
@@ -78,9 +78,10 @@ public final class MachinesNeeded {
         return OptionalInt.of(enough);
     }
 
-    private static int steps(List<WorkloadSpec> workloads) {
+    /** Single steps also end once every replica can have an added machine of its own. */
+    private static int steps(List<WorkloadSpec> workloads, int machines) {
         long replicas = workloads.stream().mapToLong(WorkloadSpec::replicas).sum();
-        return (int) Math.min(STEPS, REPLICAS / Math.max(1, replicas));
+        return (int) Math.min(Math.min(STEPS, machines + replicas), REPLICAS / Math.max(1, replicas));
     }
 
     /** Returns the first machines, followed by copies of the last if there are fewer. */

@@ -43,7 +43,7 @@ public final class DaemonSetController extends WorkloadController {
     }
 
     private static boolean isFor(Workload workload, KubeNode node, List<Taint> taints) {
-        return Labels.select(workload.terms(), Labels.of(node.spec()))
+        return (!Labels.selectsNodes(workload.terms()) || Labels.select(workload.terms(), Labels.of(node.spec())))
                 && Labels.tolerateAll(workload.terms().tolerations(), taints);
     }
 

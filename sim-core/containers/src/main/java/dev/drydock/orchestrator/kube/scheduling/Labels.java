@@ -71,7 +71,7 @@ public final class Labels {
     }
 
     /** True if a pod has requirements on nodes' labels. */
-    static boolean selectsNodes(KubeTerms terms) {
+    public static boolean selectsNodes(KubeTerms terms) {
         return !terms.nodeSelector().isEmpty()
                 || !terms.affinity().requiredNodes().isEmpty();
     }
