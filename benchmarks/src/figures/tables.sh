@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The tables of docs/performance.md: table_NAME prints one as Markdown. Their inputs are beside this file.
+# The tables of docs/performance.md and calibration.md: table_NAME prints one as Markdown. Their inputs are beside this file.
 # shellcheck disable=SC2154,SC2016,SC2034
 
 here=benchmarks/src/figures
@@ -8,7 +8,7 @@ protocols=(raft multi-paxos synod fast-paxos epaxos)
 first=$library/raft/leader-crash-five-regions.yaml
 faults=$library/compare/random-faults-all-protocols.yaml
 # Tables that other work does not spoil, because they have only memory or counts.
-untimed=(long-trials many-trials mutants)
+untimed=(long-trials many-trials mutants kubernetes)
 # Tables whose containers or browsers would count as other work, which is therefore measured just after them.
 judged_afterwards=(live generator page release-tools)
 
@@ -317,6 +317,19 @@ table_mutants() {
   cp "$jar" "$work/drydock-benchmarks.jar"
   build=$work jar=drydock-benchmarks.jar program grading.GradeMutants "$course/main/resources/dev/drydock/course/labs/raft/points.yaml" \
     "$here/mutants.txt" "$results" "${ROWS-}" "${solutions[@]}"
+}
+
+table_kubernetes() {
+  local version folder series=0
+  [ -z "${ROWS-}" ] || series=${SERIES:-0}
+  version=$(kube-apiserver --version)
+  folder=benchmarks/target/kubernetes-${version##* v}-$series
+  echo "manifests and real answers go to $folder; remove it to ask Kubernetes again" >&2
+  program manifests.AgainstKubernetes "$folder" "$series" "${ROWS-}"
+  if [ -z "${ROWS-}" ]; then
+    cp "$folder/answers.txt" benchmarks/src/test/resources/kubernetes-answers.txt
+    printf '\nThe real answers are those of Kubernetes %s with etcd %s.\n' "${version##* v}" "$(etcd --version | sed -n 's/^etcd Version: //p')"
+  fi
 }
 
 table_two_cores() {

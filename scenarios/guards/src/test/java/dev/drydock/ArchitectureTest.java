@@ -248,7 +248,7 @@ class ArchitectureTest {
             .whereLayer("course")
             .mayOnlyBeAccessedByLayers("cli", "bench")
             .whereLayer("cli")
-            .mayOnlyBeAccessedByLayers("packages")
+            .mayOnlyBeAccessedByLayers("packages", "bench")
             .whereLayer("build")
             .mayOnlyBeAccessedByLayers("lab", "packages")
             .whereLayer("lab")

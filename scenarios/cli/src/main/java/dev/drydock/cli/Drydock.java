@@ -91,7 +91,7 @@ public final class Drydock implements Runnable {
 
     private static int execute(String... arguments) {
         QuickStart start = QuickStart.preloadFor(arguments);
-        CommandLine commandLine = commandLine(Commands.neededFor(arguments));
+        CommandLine commandLine = commandLineFor(arguments);
         start.awaitKeys();
         // An argument such as @options names a file with arguments, except after bench, where the benchmark JVMs
         // read it.
@@ -102,6 +102,11 @@ public final class Drydock implements Runnable {
     /** Returns the whole command line, with all commands; tests redirect its streams. */
     public static CommandLine commandLine() {
         return commandLine(Commands.NAMES);
+    }
+
+    /** Returns the command line with only the commands that these arguments need, which is much quicker to create. */
+    public static CommandLine commandLineFor(String... arguments) {
+        return commandLine(Commands.neededFor(arguments));
     }
 
     /** Returns the command line with only these commands. */
