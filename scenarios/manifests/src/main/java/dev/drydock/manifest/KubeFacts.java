@@ -1,6 +1,7 @@
 package dev.drydock.manifest;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * What is known about Kubernetes manifests apart from what is simulated.
@@ -46,8 +47,14 @@ public record KubeFacts(
         UNKNOWN
     }
 
-    /** The type and the cluster IP of a Service; each is empty if it is not stated. */
-    public record ServiceAddress(String namespace, String name, String type, String clusterIp) {
+    /** The type, the cluster IP and the selector of a Service; each is empty if it is not stated. */
+    public record ServiceAddress(
+            String namespace, String name, String type, String clusterIp, Map<String, String> selector) {
+        /** False if its endpoints come from elsewhere. */
+        public boolean selectsPods() {
+            return !selector.isEmpty() && !type.equals("ExternalName");
+        }
+
         public boolean isHeadless() {
             return clusterIp.equals("None");
         }

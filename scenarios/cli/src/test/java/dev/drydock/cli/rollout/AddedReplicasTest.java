@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Changes of files that need more replicas, and the names of keys and workloads. */
+/** Changes of files that need more replicas or take them from a Service, and the names of keys and workloads. */
 class AddedReplicasTest {
     private static final String QUOTA =
             "apiVersion: v1\nkind: ResourceQuota\nmetadata: { name: q }\nspec: { hard: { pods: '4' } }\n";
@@ -73,6 +73,42 @@ class AddedReplicasTest {
         assertThat(rollout(broken, deployment("web", 1)).out())
                 .contains("replicas fit")
                 .doesNotContain("Not all");
+    }
+
+    @Test
+    void wrongMachinesAreRefusedWithoutAnUpdate() throws IOException {
+        for (int replicas : new int[] {1, 3}) {
+            Done done = rollout(deployment("web", 2), deployment("web", replicas), "--machines=3,cpu=lots");
+            assertThat(done.status()).isEqualTo(2);
+            assertThat(done.err()).contains("--machines");
+        }
+    }
+
+    private static String service(String selector) {
+        return "---\napiVersion: v1\nkind: Service\nmetadata: { name: front }\nspec: { ports: [ { port: 80 } ], selector: { "
+                + selector + " } }\n";
+    }
+
+    @Test
+    void aServiceMustKeepSomePods() throws IOException {
+        String web = deployment("web", 1).replace("{ labels: {", "{ labels: { v: blue,");
+        String old = web + service("v: blue");
+        Done relabelled = rollout(old, web.replace("blue", "green"));
+        assertThat(relabelled.status()).isOne();
+        assertThat(relabelled.out()).containsIgnoringWhitespaces("Failed: the Service front loses all", "v=blue");
+        assertThat(rollout(old, web + service("app: api") + deployment("api", 0), "--json")
+                        .json()
+                        .at("/targets/0/emptiedServices")
+                        .size())
+                .isOne();
+        for (String harmless : new String[] {
+            old.replace("blue", "green"),
+            old.replace("replicas: 1", "replicas: 0"),
+            service("app: web"),
+            web + service("")
+        }) {
+            assertThat(rollout(old, harmless).status()).as(harmless).isZero();
+        }
     }
 
     @Test

@@ -25,7 +25,7 @@ record AddedReplicas(RolloutOptions options, RolloutScenario old, RolloutScenari
     /** @param warn gets sentences on what the result does not cover */
     Growth judge(Consumer<String> warn) {
         Map<String, Integer> from = growing();
-        if (from.isEmpty()) {
+        if (from.isEmpty() && options.machines().isEmpty()) {
             return Growth.NONE;
         }
         DeploymentSpec next;
@@ -39,8 +39,19 @@ record AddedReplicas(RolloutOptions options, RolloutScenario old, RolloutScenari
                     .deployment()
                     .orElseThrow();
         } catch (Mistakes e) {
-            warn.accept("Whether the new replicas can start was not checked: "
-                    + e.all().getFirst().source() + ": " + e.all().getFirst().message() + ".");
+            // Options may be meant for the updates, whose own scenario checks them.
+            if (with(DeployEffect.REPLACED).findAny().isEmpty()
+                    && e.all().stream().anyMatch(each -> !each.source().equals(options.change()))) {
+                throw e;
+            }
+            if (!from.isEmpty()) {
+                warn.accept("Whether the new replicas can start was not checked: "
+                        + e.all().getFirst().source() + ": "
+                        + e.all().getFirst().message() + ".");
+            }
+            return Growth.NONE;
+        }
+        if (from.isEmpty()) {
             return Growth.NONE;
         }
         Growth growth = Growth.of(next.orchestrator(), machines(next), workloads(next), from, options.seed());

@@ -19,6 +19,7 @@ import java.util.function.UnaryOperator;
  * Predicted effects of one command that deploys changed files.
  *
  * @param run the updates of the workloads whose replicas are replaced; empty if there are none
+ * @param emptiedServices a clause for each Service that loses all its pods
  * @param warnings what the prediction ignores although it can change it; whole sentences
  */
 public record ChangeForecast(
@@ -26,27 +27,37 @@ public record ChangeForecast(
         List<Consequence> consequences,
         Optional<UpdateForecast> run,
         Growth growth,
+        List<String> emptiedServices,
         List<String> warnings) {
     private static final String INDENT = "  ";
 
     public ChangeForecast {
         consequences = List.copyOf(consequences);
+        emptiedServices = List.copyOf(emptiedServices);
         warnings = List.copyOf(warnings);
     }
 
-    /** Returns true unless a change is refused, new replicas cannot start, or an update fails or is undecided. */
+    /** Returns true unless a change is refused, a Service loses its pods, new replicas cannot start, or an update fails or is undecided. */
     public boolean succeeds() {
-        return refused().isEmpty()
+        return refused(consequences).isEmpty()
+                && emptiedServices.isEmpty()
                 && growth.shortfalls().isEmpty()
                 && run.map(UpdateForecast::succeeds).orElse(true);
     }
 
     /** Returns the same after a search for cures. */
     public ChangeForecast searched(UnaryOperator<UpdateForecast> search) {
-        return new ChangeForecast(target, consequences, run.map(search), growth, warnings);
+        return new ChangeForecast(target, consequences, run.map(search), growth, emptiedServices, warnings);
     }
 
-    private List<String> refused() {
+    /** Returns a clause for each failure that the course of the updates need not show. */
+    public List<String> otherFailures() {
+        List<String> all = new ArrayList<>(emptiedServices);
+        growth.shortfalls().forEach(each -> all.add("in the model, " + each.text()));
+        return all;
+    }
+
+    static List<String> refused(List<Consequence> consequences) {
         return consequences.stream()
                 .filter(each -> each.effect() == DeployEffect.REFUSED)
                 .map(Consequence::workload)
@@ -82,8 +93,18 @@ public record ChangeForecast(
         if (growth.machines() > 0) {
             screen.say(Need.ESSENTIAL, added()).joined().last();
         }
-        if (!refused().isEmpty()) {
-            screen.say(Need.ESSENTIAL, "Failed: the change of " + WorkloadNames.of(refused()) + " is refused.")
+        if (!emptiedServices.isEmpty()) {
+            int others = emptiedServices.size() - 1;
+            String more =
+                    others == 0 ? "" : " The same goes for " + CountText.of(others, "other Service") + "; see --json.";
+            screen.say(Need.ESSENTIAL, "Failed: " + emptiedServices.getFirst() + "." + more)
+                    .joined()
+                    .last();
+        }
+        if (!refused(consequences).isEmpty()) {
+            screen.say(
+                            Need.ESSENTIAL,
+                            "Failed: the change of " + WorkloadNames.of(refused(consequences)) + " is refused.")
                     .joined()
                     .last();
         }

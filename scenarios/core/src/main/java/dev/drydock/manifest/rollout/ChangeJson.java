@@ -28,14 +28,20 @@ public record ChangeJson(
             Optional<JsonReport> updates,
 
             @Json(value = "Where scaling up, or a new workload, fails.", omitEmpty = true)
-            List<Growth.Shortfall> shortfalls) {
+            List<Growth.Shortfall> shortfalls,
+
+            @Json(
+                    value = "A clause for each Service that loses all its pods, which fails the change.",
+                    omitEmpty = true)
+            List<String> emptiedServices) {
         static Forecast of(ChangeForecast forecast) {
             return new Forecast(
                     forecast.target().command(),
                     forecast.consequences().stream().map(Workload::of).toList(),
                     forecast.warnings(),
                     forecast.run().map(UpdateForecast::json),
-                    forecast.growth().shortfalls());
+                    forecast.growth().shortfalls(),
+                    forecast.emptiedServices());
         }
     }
 

@@ -15,6 +15,7 @@ import dev.drydock.manifest.change.DeployEffect;
 import dev.drydock.manifest.change.ReplicaChanges;
 import dev.drydock.manifest.change.ServiceChanges;
 import dev.drydock.manifest.files.Manifests;
+import dev.drydock.manifest.kube.EmptiedServices;
 import dev.drydock.protocol.InputException;
 import dev.drydock.scenario.text.Mistake;
 import dev.drydock.scenario.text.Mistakes;
@@ -128,6 +129,7 @@ public record ChangedFiles(RolloutOptions given, Function<String, UpdateWatch> w
                 .collect(Collectors.toCollection(ArrayList::new));
         consequences.addAll(
                 ServiceChanges.between(old.facts().services(), now.facts().services()));
+        List<String> emptied = EmptiedServices.between(old, now, ChangeForecast.refused(consequences));
         List<String> warnings =
                 new ArrayList<>(Omissions.about().in(inactive(Consequences.of(was, is, target), consequences)));
         warnings.addAll(Omissions.about().in(changedJobs(old, now)));
@@ -147,7 +149,7 @@ public record ChangedFiles(RolloutOptions given, Function<String, UpdateWatch> w
                         .toList())));
         if (updated.isEmpty()) {
             warnings.addAll(Omissions.about().in(now.omissions()));
-            return new ChangeForecast(target, consequences, Optional.empty(), growth, warnings);
+            return new ChangeForecast(target, consequences, Optional.empty(), growth, emptied, warnings);
         }
 
         List<String> changes = new ArrayList<>();
@@ -167,7 +169,7 @@ public record ChangedFiles(RolloutOptions given, Function<String, UpdateWatch> w
                 .of(text, updated)
                 .orElseThrow(() -> new InputException("no trial finished; shorten them with --for"));
         warnings.addAll(updates.record().warnings());
-        return new ChangeForecast(target, consequences, Optional.of(updates), growth, warnings);
+        return new ChangeForecast(target, consequences, Optional.of(updates), growth, emptied, warnings);
     }
 
     /** A service without a running container is replaced at once, so it must already see the updates that it waits for. */

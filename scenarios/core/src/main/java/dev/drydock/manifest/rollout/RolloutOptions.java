@@ -73,7 +73,7 @@ public record RolloutOptions(
         duration.ifPresent(given -> options.put("duration", "--for " + given));
         options.put("machines", machines.map(given -> "--machines " + given).orElse(change));
         orchestrators.ifPresent(given -> options.put("nodes.orchestrator", "--orchestrator " + given));
-        options.put("nodes.containers", "--now " + String.join(" --now ", now));
+        options.put("nodes.containers", now.isEmpty() ? change : "--now " + String.join(" --now ", now));
         options.put("nodes.changes", with.isEmpty() ? change : "--with " + String.join(" --with ", with));
         String option = options.entrySet().stream()
                 .filter(each -> mistake.path().startsWith(each.getKey())

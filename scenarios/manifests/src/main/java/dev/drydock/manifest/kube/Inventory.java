@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The objects of the files, of any kind, with the little that references to them need. */
@@ -56,9 +57,17 @@ final class Inventory {
                                 namespace,
                                 name,
                                 Refusals.text(value, "spec", "type"),
-                                Refusals.text(value, "spec", "clusterIP")));
+                                Refusals.text(value, "spec", "clusterIP"),
+                                selector(value)));
             default -> {}
         }
+    }
+
+    private static Map<String, String> selector(YamlValue service) {
+        Map<String, String> labels = new TreeMap<>();
+        Refusals.under(service, "spec", "selector")
+                .ifPresent(all -> all.entries().keySet().forEach(key -> labels.put(key, Refusals.text(all, key))));
+        return labels;
     }
 
     /** Classes belong to no namespace. */

@@ -38,8 +38,12 @@ record Selector(List<Requirement> requirements) {
 
     /** Reads a map of labels that must all be equal. */
     static Selector ofLabels(Part labels) {
+        return ofLabels(labels.map());
+    }
+
+    static Selector ofLabels(Map<String, String> labels) {
         List<Requirement> requirements = new ArrayList<>();
-        labels.map().forEach((key, value) -> requirements.add(new Requirement(key, Operator.IN, List.of(value))));
+        labels.forEach((key, value) -> requirements.add(new Requirement(key, Operator.IN, List.of(value))));
         return new Selector(requirements);
     }
 

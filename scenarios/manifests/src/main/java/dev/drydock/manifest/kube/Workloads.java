@@ -131,7 +131,7 @@ final class Workloads {
     }
 
     /** The labels of its pods; labels that a StatefulSet adds to each pod are assumed to match the selector. */
-    private static Map<String, String> labels(WorkloadSpec workload, Selector selector) {
+    static Map<String, String> labels(WorkloadSpec workload, Selector selector) {
         if (workload.kind() != WorkloadSpec.Kind.STATEFUL) {
             return workload.labels();
         }

@@ -46,6 +46,9 @@ public record ChangeAnswer(ChangeResult result) {
         if (!worst().reason().isEmpty()) {
             reasons.add(sentence(result.real().isPresent() ? "Model: " : "Cause: ", worst()));
         }
+        result.failures().stream()
+                .skip(answersWithFailure() ? 1 : 0)
+                .forEach(each -> reasons.add("Also, " + each + "."));
         Listing.ofSentences(screen, Need.ESSENTIAL, reasons);
         RolloutText.warn(screen, result.warnings());
         screen.say(Need.ESSENTIAL, answer()).last();
@@ -168,7 +171,18 @@ public record ChangeAnswer(ChangeResult result) {
         return (sizes.old() == 0 ? "" : sizes.old() + " old, ") + sizes.updated() + " new";
     }
 
+    /** A course that fails comes first, because it was observed. */
+    private boolean answersWithFailure() {
+        ChangeCourse course = result.real().orElseGet(this::worst);
+        return !result.failures().isEmpty()
+                && result.differences().isEmpty()
+                && (course.succeeds() || course.outcome() == Outcome.UNDECIDED);
+    }
+
     String answer() {
+        if (answersWithFailure()) {
+            return "Failed: " + result.failures().getFirst() + ".";
+        }
         ChangeCourse course = result.real().orElseGet(this::worst);
         boolean open = course.outcome() == Outcome.UNDECIDED
                 || (course.succeeds() && result.agreement().equals(Optional.of(Agreement.UNDECIDED)));

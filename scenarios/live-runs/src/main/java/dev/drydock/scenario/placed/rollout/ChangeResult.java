@@ -34,6 +34,11 @@ public record ChangeResult(
                 omitEmpty = true)
         boolean slowOnBusyHost,
 
+        @Json(
+                value = "Why new files fail whatever the courses are, such as a Service without pods; clauses.",
+                omitEmpty = true)
+        List<String> failures,
+
         @Json("What is ignored although it can change the answer; whole sentences.")
         List<String> warnings) {
     private static final double TOLERANCE = 0.2;
@@ -55,9 +60,18 @@ public record ChangeResult(
         DURATION
     }
 
-    static ChangeResult predicted(String change, List<ChangeCourse> model, List<String> warnings) {
+    static ChangeResult predicted(
+            String change, List<ChangeCourse> model, List<String> failures, List<String> warnings) {
         return new ChangeResult(
-                change, model, Optional.empty(), Optional.empty(), Optional.empty(), List.of(), false, warnings);
+                change,
+                model,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                false,
+                failures,
+                warnings);
     }
 
     /** Returns this prediction compared with a real course, and with further warnings. */
@@ -84,7 +98,15 @@ public record ChangeResult(
             verdict = Agreement.UNDECIDED;
         }
         return new ChangeResult(
-                change, model, Optional.of(course), Optional.of(ofVersion), Optional.of(verdict), found, slow, all);
+                change,
+                model,
+                Optional.of(course),
+                Optional.of(ofVersion),
+                Optional.of(verdict),
+                found,
+                slow,
+                failures,
+                all);
     }
 
     private static List<Integer> evictions(ChangeCourse course) {
@@ -139,9 +161,10 @@ public record ChangeResult(
                         workload.sizes().getLast());
     }
 
-    /** True if the change succeeds in every trial and, if it was made for real, also there and as predicted. */
+    /** True if there are no failures, and the change succeeds in every trial and, if it was made for real, also there and as predicted. */
     public boolean succeeds() {
-        return model.stream().allMatch(ChangeCourse::succeeds)
+        return failures.isEmpty()
+                && model.stream().allMatch(ChangeCourse::succeeds)
                 && real.map(course -> course.succeeds() && agreement.orElseThrow() == Agreement.AGREES)
                         .orElse(true);
     }

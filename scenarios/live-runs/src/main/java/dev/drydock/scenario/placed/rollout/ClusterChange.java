@@ -65,6 +65,8 @@ public final class ClusterChange {
     private final Map<String, WorkloadSpec> after = new LinkedHashMap<>();
     private final Map<WorkloadSpec, PodFate> fates = new HashMap<>();
     private List<Path> newFiles = List.of();
+    private List<String> failures = List.of();
+    private boolean updatesFail;
     private Optional<String> refusal = Optional.empty();
 
     /** @param run of a {@link RolloutScenario} under Kubernetes */
@@ -120,9 +122,8 @@ public final class ClusterChange {
                 change.add(new Change.Scale(to.name(), to.replicas()));
             }
         }
-        forecast.growth().shortfalls().stream()
-                .filter(each -> !change.knows(each.workload()))
-                .forEach(each -> change.warnings.add("In the model, " + each.text() + "."));
+        change.failures = forecast.otherFailures();
+        change.updatesFail = forecast.run().filter(UpdateForecast::fails).isPresent();
         return change;
     }
 
@@ -152,7 +153,11 @@ public final class ClusterChange {
             all.add("In the model, not all pods of " + WorkloadNames.of(lacking)
                     + " are ready even before the change.");
         }
-        return ChangeResult.predicted(title(), trials, all);
+        List<String> failed = new ArrayList<>(failures);
+        if (updatesFail && trials.stream().allMatch(ChangeCourse::succeeds)) {
+            failed.add("an update fails in the full simulation; run the command without --live to see why");
+        }
+        return ChangeResult.predicted(title(), trials, failed, all);
     }
 
     private Duration timeLeft() {

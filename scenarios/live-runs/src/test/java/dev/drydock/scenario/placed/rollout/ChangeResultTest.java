@@ -31,7 +31,7 @@ class ChangeResultTest {
     }
 
     private static ChangeResult compared(ChangeCourse real, boolean busy, ChangeCourse... model) {
-        return ChangeResult.predicted("update of web", List.of(model), List.of())
+        return ChangeResult.predicted("update of web", List.of(model), List.of(), List.of())
                 .beside(real, "1.34.3", busy, List.of());
     }
 
@@ -73,6 +73,15 @@ class ChangeResultTest {
         assertThat(compared(two, false, one, two).agreement()).contains(Agreement.AGREES);
         assertThat(compared(course(Outcome.DONE, 1, 3, 2), false, one, two).agreement())
                 .contains(Agreement.DIFFERS);
+    }
+
+    @Test
+    void anAgreeingCourseDoesNotExcuseOtherFailures() {
+        ChangeResult result = ChangeResult.predicted(
+                        "rollout", List.of(done(20)), List.of("api has no room"), List.of())
+                .beside(done(20), "1.34.3", false, List.of());
+        assertThat(result.succeeds()).isFalse();
+        assertThat(new ChangeAnswer(result).answer()).isEqualTo("Failed: api has no room.");
     }
 
     @Test
