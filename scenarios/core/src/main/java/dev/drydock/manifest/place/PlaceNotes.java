@@ -86,7 +86,11 @@ public final class PlaceNotes {
         return results.stream()
                 .filter(each -> !explained && each.layout().pending() > 0)
                 .findFirst()
-                .map(each -> "To see why containers are pending, add --policy " + each.policy() + " --explain.");
+                .map(each -> "To see why containers are pending, add "
+                        + (results.stream().anyMatch(other -> !other.policy().equals(each.policy()))
+                                ? "--policy " + each.policy() + " "
+                                : "")
+                        + "--explain.");
     }
 
     /** Lists labels that constraints of pending Swarm services require and no machine has. */

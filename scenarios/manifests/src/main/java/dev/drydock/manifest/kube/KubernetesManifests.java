@@ -50,6 +50,7 @@ public final class KubernetesManifests {
     private final Ownership ownership = new Ownership();
     private final Workloads workloads = new Workloads();
     private final Attachments attachments = new Attachments(workloads);
+    private final NamedNodes namedNodes = new NamedNodes();
     private final NodeReader nodes = new NodeReader();
     private final Map<String, MachineSpec> machines = new LinkedHashMap<>();
 
@@ -94,6 +95,8 @@ public final class KubernetesManifests {
         ownership.settle(documents.jobs(), workloads);
         attachments.attach();
         volumes.attach(workloads, !machines.isEmpty());
+        volumes.count(workloads, rules);
+        namedNodes.bind(workloads, machines);
         Inventory inventory = documents.inventory();
         List<KubeFacts.BrokenReference> broken = references.resolve(workloads, attachments.references(), inventory);
         nodes.reportAssumed(workloads.all());
@@ -147,6 +150,7 @@ public final class KubernetesManifests {
         } else {
             references.add(manifest);
             volumes.addTemplates(manifest);
+            namedNodes.add(manifest);
             if (manifest.spec()
                     .written()
                     .filter(spec -> Refusals.text(spec, "paused").equals("true"))

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /** The LimitRanges, ResourceQuotas and levels of Pod Security in the files, which the API server applies to every pod of their namespace. */
 final class NamespaceRules {
@@ -73,9 +75,26 @@ final class NamespaceRules {
                 : List.of();
     }
 
+    /** Reports quotas without room for what the claims of their namespace count. */
+    void reportRefusedClaims(Function<String, SortedMap<String, Long>> claimed) {
+        for (Manifest each : checked) {
+            ResourceQuota rule = quotas.getOrDefault(each.namespace(), Map.of()).get(each.name());
+            if (rule != null && each.is("ResourceQuota")) {
+                rule.quota()
+                        .refusal(Map.of(), claimed.apply(each.namespace()))
+                        .ifPresent(why -> each.root()
+                                .ignored(
+                                        "the API server refuses some PersistentVolumeClaims (" + why
+                                                + "), but all are assumed to exist",
+                                        ResourceQuota.omission(
+                                                "that the claims exceed the ResourceQuota '" + each.name() + "'")));
+            }
+        }
+    }
+
     /** Reports limits on claims, which only matter if the files have claims or can create them. */
     void reportLimitsOnClaims(boolean anyClaims) {
-        String text = "limits on PersistentVolumeClaims are not simulated";
+        String text = "this limit on PersistentVolumeClaims is not simulated";
         ofVolumes.forEach((part, what) -> {
             if (anyClaims) {
                 part.ignored(text, ResourceQuota.omission(what));

@@ -17,6 +17,10 @@ import java.util.regex.Pattern;
  * @param scopes that a pod must all be in
  */
 record ResourceQuota(Quota quota, List<Scope> scopes) {
+    static final String CLAIMS = "persistentvolumeclaims";
+    static final String STORAGE = "requests.storage";
+    static final List<String> OF_CLAIMS = List.of(CLAIMS, STORAGE);
+
     /** Resources that every container must state if a quota limits them. */
     private static final List<String> REQUIRED = List.of("cpu", "memory");
 
@@ -44,7 +48,7 @@ record ResourceQuota(Quota quota, List<Scope> scopes) {
     }
 
     /**
-     * @param ofVolumes receives the limits on claims, each with its description
+     * @param ofVolumes receives the limits on claims that are not simulated, each with its description
      */
     static ResourceQuota read(Manifest manifest, BiConsumer<Part, String> ofVolumes) {
         Part spec = manifest.spec();
@@ -59,10 +63,10 @@ record ResourceQuota(Quota quota, List<Scope> scopes) {
         }
         SortedMap<String, Long> hard = new TreeMap<>();
         spec.at("hard").entries((key, part) -> {
-            Optional<String> resource = resource(key);
+            Optional<String> resource = scopes.isEmpty() && OF_CLAIMS.contains(key) ? Optional.of(key) : resource(key);
             if (resource.isPresent()) {
                 part.quantity().ifPresent(each -> hard.merge(resource.get(), Needs.amount(key, part, each), Math::min));
-            } else if (key.endsWith("persistentvolumeclaims") || key.endsWith("requests.storage")) {
+            } else if (key.endsWith(CLAIMS) || key.endsWith(STORAGE)) {
                 ofVolumes.accept(part, "'" + key + "'" + of);
             } else if (BLOCKING.matcher(key).matches()) {
                 part.ignored("'" + key + "' is not simulated", omission("'" + key + "'" + of));
@@ -97,7 +101,7 @@ record ResourceQuota(Quota quota, List<Scope> scopes) {
             return Optional.of("requests." + key);
         }
         boolean ofPods = key.matches("limits\\.(cpu|memory|ephemeral-storage)")
-                || (key.startsWith("requests.") && !key.equals("requests.storage"));
+                || (key.startsWith("requests.") && !key.equals(STORAGE));
         return ofPods ? Optional.of(key) : Optional.empty();
     }
 

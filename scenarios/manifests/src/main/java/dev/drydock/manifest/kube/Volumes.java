@@ -5,6 +5,7 @@ import dev.drydock.manifest.Omission;
 import dev.drydock.manifest.VolumeUse;
 import dev.drydock.manifest.kube.VolumePools.Request;
 import dev.drydock.sim.orchestration.Claim;
+import dev.drydock.sim.orchestration.Quota;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,6 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -146,6 +150,48 @@ final class Volumes {
             }
             return all;
         });
+    }
+
+    /** Counts claims against quotas; those that an exported StatefulSet created count with its pods. */
+    void count(Workloads workloads, NamespaceRules rules) {
+        Map<String, Request> others = new HashMap<>(claims);
+        workloads.each((manifest, workload) -> {
+            for (Request template : templates.getOrDefault(manifest.key(), List.of())) {
+                for (int i = 0; i < workload.replicas() && !others.isEmpty(); i++) {
+                    others.remove(manifest.namespace() + "/" + template.name() + "-" + i);
+                }
+            }
+        });
+        Function<String, SortedMap<String, Long>> inNamespace = namespace -> usage(others.keySet().stream()
+                .filter(key -> key.startsWith(namespace + "/"))
+                .map(others::get)
+                .toList());
+        rules.reportRefusedClaims(inNamespace);
+        workloads.change((running, terms) -> {
+            List<Request> own = templates.getOrDefault(running.manifest().key(), List.of());
+            List<Quota> quotas = new ArrayList<>();
+            for (Quota each : running.workload().kube().orElseThrow().quotas()) {
+                if (!own.isEmpty()) {
+                    quotas.add(new Quota(
+                            each.name(),
+                            each.scoped(),
+                            each.hard(),
+                            usage(own),
+                            inNamespace.apply(running.manifest().namespace())));
+                } else if (!ResourceQuota.OF_CLAIMS.containsAll(each.hard().keySet())) {
+                    quotas.add(each);
+                }
+            }
+            terms.quotas(quotas);
+        });
+    }
+
+    private static SortedMap<String, Long> usage(List<Request> requests) {
+        return new TreeMap<>(Map.of(
+                ResourceQuota.CLAIMS,
+                (long) requests.size(),
+                ResourceQuota.STORAGE,
+                requests.stream().mapToLong(Request::bytes).sum()));
     }
 
     private Optional<Claim> resolved(Claim claim, Workloads.Running running, VolumeUse use, boolean hasNodes) {

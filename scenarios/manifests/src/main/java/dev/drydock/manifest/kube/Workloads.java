@@ -177,9 +177,15 @@ final class Workloads {
 
     /** Replaces the claims of each workload. */
     void claim(Function<Running, List<Claim>> claims) {
+        change((running, terms) -> terms.claims(claims.apply(running)));
+    }
+
+    /** Changes the terms of each workload. */
+    void change(BiConsumer<Running, KubeTermsBuilder> change) {
         for (Running running : all.values()) {
-            running.workload = running.workload.under(
-                    terms(running).claims(claims.apply(running)).build());
+            KubeTermsBuilder terms = terms(running);
+            change.accept(running, terms);
+            running.workload = running.workload.under(terms.build());
         }
     }
 

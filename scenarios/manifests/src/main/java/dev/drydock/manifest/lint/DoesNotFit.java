@@ -45,7 +45,7 @@ final class DoesNotFit implements LintRule {
                                 + CountText.of(result.machines().size() + result.pending(), "replica")
                                 + " stay pending on "
                                 + CountText.of(project.machines().size(), "machine") + ": " + result.explained(),
-                        remedy(workload, project));
+                        remedy(workload, project, trial));
             }
             workload.kube()
                     .flatMap(KubeTerms::autoscaler)
@@ -53,12 +53,15 @@ final class DoesNotFit implements LintRule {
         }
     }
 
-    private static String remedy(WorkloadSpec workload, Project project) {
+    private static String remedy(WorkloadSpec workload, Project project, TrialPlacement trial) {
         return workload.kube()
                 .flatMap(terms -> NodeDemands.missing(terms, project.machines()))
                 .map(label -> "label the machines with " + label + " (kubectl label nodes --all "
                         + CommandLineText.quoted(label.assigned()) + "), or remove it from the manifest")
-                .orElse("fewer replicas, smaller requests, or more machines");
+                .orElse(
+                        trial.lacksRoom(workload)
+                                ? "fewer replicas, smaller requests, or more machines"
+                                : "looser rules, or machines that meet them");
     }
 
     private static void atMost(WorkloadSpec workload, int most, Project project, Report report) {

@@ -27,9 +27,11 @@ final class PlacementFilters {
     /** The reason why a replica cannot run there; empty if it can. */
     static String refusal(WorkloadSpec workload, OccupiedMachine host, List<OccupiedMachine> all) {
         String lacking = host.lacks(workload.requests());
-        if (!lacking.isEmpty()) {
-            return lacking;
-        }
+        return lacking.isEmpty() ? brokenRule(workload, host, all) : lacking;
+    }
+
+    /** The same, whatever resources the machine has left. */
+    static String brokenRule(WorkloadSpec workload, OccupiedMachine host, List<OccupiedMachine> all) {
         Optional<KubeTerms> kube = workload.kube();
         Optional<SwarmTerms> swarm = workload.swarm();
         if (kube.isPresent()) {

@@ -92,6 +92,13 @@ final class TrialPlacement {
         return this;
     }
 
+    /** True if the resources of some machine are what keeps another replica from it. */
+    boolean lacksRoom(WorkloadSpec workload) {
+        return hosts.stream()
+                .anyMatch(host -> !host.lacks(workload.requests()).isEmpty()
+                        && PlacementFilters.brokenRule(workload, host, hosts).isEmpty());
+    }
+
     Result result(WorkloadSpec workload) {
         return results.getOrDefault(workload.name(), new Result(List.of(), 0, Map.of()));
     }

@@ -91,15 +91,15 @@ class NamespaceRulesTest {
     }
 
     @Test
-    void limitsOnClaimsAreOnlyNamedIfThereAreClaims() {
+    void limitsOnClaimsAreOnlyNamedIfClaimsExceedThem() {
         String quota = with("ResourceQuota", "{ hard: { requests.storage: 1Gi } }", "{}");
         assertThat(accepted(quota).omissions()).isEmpty();
         assertThat(accepted(
                                 quota + "\n---\n{ apiVersion: v1, kind: PersistentVolumeClaim, metadata: { name: a },"
-                                        + " spec: { accessModes: [ ReadWriteOnce ], resources: { requests: { storage: 1Gi } } } }")
+                                        + " spec: { accessModes: [ ReadWriteOnce ], resources: { requests: { storage: 2Gi } } } }")
                         .omissions())
                 .extracting(Omission::what)
-                .containsExactly("'requests.storage' of the ResourceQuota 'team'");
+                .containsExactly("that the claims exceed the ResourceQuota 'team'");
     }
 
     @Test

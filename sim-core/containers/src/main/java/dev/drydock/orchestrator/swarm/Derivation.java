@@ -156,7 +156,7 @@ final class Derivation {
 
     private static String constraint(String key, String operator, String value) {
         return switch (key.toLowerCase(Locale.ROOT)) {
-            case HOST -> "node.hostname " + operator + ' ' + value;
+            case HOST, "metadata.name" -> "node.hostname " + operator + ' ' + value;
             case "kubernetes.io/os", "beta.kubernetes.io/os" -> "node.platform.os " + operator + ' ' + value;
             case "kubernetes.io/arch", "beta.kubernetes.io/arch" ->
                 "node.platform.arch " + operator + ' ' + NodeInfo.architecture(value);

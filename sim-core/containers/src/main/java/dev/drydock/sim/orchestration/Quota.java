@@ -14,12 +14,26 @@ import java.util.TreeMap;
  * pkg/quota/v1/evaluator/core/pods.go).
  *
  * @param scoped true if it counts only the pods that have it among their terms, false for all pods of the namespace
- * @param hard limits by resource: {@code pods}, {@code requests.NAME} or {@code limits.NAME}; CPU in thousandths of a
- *     core, sizes in bytes
+ * @param hard limits by resource: {@code pods}, {@code persistentvolumeclaims},
+ *     {@code requests.NAME} or {@code limits.NAME}; CPU in thousandths of a core, sizes in bytes
+ * @param claimsPerPod what the claim templates of the workload that has this quota count for each pod
+ * @param otherClaims what the claims of the namespace count that come from no template
  */
-public record Quota(String name, boolean scoped, SortedMap<String, Long> hard) {
+public record Quota(
+        String name,
+        boolean scoped,
+        SortedMap<String, Long> hard,
+        SortedMap<String, Long> claimsPerPod,
+        SortedMap<String, Long> otherClaims) {
     public Quota {
         hard = Collections.unmodifiableSortedMap(new TreeMap<>(hard));
+        claimsPerPod = Collections.unmodifiableSortedMap(new TreeMap<>(claimsPerPod));
+        otherClaims = Collections.unmodifiableSortedMap(new TreeMap<>(otherClaims));
+    }
+
+    /** A quota for pods without claim templates. */
+    public Quota(String name, boolean scoped, SortedMap<String, Long> hard) {
+        this(name, scoped, hard, new TreeMap<>(), new TreeMap<>());
     }
 
     /** Returns what one pod counts against quotas, with the keys of {@link #hard}. */
@@ -33,6 +47,7 @@ public record Quota(String name, boolean scoped, SortedMap<String, Long> hard) {
                 usage,
                 "limits.",
                 PodResources.orElse(PodResources.of(containers, terms).limits(), limits));
+        terms.quotas().forEach(quota -> usage.putAll(quota.claimsPerPod));
         return usage;
     }
 
@@ -48,7 +63,9 @@ public record Quota(String name, boolean scoped, SortedMap<String, Long> hard) {
     }
 
     /** Returns why a request does not fit beside what is used, as the API server says it; empty if it fits. */
-    public Optional<String> refusal(Map<String, Long> used, Map<String, Long> requested) {
+    public Optional<String> refusal(Map<String, Long> usedByPods, Map<String, Long> requested) {
+        Map<String, Long> used = otherClaims.isEmpty() ? usedByPods : new TreeMap<>(usedByPods);
+        otherClaims.forEach((key, amount) -> used.merge(key, amount, Long::sum));
         List<String> exceeded = hard.keySet().stream()
                 .filter(key ->
                         requested.getOrDefault(key, 0L) > Math.max(0, hard.get(key) - used.getOrDefault(key, 0L)))
