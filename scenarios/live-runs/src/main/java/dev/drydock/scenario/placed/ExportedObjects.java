@@ -49,7 +49,12 @@ final class ExportedObjects {
         // An object whose owner has another uid would be deleted.
         remove(json, "/metadata", "uid", "resourceVersion", "managedFields", "ownerReferences");
         switch (exported ? object.kind() : "") {
-            case "Pod" -> remove(json, "/spec", "nodeName");
+            case "Pod" -> {
+                if (!all.contains(new WorkloadId(
+                        "Node", "default", json.at("/spec/nodeName").asString("")))) {
+                    remove(json, "/spec", "nodeName");
+                }
+            }
             case "PersistentVolume" -> remove(json, "/spec/claimRef", "uid", "resourceVersion");
             case "PersistentVolumeClaim" -> {
                 remove(json, "/metadata", "annotations");
