@@ -204,6 +204,7 @@
       web: { replicas: 3, cpu: 0.01, memory: 1MiB }
   cases:
     - nodes.orchestrator: { placement: { kubernetes: { balanceScore: -> improvement } } }
+    - nodes.orchestrator: { kubernetes: { balanceScore: -> improvement } }
 - given:
     machines: { groups: [{ count: 2, cpu: 8, memory: 4GiB, cost: 9 }, { count: 2, cpu: 3, memory: 16GiB, cost: 1 }, { count: 2, cpu: 5, memory: 7GiB, cost: 4 }] }
     nodes.containers.a: { replicas: 9, cpu: 0.3, memory: 2GiB }
@@ -212,7 +213,6 @@
     nodes.containers.d: { replicas: 20, cpu: 0.2, memory: 500MiB }
   under: nodes.orchestrator
   cases:
-    - kubernetes: { balanceScore: -> improvement }
     - placement: { best-fit: { by: -> cpu, decreasing: -> true } }
     - placement: { worst-fit: { by: -> cpu, decreasing: -> true } }
     - placement: { first-fit: { decreasing: -> true } }
