@@ -7,7 +7,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Empties a control plane. Namespaces only lose their labels and annotations, since deleting one takes seconds. */
 final class Emptying {
-    /** What controllers and fake nodes create, owners first; the star stands for a namespace. */
+    /** What controllers and fake nodes create, owners first; a namespace replaces the star. */
     private static final List<String> COLLECTIONS = List.of(
             "/apis/apps/v1/*deployments",
             "/apis/apps/v1/*statefulsets",

@@ -172,7 +172,7 @@ public record ListedLimit(Topic topic, String text) {
                     "Swarm has no plugin filter, CSI volumes, jobs, paused nodes or labels that change. What a deposed manager had proposed is always lost; in reality it may survive."),
             new ListedLimit(
                     ORCHESTRATORS,
-                    "Kubernetes has no dynamically provisioned volumes that tie a pod to a machine or zone, no quotas on other objects than pods, no labels of namespaces other than their names, and no spread of single Pods that a Service selects."),
+                    "Kubernetes has no dynamically provisioned volumes that tie a pod to a machine or zone, no quotas on objects other than pods and claims, no labels of namespaces other than their names, and no spread of single Pods that a Service selects."),
             new ListedLimit(
                     ORCHESTRATORS, "Clients of Kubernetes' API have no rate limits, and its etcd never fails."));
 }

@@ -3,6 +3,7 @@ package dev.drydock.orchestrator.kube;
 import dev.drydock.orchestrator.kube.api.KubernetesOptions;
 import dev.drydock.orchestrator.placement.ContainerLayout;
 import dev.drydock.orchestrator.placement.OrchestratorScheduler;
+import dev.drydock.protocol.hash.Shuffle;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.protocol.placement.Resources;
 import dev.drydock.sim.Simulation;
@@ -102,9 +103,7 @@ public record Luck(List<ContainerLayout> races, List<Reordered> reordered) {
         Collections.reverse(smallest);
         List<List<WorkloadSpec>> orders = new ArrayList<>(List.of(largest, smallest));
         for (int i = 0; i < 2 * most; i++) {
-            List<WorkloadSpec> shuffled = new ArrayList<>();
-            given.forEach(each -> shuffled.add(random.nextInt(shuffled.size() + 1), each));
-            orders.add(shuffled);
+            orders.add(Shuffle.of(given, random::nextInt));
         }
         return orders.stream()
                 .filter(each -> !each.equals(given))

@@ -114,7 +114,7 @@ record Controller(String kind, JsonNode json) {
                 .filter(each -> !each.isEmpty());
     }
 
-    /** True if its controller may be trying in vain to create a pod. */
+    /** True if its controller may be failing to create a pod. */
     boolean mayLackPods() {
         return kind.equals("Deployment") ? failure().isPresent() : !isComplete();
     }
