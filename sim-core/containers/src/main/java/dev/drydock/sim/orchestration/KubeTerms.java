@@ -220,7 +220,13 @@ public record KubeTerms(
 
         /** A container that is not a sidecar and always has the grace period of its pod. */
         public PodContainer(long preStopNanos) {
-            this(preStopNanos, -1, Optional.empty(), Optional.empty(), Optional.empty(), PodResources.NONE);
+            this(preStopNanos, -1, Optional.empty(), Optional.empty());
+        }
+
+        /** Creates one without a defect, in a pod without resources of its own. */
+        public PodContainer(
+                long preStopNanos, int sidecarAfter, Optional<Long> startupGrace, Optional<Long> livenessGrace) {
+            this(preStopNanos, sidecarAfter, startupGrace, livenessGrace, Optional.empty(), PodResources.NONE);
         }
 
         /** Returns the same with a hook of this duration. */
