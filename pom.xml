@@ -55,6 +55,7 @@
     <module>scenarios/programs</module>
     <module>scenarios/jvm</module>
     <module>scenarios/course</module>
+    <module>scenarios/imports</module>
     <module>scenarios/live-runs</module>
     <module>scenarios/packages/scenarios-core</module>
     <module>scenarios/cli</module>
@@ -280,6 +281,11 @@
       <dependency>
         <groupId>dev.drydock</groupId>
         <artifactId>drydock-course</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.drydock</groupId>
+        <artifactId>drydock-imports</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

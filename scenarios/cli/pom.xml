@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>dev.drydock</groupId>
+      <artifactId>drydock-imports</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.drydock</groupId>
       <artifactId>drydock-live-runs</artifactId>
     </dependency>
     <dependency>

@@ -128,6 +128,11 @@
       </dependency>
       <dependency>
         <groupId>dev.drydock</groupId>
+        <artifactId>drydock-imports</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.drydock</groupId>
         <artifactId>drydock-live-runs</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -135,6 +135,8 @@ class ArchitectureTest {
             .definedBy(MANIFEST_TOOLS)
             .layer("live scenario")
             .definedBy(LIVE_SCENARIO)
+            .layer("imports")
+            .definedBy("dev.drydock.imports..")
             .layer("player")
             .definedBy("dev.drydock.player..")
             .layer("program")
@@ -211,6 +213,7 @@ class ArchitectureTest {
                     "scenario",
                     "manifest tools",
                     "live scenario",
+                    "imports",
                     "player",
                     "course",
                     "cli",
@@ -220,11 +223,12 @@ class ArchitectureTest {
                     "packages")
             .whereLayer("manifest readers")
             .mayOnlyBeAccessedByLayers(
-                    "scenario", "manifest tools", "live scenario", "player", "cli", "lab", "junit", "bench")
+                    "scenario", "manifest tools", "live scenario", "imports", "player", "cli", "lab", "junit", "bench")
             .whereLayer("scenario")
             .mayOnlyBeAccessedByLayers(
                     "manifest tools",
                     "live scenario",
+                    "imports",
                     "player",
                     "program",
                     "jvm",
@@ -236,9 +240,11 @@ class ArchitectureTest {
                     "spark",
                     "packages")
             .whereLayer("manifest tools")
-            .mayOnlyBeAccessedByLayers("live scenario", "player", "cli", "lab", "bench")
+            .mayOnlyBeAccessedByLayers("live scenario", "imports", "player", "cli", "lab", "bench")
             .whereLayer("live scenario")
             .mayOnlyBeAccessedByLayers("cli")
+            .whereLayer("imports")
+            .mayOnlyBeAccessedByLayers("cli", "bench")
             .whereLayer("player")
             .mayOnlyBeAccessedByLayers("course", "cli", "lab", "junit", "bench")
             .whereLayer("jvm")
