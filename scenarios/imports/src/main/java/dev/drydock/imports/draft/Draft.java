@@ -1,0 +1,41 @@
+package dev.drydock.imports.draft;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Services as one reader, or all of them together, found them. Readers add to the lists that it returns. */
+public final class Draft {
+    private final Map<String, DraftService> services = new LinkedHashMap<>();
+    private final List<Ignored> ignored = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+
+    /**
+     * Returns the service of this name, and adds it if it is new.
+     *
+     * @param name as in the file, but never an address; empty if the file names none, like most histograms
+     */
+    public DraftService service(String name, Place place) {
+        return services.computeIfAbsent(name, key -> new DraftService(key, place));
+    }
+
+    public Optional<DraftService> find(String name) {
+        return Optional.ofNullable(services.get(name));
+    }
+
+    public List<DraftService> services() {
+        return List.copyOf(services.values());
+    }
+
+    /** Directives that concern all services of this draft. */
+    public List<Ignored> ignored() {
+        return ignored;
+    }
+
+    /** Short sentences for the user, such as the number of spans without a parent. */
+    public List<String> notes() {
+        return notes;
+    }
+}

@@ -1,0 +1,26 @@
+package dev.drydock.imports.draft;
+
+import java.util.List;
+import java.util.OptionalDouble;
+
+/** Reads one kind of file. */
+public interface ImportReader {
+    /**
+     * What the user said about the load.
+     *
+     * @param sampling share of the requests that were traced, above 0 and at most 1
+     * @param hasRate whether {@code --rate} was given, which replaces the rates that a reader finds
+     */
+    record Load(OptionalDouble sampling, boolean hasRate) {
+        public static final Load UNKNOWN = new Load(OptionalDouble.empty(), false);
+    }
+
+    /** Name of the format, such as {@code HAProxy} or {@code traces}. */
+    String format();
+
+    /** Returns true if the start of a file looks like this format, even if the file is broken. Never throws. */
+    boolean recognises(InputFile file);
+
+    /** Reads files that belong together; reports a broken one with {@link Place#error}. */
+    Draft read(List<InputFile> files, Load load);
+}

@@ -1,0 +1,59 @@
+package dev.drydock.imports.draft;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Values by the path of their key, such as {@code caller.retries.most}, in the order in which they were first set. */
+public final class Settings {
+    private final Map<String, Value> values = new LinkedHashMap<>();
+
+    /**
+     * A value and its source.
+     *
+     * @param yaml on one line, such as {@code 2s} or {@code { exponential: 5ms }}; users' names must be {@link #quoted}
+     */
+    public record Value(String yaml, Source source) {}
+
+    /** Sets a value, unless the user gave one with an option. */
+    public Settings set(String path, String yaml, Source source) {
+        if (source.equals(Source.OPTION)
+                || get(path).filter(old -> old.source().equals(Source.OPTION)).isEmpty()) {
+            values.put(path, new Value(yaml, source));
+        }
+        return this;
+    }
+
+    /** Sets a value unless the key, or one below it, has one. */
+    public Settings setIfAbsent(String path, String yaml, Source source) {
+        return has(path) ? this : set(path, yaml, source);
+    }
+
+    public Optional<Value> get(String path) {
+        return Optional.ofNullable(values.get(path));
+    }
+
+    /** Returns true if the key, or one below it, has a value. */
+    public boolean has(String path) {
+        return values.keySet().stream().anyMatch(key -> isWithin(key, path));
+    }
+
+    /** Removes a key and all keys below it. */
+    public void remove(String path) {
+        values.keySet().removeIf(key -> isWithin(key, path));
+    }
+
+    public Map<String, Value> all() {
+        return Collections.unmodifiableMap(values);
+    }
+
+    /** Returns any text as a string of YAML. */
+    public static String quoted(String text) {
+        return '"' + text.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?").replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+
+    private static boolean isWithin(String key, String path) {
+        return key.equals(path) || key.startsWith(path + ".");
+    }
+}
