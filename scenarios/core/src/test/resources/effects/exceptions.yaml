@@ -4,6 +4,8 @@
   keys: [scenario, about, answer]
 - reason: They are used after or between trials, which RunnerTest and SequentialTest check.
   keys: [expect, measure.trials, measure.confidence, measure.precision]
+- reason: It adds lines to winners and cures, which ProxyLinesTest checks.
+  keys: [services.api.proxy]
 - reason: They are for live runs, and the same file is also simulated.
   keys: [live.cpu, live.memory]
 - reason: The first is for live runs. The second names the default kind of check, and the lab's servers answer at any URL.

@@ -1,5 +1,7 @@
 package dev.drydock.balance.proxy;
 
+import java.util.Locale;
+
 /** The proxies that have a table. */
 public enum Proxy {
     HAPROXY("HAProxy"),
@@ -11,6 +13,16 @@ public enum Proxy {
 
     Proxy(String title) {
         this.title = title;
+    }
+
+    /** Returns the proxy with this {@link #word}. */
+    public static Proxy named(String word) {
+        return valueOf(word.toUpperCase(Locale.ROOT));
+    }
+
+    /** Returns the name as a scenario spells it. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
     }
 
     /** Returns the name as its makers spell it. */

@@ -4,6 +4,7 @@ import static dev.drydock.scenario.form.DeferredForm.deferred;
 import static dev.drydock.scenario.form.Forms.count;
 import static dev.drydock.scenario.keys.TimeForms.DISTRIBUTION;
 
+import dev.drydock.balance.proxy.Proxy;
 import dev.drydock.balance.caller.CallerOptions;
 import dev.drydock.balance.health.HealthOptions;
 import dev.drydock.scenario.Drawn;
@@ -123,7 +124,14 @@ final class ServiceKeys {
                         "{ count: 3, need: 2, spread: by-policy }",
                         ServiceSpec::fanOut)
                 .including(OptionKeys.of(CallsSpec.class), ServiceSpec::calls)
-                .build(ServiceKeys::service);
+                .optional(
+                        "proxy",
+                        Forms.constant("a proxy", Proxy.class).as(Proxy::word, Proxy::named),
+                        "The real proxy: haproxy, nginx, envoy or istio. The winner of a comparison and a cure are then"
+                                + " also given as lines for its file. It changes no result and no default. Default: none.",
+                        "haproxy",
+                        ServiceSpec::proxy)
+                .build(map -> service(map).withProxy(map.maybe("proxy")));
     }
 
     private static ServiceSpec service(MapOf map) {

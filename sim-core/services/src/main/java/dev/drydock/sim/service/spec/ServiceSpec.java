@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param workPer whether retries and hedges repeat the work of the first attempt; see also {@link #legsShareWork}
  * @param streams identifies its random streams, so that a new name changes no draw; empty to use the name
  * @param queue present if it is a queue, whose policy is a broker and whose servers are consumers
+ * @param proxy the real proxy that balances it, such as {@code haproxy}; it changes no trial
  */
 @RecordBuilder
 public record ServiceSpec(
@@ -32,7 +33,8 @@ public record ServiceSpec(
         Optional<CallerFactory> caller,
         WorkPer workPer,
         String streams,
-        Optional<QueueSpec> queue)
+        Optional<QueueSpec> queue,
+        Optional<String> proxy)
         implements ServiceSpecBuilder.With {
     private static final long MOST_CONNECTIONS = 1_000_000;
 
@@ -106,6 +108,22 @@ public record ServiceSpec(
                     "the balancers of " + name + " must keep at most " + MOST_CONNECTIONS + " connections, not " + kept
                             + ": lower balancer.count, connections.size or the number of servers");
         }
+    }
+
+    /** A service or queue that says nothing about the real system. */
+    public ServiceSpec(
+            String name,
+            Optional<TrafficSpec> traffic,
+            Distribution work,
+            ServersSpec servers,
+            BalancerSpec balancer,
+            Optional<FanOutSpec> fanOut,
+            CallsSpec calls,
+            Optional<CallerFactory> caller,
+            WorkPer workPer,
+            String streams,
+            Optional<QueueSpec> queue) {
+        this(name, traffic, work, servers, balancer, fanOut, calls, caller, workPer, streams, queue, Optional.empty());
     }
 
     /** A service whose random streams are identified by its name. */
