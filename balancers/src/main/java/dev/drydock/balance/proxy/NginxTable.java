@@ -15,6 +15,7 @@ final class NginxTable {
             keepalive_time | balancer.connections.maxAge | SECONDS | 1h
             proxy_connect_timeout | balancer.connections.connectTimeout | SECONDS | 60s
             proxy_read_timeout | caller.timeout | SECONDS | 60s
+            proxy_timeout | caller.timeout | SECONDS | 600s | -
             proxy_next_upstream | caller.retries.on | OTHER | e.g. [failed, timed-out] | | list only the outcomes that you retry
             proxy_next_upstream_tries | caller.retries.most | TRIES | e.g. 2 | | the first attempt does not count
             proxy_next_upstream_timeout | caller.deadline | SECONDS | e.g. 5s | - | which also ends the attempt under way
@@ -37,6 +38,7 @@ final class NginxTable {
     private static final String IMPLIED = """
             balancer.connections | balancer.connections.mode | http-proxy
             balancer.connections | balancer.connections.protocol | http1
+            balancer.connections.maxAge | balancer.connections.jitter | 0%
             balancer.maxconn | balancer.queueTimeout | 0s
             balancer.health | balancer.health.panic.threshold | 0%
             balancer.health.outliers | balancer.health.outliers.interval | 1s
