@@ -5,6 +5,7 @@ import dev.drydock.cli.check.CheckJson;
 import dev.drydock.cli.check.TransactionJson;
 import dev.drydock.cli.explore.ExploreJson;
 import dev.drydock.cli.manifest.ImportJson;
+import dev.drydock.cli.manifest.SetupJson;
 import dev.drydock.cli.play.homework.HomeworkJson;
 import dev.drydock.cli.play.homework.LessonJson;
 import dev.drydock.cli.play.homework.RegressionsJson;
@@ -45,7 +46,7 @@ final class OutputSchemas {
         all.put("explore", List.of(ExploreJson.class));
         all.put("bench", List.of(ResultJson.Line.class, BenchHistoryJson.class));
         all.put("place", List.of(PlaceJson.class));
-        all.put("import", List.of(ImportJson.class));
+        all.put("import", List.of(ImportJson.class, SetupJson.class));
         all.put("lint", List.of(LintJson.Problems.class, LintJson.Rules.class));
         all.put("play", List.of(HomeworkJson.class, LessonJson.class, RegressionsJson.class));
         all.put("grade", List.of(GradeJson.class));

@@ -2,6 +2,8 @@ package dev.drydock.cli.manifest;
 
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
+import dev.drydock.imports.ImportChoices;
+import dev.drydock.imports.Importer;
 import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.files.Manifests;
@@ -15,6 +17,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,17 +26,20 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Shows how Compose files and Kubernetes manifests are interpreted. */
+/** Shows how the files of a user are interpreted, and writes a scenario from them. */
 @Command(
         name = "import",
-        header = "Show how Drydock reads Compose files, Swarm stacks or Kubernetes manifests.",
+        header = "Make a scenario from proxy settings, traces, Compose files or manifests.",
         description = {
             "",
-            "Lists what the simulator uses from the files, what it interprets differently, what it ignores,"
-                    + " and all errors. Several Compose files are merged, as with 'docker compose -f a -f b'."
+            "Reads configurations of HAProxy, nginx and Envoy, traces (JSON of OTLP or Jaeger), histograms and logs;"
+                    + " or else Compose files, Swarm stacks or Kubernetes manifests. Lists what the simulator uses, guesses"
+                    + " and ignores. Several Compose files are merged, as with 'docker compose -f a -f b'."
         },
         exitCodeList = {Exit.SUCCESS},
         footer = {
+            "  drydock import haproxy.cfg traces.json --sampling 1%% --scenario shop.yaml",
+            "  drydock import nginx.conf latency.prom --rate 200/s --set servers.cores=8",
             "  drydock import docker-compose.yml",
             "  # merged files, a profile and a variable",
             "  drydock import compose.yaml prod.yaml --profile metrics --env TAG=1.2",
@@ -47,8 +53,33 @@ public final class ImportCommand implements Callable<Integer> {
     @Mixin
     private ManifestOptions compose;
 
-    @Option(names = "--scenario", paramLabel = "OUT.yaml", description = "Write a scenario that refers to the files.")
+    @Option(names = "--scenario", paramLabel = "OUT.yaml", description = "Write a scenario that runs at once.")
     private Path scenario;
+
+    @Option(
+            names = "--sampling",
+            paramLabel = "SHARE",
+            description = "Share of the requests that were traced, such as 1%%.")
+    private String sampling;
+
+    @Option(
+            names = "--rate",
+            paramLabel = "[SERVICE=]N/s",
+            description = "Requests from outside while the latency was measured; may be repeated.")
+    private List<String> rates = new ArrayList<>();
+
+    @Option(
+            names = "--join",
+            paramLabel = "SERVICE=NAME",
+            description =
+                    "The traced service, or the file of latencies, that belongs to a service; may be repeated. Default: by similar names.")
+    private List<String> joins = new ArrayList<>();
+
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description = "A fact to use instead of a guess, such as api.servers.cores=8; may be repeated.")
+    private List<String> settings = new ArrayList<>();
 
     @Option(names = "--json", description = "Print the result as JSON.")
     private boolean json;
@@ -58,8 +89,40 @@ public final class ImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        ImportChoices choices =
+                new ImportChoices(Optional.ofNullable(sampling), rates, joins, settings, compose.environment());
+        return files.stream().anyMatch(file -> Importer.formatOf(file).isPresent()) ? setup(choices) : manifests();
+    }
+
+    private int setup(ImportChoices choices) {
+        refuse("Compose files", "--profile");
+        SetupJson setup = SetupJson.of(Importer.read(files, choices));
+        if (scenario != null) {
+            write(setup.scenario());
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        out.print(
+                json
+                        ? JsonTree.text(setup) + "\n"
+                        : SetupText.of(setup, Optional.ofNullable(scenario), Console.style(spec.commandLine())));
+        out.flush();
+        return Exit.OK;
+    }
+
+    private void refuse(String appliesTo, String... options) {
+        for (String option : options) {
+            if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+                throw new InputException(option + " applies only to " + appliesTo + ": remove it");
+            }
+        }
+    }
+
+    private int manifests() {
         ImportOptions options = compose.chosen();
         Imported imported = Manifests.read(files, options);
+        if (imported.isAccepted()) {
+            refuse("proxies, traces and latency", "--sampling", "--rate", "--join", "--set");
+        }
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
         if (json) {

@@ -28,7 +28,7 @@ public final class ManifestOptions {
         return new ImportOptions(profiles, environment());
     }
 
-    private Map<String, String> environment() {
+    Map<String, String> environment() {
         Map<String, String> environment = new LinkedHashMap<>();
         for (String each : variables) {
             int equals = each.indexOf('=');

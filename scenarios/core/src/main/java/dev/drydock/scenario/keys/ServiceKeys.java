@@ -4,9 +4,9 @@ import static dev.drydock.scenario.form.DeferredForm.deferred;
 import static dev.drydock.scenario.form.Forms.count;
 import static dev.drydock.scenario.keys.TimeForms.DISTRIBUTION;
 
-import dev.drydock.balance.proxy.Proxy;
 import dev.drydock.balance.caller.CallerOptions;
 import dev.drydock.balance.health.HealthOptions;
+import dev.drydock.balance.proxy.Proxy;
 import dev.drydock.scenario.Drawn;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.TimeShape;
@@ -124,6 +124,12 @@ final class ServiceKeys {
                         "{ count: 3, need: 2, spread: by-policy }",
                         ServiceSpec::fanOut)
                 .including(OptionKeys.of(CallsSpec.class), ServiceSpec::calls)
+                .optional(
+                        "ignored",
+                        new ListForm<>(Forms.TEXT, true),
+                        "What the real service has, but the scenario leaves out or approximates. It changes no trial, and is named beside every answer. Default: nothing.",
+                        "[cookie]",
+                        service -> Optional.empty())
                 .optional(
                         "proxy",
                         Forms.constant("a proxy", Proxy.class).as(Proxy::word, Proxy::named),

@@ -3,12 +3,13 @@ package dev.drydock.imports.draft;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /** Services as one reader, or all of them together, found them. Readers add to the lists that it returns. */
 public final class Draft {
-    private final Map<String, DraftService> services = new LinkedHashMap<>();
+    private final Settings settings = new Settings();
+    private final SequencedMap<String, DraftService> services = new LinkedHashMap<>();
     private final List<Ignored> ignored = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
@@ -27,6 +28,23 @@ public final class Draft {
 
     public List<DraftService> services() {
         return List.copyOf(services.values());
+    }
+
+    /** Keys at the top of the scenario, such as {@code duration}. */
+    public Settings settings() {
+        return settings;
+    }
+
+    /** Returns true if another service calls this one. */
+    public boolean isCalled(DraftService service) {
+        return services.values().stream()
+                .flatMap(each -> each.calls().stream())
+                .anyMatch(call -> call.service().equals(service.name()));
+    }
+
+    /** Moves a service to the top, so that a run's answer is about it. */
+    public void putFirst(DraftService service) {
+        services.putFirst(service.name(), service);
     }
 
     /** Directives that concern all services of this draft. */

@@ -18,10 +18,12 @@ public final class Settings {
 
     /** Sets a value, unless the user gave one with an option. */
     public Settings set(String path, String yaml, Source source) {
-        if (source.equals(Source.OPTION)
-                || get(path).filter(old -> old.source().equals(Source.OPTION)).isEmpty()) {
-            values.put(path, new Value(yaml, source));
+        if (source.equals(Source.OPTION)) {
+            values.keySet().removeIf(key -> key.startsWith(path + "."));
+        } else if (isGiven(path)) {
+            return this;
         }
+        values.put(path, new Value(yaml, source));
         return this;
     }
 
@@ -39,6 +41,13 @@ public final class Settings {
         return values.keySet().stream().anyMatch(key -> isWithin(key, path));
     }
 
+    /** Returns true if an option has set the key, or one above or below it. */
+    public boolean isGiven(String path) {
+        return values.entrySet().stream()
+                .anyMatch(each -> each.getValue().source().equals(Source.OPTION)
+                        && (isWithin(each.getKey(), path) || isWithin(path, each.getKey())));
+    }
+
     /** Removes a key and all keys below it. */
     public void remove(String path) {
         values.keySet().removeIf(key -> isWithin(key, path));
@@ -50,7 +59,11 @@ public final class Settings {
 
     /** Returns any text as a string of YAML. */
     public static String quoted(String text) {
-        return '"' + text.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?").replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+        return '"'
+                + text.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?")
+                        .replace("\\", "\\\\")
+                        .replace("\"", "\\\"")
+                + '"';
     }
 
     private static boolean isWithin(String key, String path) {

@@ -65,7 +65,7 @@ public record TrafficSpec(
     }
 
     /** Returns the rate before it is scaled; empty if unknown. */
-    Optional<Double> perSecond() {
+    public Optional<Double> perSecond() {
         return arrivals.meanPerSecond();
     }
 }

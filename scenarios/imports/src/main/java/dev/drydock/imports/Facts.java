@@ -1,0 +1,120 @@
+package dev.drydock.imports;
+
+import dev.drydock.imports.draft.Draft;
+import dev.drydock.imports.draft.DraftService;
+import dev.drydock.imports.draft.DraftText;
+import dev.drydock.imports.draft.Source;
+import dev.drydock.protocol.InputException;
+import dev.drydock.scenario.text.Nearest;
+import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.scenario.text.Setting;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Applies what the user says with options to a draft. */
+final class Facts {
+    private static final String NUMBER = "(\\d{1,9}(?:\\.\\d+)?|\\.\\d+)";
+    private static final Pattern SHARE = Pattern.compile(NUMBER + " ?(%?)");
+    private static final Pattern RATE = Pattern.compile("(?:(.+)=)?" + NUMBER + "/(s|m|min|h)");
+    private static final Pattern SECTION =
+            Pattern.compile("services(\\.[^.]+(\\.(traffic|servers|balancer|caller))?)?");
+
+    private Facts() {}
+
+    static OptionalDouble sampling(String typed) {
+        Matcher words = SHARE.matcher(typed);
+        double share = words.matches()
+                ? Double.parseDouble(words.group(1)) / (words.group(2).isEmpty() ? 1 : 100)
+                : 0;
+        if (share <= 0 || share > 1) {
+            throw new InputException("--sampling must be above 0 and at most 100%, such as 1% or 0.01, not " + typed);
+        }
+        return OptionalDouble.of(share);
+    }
+
+    /** Sets rates. Without a sampling rate, the first rate of a traced service scales those of the others too. */
+    static void rates(Draft draft, ImportChoices choices) {
+        boolean scaled = choices.sampling().isPresent();
+        for (String typed : choices.rates()) {
+            Matcher words = RATE.matcher(typed);
+            if (!words.matches() || Double.parseDouble(words.group(2)) == 0) {
+                throw new InputException("--rate must be a rate above 0, such as 200/s or api=200/s, not " + typed);
+            }
+            double rate = Double.parseDouble(words.group(2))
+                    / (words.group(3).equals("s") ? 1 : words.group(3).equals("h") ? 3600 : 60);
+            DraftService service =
+                    words.group(1) == null ? entry(draft, typed) : named(draft, words.group(1), "--rate");
+            if (service.rate().isEmpty() && draft.isCalled(service)) {
+                throw new InputException("--rate must name a service with requests from outside, but " + service.name()
+                        + " only gets calls");
+            }
+            if (!scaled && isTraced(service)) {
+                double factor = rate / service.rate().orElseThrow();
+                draft.services().stream()
+                        .filter(Facts::isTraced)
+                        .forEach(each -> each.rate(each.rate().orElseThrow() * factor));
+                scaled = true;
+            }
+            service.rate(rate);
+        }
+        if (!scaled && !choices.rates().isEmpty() && draft.services().stream().anyMatch(Facts::isTraced)) {
+            throw new InputException("--rate must name a traced service too, or else add --sampling");
+        }
+    }
+
+    private static boolean isTraced(DraftService service) {
+        return service.ownTime().isPresent() && service.rate().isPresent();
+    }
+
+    private static DraftService entry(Draft draft, String rate) {
+        boolean measured =
+                draft.services().stream().anyMatch(each -> each.latency().isPresent());
+        List<String> entries = draft.services().stream()
+                .filter(each -> each.latency().isPresent() == measured && !draft.isCalled(each))
+                .map(DraftService::name)
+                .limit(6)
+                .toList();
+        if (entries.size() != 1) {
+            throw new InputException("--rate must name its service, such as " + Nearest.oneOf(entries)
+                    + ": write --rate SERVICE=" + rate);
+        }
+        return draft.find(entries.getFirst()).orElseThrow();
+    }
+
+    /** Sets keys, which may be as short as those of {@code drydock run --set}. */
+    static void settings(Draft draft, List<String> typed) {
+        ScenarioText text = new ScenarioText("import", DraftText.of(draft));
+        for (String each : typed) {
+            set(
+                    draft,
+                    DraftText.LOADER
+                            .completed(text, List.of(Setting.parse(each)))
+                            .getFirst());
+        }
+    }
+
+    private static void set(Draft draft, Setting setting) {
+        String[] steps = setting.path().split("\\.", 3);
+        if (SECTION.matcher(setting.path()).matches() && setting.value().isMap()) {
+            setting.value().entries().forEach((key, value) -> set(draft, value.settingOf(setting.path() + "." + key)));
+        } else if (steps.length == 3 && steps[0].equals("services")) {
+            named(draft, steps[1], "--set")
+                    .settings()
+                    .set(steps[2], setting.yaml().strip(), Source.OPTION);
+        } else {
+            draft.settings().set(setting.path(), setting.yaml(), Source.OPTION);
+        }
+    }
+
+    private static DraftService named(Draft draft, String name, String option) {
+        return draft.find(Join.valid(name))
+                .orElseThrow(() -> new InputException(option + ": unknown service '" + name + "'"
+                        + Nearest.hint(
+                                name,
+                                draft.services().stream()
+                                        .map(DraftService::name)
+                                        .toList())));
+    }
+}

@@ -1,0 +1,23 @@
+package dev.drydock.imports;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What the user knows beyond the files, as typed after the options of {@code drydock import}.
+ *
+ * @param sampling such as {@code 1%} or {@code 0.01}
+ * @param rates each {@code [SERVICE=]N/s}
+ * @param joins each {@code SERVICE=NAME}, with the name of a traced service or of a file
+ * @param settings each {@code key=value}
+ */
+public record ImportChoices(
+        Optional<String> sampling,
+        List<String> rates,
+        List<String> joins,
+        List<String> settings,
+        Map<String, String> variables) {
+    public static final ImportChoices NONE =
+            new ImportChoices(Optional.empty(), List.of(), List.of(), List.of(), Map.of());
+}
