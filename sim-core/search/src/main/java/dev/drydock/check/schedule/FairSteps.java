@@ -81,7 +81,8 @@ final class FairSteps extends FairRun {
     /** Delivers every message, including those that are sent in response. */
     void deliverAll() {
         for (int guard = 0; group.waiting() > 0; guard++) {
-            if (guard > Group.ENDLESS) {
+            // Waiting messages count too, because each delivery takes time in proportion to their number.
+            if (guard + group.waiting() > Group.ENDLESS) {
                 throw new IllegalStateException("the messages never end");
             }
             if (listed != null) {
