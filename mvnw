@@ -45,7 +45,9 @@ case $drydock_options in
 *) ! drydock_user_has_collector || MAVEN_OPTS="-XX:-UseParallelGC ${MAVEN_OPTS-}" ;;
 esac
 ! drydock_user_has_heap || MAVEN_OPTS="-Xms0 ${MAVEN_OPTS-}"
-export MAVEN_OPTS
+drydock_pages=$(drydock_huge_pages)
+export MAVEN_OPTS="$drydock_pages ${MAVEN_OPTS-}"
+set -- "-Dtest.pages=$drydock_pages" "$@"
 
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x

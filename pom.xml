@@ -157,6 +157,8 @@
     <surefire.jvm.args>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</surefire.jvm.args>
     <!-- For the others. Maven's own options let that compiler take only the hottest methods, and inline less. -->
     <optimizing.jvm.args>@${maven.multiModuleProjectDirectory}/.mvn/jvm.config</optimizing.jvm.args>
+    <!-- The option for huge pages, which ./mvnw sets where the kernel has them. -->
+    <test.pages/>
     <!-- More in the modules beside which no other is built. -->
     <test.forks>1</test.forks>
     <!-- Tests with these tags need -Pall: CONTRIBUTING.md. -->
@@ -558,7 +560,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${surefire.jvm.args}</argLine>
+            <argLine>${test.pages} ${surefire.jvm.args}</argLine>
             <forkCount>${test.forks}</forkCount>
             <excludedGroups>${excluded.test.groups}</excludedGroups>
             <systemPropertyVariables>

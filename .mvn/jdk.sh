@@ -141,3 +141,11 @@ drydock_user_has_heap() {
   esac
   return 1
 }
+
+# Huge pages save page faults in a fresh heap, and time in large tables. Java knows this option only on Linux, which needs it only in the
+# mode "madvise".
+drydock_huge_pages() {
+  if grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then
+    echo -XX:+UseTransparentHugePages
+  fi
+}

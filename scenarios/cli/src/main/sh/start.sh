@@ -88,14 +88,6 @@ if [ -n "$drydock_terminal" ]; then
 fi
 [ ! -t 0 ] || drydock_terminal=$drydock_terminal,in
 
-# Huge pages save page faults in a fresh heap, and time in large tables. Java knows this option only on Linux, which needs it only in the
-# mode "madvise".
-drydock_huge_pages() {
-  if grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then
-    echo -XX:+UseTransparentHugePages
-  fi
-}
-
 # Short commands are over before the better compiler pays for itself, and before a collector's threads do. With its usual settings it
 # would take a third of a usual run, so it gets only the hottest methods, and inlines less.
 drydock_kind='-XX:TieredStopAtLevel=4 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9
