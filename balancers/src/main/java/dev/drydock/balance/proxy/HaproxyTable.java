@@ -7,16 +7,16 @@ final class HaproxyTable {
             timeout queue | balancer.queueTimeout | MILLIS | e.g. 5s
             timeout connect | balancer.connections.connectTimeout | MILLIS | e.g. 5s
             timeout server | caller.timeout | MILLIS | e.g. 1s
-            timeout check | balancer.health.active.timeout | MILLIS | e.g. 1s
-            retries | caller.retries.most | COUNT | 3
-            option redispatch | caller.retries.elsewhere | OTHER | e.g. true
+            timeout check | balancer.health.active.timeout | MILLIS | e.g. 1s | option httpchk + timeout check %s
+            retries | caller.retries.most | COUNT | 3 | retries %s + option redispatch
+            option redispatch | caller.retries.elsewhere | OTHER | e.g. true | option redispatch
             retry-on | caller.retries.on | OTHER | e.g. [failed, timed-out] | | list only the outcomes that you retry
-            inter | balancer.health.active.interval | MILLIS | 2s | default-server inter %s
-            fall | balancer.health.active.unhealthyThreshold | LIMIT | 3 | default-server fall %s
-            rise | balancer.health.active.healthyThreshold | LIMIT | 2 | default-server rise %s
-            option httpchk | balancer.health.active.deep | OTHER | e.g. true
-            error-limit | balancer.health.outliers.consecutiveErrors | LIMIT | 10 | default-server error-limit %s | for on-error mark-down
-            slowstart | balancer.health.slowStart.window | MILLIS | e.g. 30s | default-server slowstart %s
+            inter | balancer.health.active.interval | MILLIS | 2s | default-server check inter %s
+            fall | balancer.health.active.unhealthyThreshold | LIMIT | 3 | default-server check fall %s
+            rise | balancer.health.active.healthyThreshold | LIMIT | 2 | default-server check rise %s
+            option httpchk | balancer.health.active.deep | OTHER | e.g. true | option httpchk
+            error-limit | balancer.health.outliers.consecutiveErrors | LIMIT | 10 | default-server check observe layer7 on-error mark-down error-limit %s | for on-error mark-down
+            slowstart | balancer.health.slowStart.window | MILLIS | e.g. 30s | default-server check slowstart %s
             pool-max-conn | balancer.connections.maxIdle | COUNT | e.g. 8 | default-server pool-max-conn %s
             max-reuse | balancer.connections.maxRequests | REUSES | e.g. 1000 | default-server max-reuse %s | the first request counts too
             pool-purge-delay | balancer.connections.idleTimeout | MILLIS | 5s | default-server pool-purge-delay %s
@@ -43,6 +43,7 @@ final class HaproxyTable {
             uri | ring-hash | SAME | balance uri
             url_param | ring-hash | SAME | balance url_param KEY
             hash | ring-hash | SAME | balance hash KEY
+            rdp-cookie | ring-hash | SAME | balance rdp-cookie
             """;
 
     private static final String IMPLIED = """

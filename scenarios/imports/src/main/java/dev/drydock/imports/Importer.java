@@ -7,6 +7,7 @@ import dev.drydock.imports.draft.ImportReader;
 import dev.drydock.imports.draft.InputFile;
 import dev.drydock.imports.draft.Settings;
 import dev.drydock.imports.draft.Source;
+import dev.drydock.imports.haproxy.HaproxyReader;
 import dev.drydock.imports.nginx.NginxReader;
 import dev.drydock.imports.trace.TraceReader;
 import dev.drydock.protocol.InputException;
@@ -27,7 +28,8 @@ import java.util.stream.Collectors;
 /** Turns configurations of proxies, traces and measured latency into one scenario. */
 public final class Importer {
     /** Proxies, then traces, then latency. A file belongs to the first that recognises it. */
-    private static final List<ImportReader> READERS = List.of(new NginxReader(), new TraceReader());
+    private static final List<ImportReader> READERS =
+            List.of(new HaproxyReader(), new NginxReader(), new TraceReader());
 
     /** Manifests and Compose files can embed the configuration of a proxy, so they are recognised first. */
     private static final Pattern MANIFEST = Pattern.compile(
