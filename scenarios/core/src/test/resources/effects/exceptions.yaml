@@ -6,6 +6,9 @@
   keys: [expect, measure.trials, measure.confidence, measure.precision]
 - reason: It adds lines to winners and cures, which ProxyLinesTest checks.
   keys: [services.api.proxy]
+- reason: They are compared with a trial of their own, which MeasuredLoadTest checks.
+  in: [service, service-in-containers, side-by-side, registry]
+  keys: [services.api.measured.rate, services.api.measured.mean, services.api.measured.p50, services.api.measured.p99]
 - reason: They are for live runs, and the same file is also simulated.
   keys: [live.cpu, live.memory]
 - reason: The first is for live runs. The second names the default kind of check, and the lab's servers answer at any URL.

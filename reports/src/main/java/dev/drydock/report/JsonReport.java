@@ -3,6 +3,7 @@ package dev.drydock.report;
 import dev.drydock.record.Circumstance;
 import dev.drydock.record.ExactNumbers;
 import dev.drydock.record.Json;
+import dev.drydock.record.LatencyCheck;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.ModelLimit;
 import dev.drydock.record.Reuse;
@@ -83,6 +84,11 @@ public record JsonReport(
         @Json(value = "The version of each real system that the model follows, by name.", omitEmpty = true)
         Map<String, String> systems,
 
+        @Json(
+                value = "Services with the key measured, each beside a separate simulation of the file at that load.",
+                omitEmpty = true)
+        List<MeasuredLatency> measured,
+
         @Json("The real store, registry or proxy that a live run measured, with its version, such as nginx 1.22.1.")
         Optional<String> measuredSystem,
 
@@ -130,6 +136,31 @@ public record JsonReport(
     record AllTrials(long done, long planned) {
         static AllTrials of(RunRecord record) {
             return new AllTrials(Variants.trialsDone(record), Variants.trialsPlanned(record));
+        }
+    }
+
+    record MeasuredLatency(
+            @Json("Name of the service.") String service,
+            @Json("mean, p50 or p99.") String figure,
+            @Json("The real latency.") double measured,
+
+            @Json("The simulated latency; 0 if no request succeeded.")
+            double simulated,
+
+            @Json("Share of the simulated requests that did not succeed.")
+            double lost,
+
+            @Json("Whether the two are within 20 %, and at most 5 % were lost.")
+            boolean agrees) {
+        static Stream<MeasuredLatency> of(LatencyCheck check) {
+            return check.figures().stream()
+                    .map(each -> new MeasuredLatency(
+                            check.service(),
+                            each.name(),
+                            each.measuredNanos(),
+                            each.simulatedNanos(),
+                            check.lost(),
+                            each.agrees() && !check.losesMany()));
         }
     }
 
@@ -227,6 +258,7 @@ public record JsonReport(
                 record.warnings(),
                 record.limits(),
                 record.systems(),
+                record.measured().stream().flatMap(MeasuredLatency::of).toList(),
                 Circumstance.realSystemOf(record),
                 busy.isPresent(),
                 Failure.of(record).stream().map(each -> Failed.of(record, each)).toList(),

@@ -11,6 +11,7 @@ import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.servers.ClientPlacesSection;
 import dev.drydock.report.servers.LoadSection;
 import dev.drydock.report.servers.MachinesSection;
+import dev.drydock.report.servers.MeasuredSection;
 import dev.drydock.report.servers.ServicesSection;
 import dev.drydock.report.servers.ShardsSection;
 import dev.drydock.report.servers.UtilisationSection;
@@ -30,6 +31,7 @@ final class Sections {
 
     /** Drydock's own, apart from Why. They are not stored, so that stored runs get the sections of the version that reads them. */
     private static final List<SectionProvider> OWN = List.of(
+            new MeasuredSection(),
             new SearchSection(false),
             new SearchSection(true),
             new PeakSection(),
@@ -55,7 +57,7 @@ final class Sections {
         WhySection why = new WhySection(findings);
         return run.search() == null
                 ? of(Stream.concat(Stream.of(why), OWN.stream()), run)
-                : Stream.of(new SearchSection(false), why)
+                : Stream.of(new MeasuredSection(), new SearchSection(false), why)
                         .map(each -> Section.of(each, run))
                         .filter(section -> !section.blocks().isEmpty())
                         .toList();

@@ -15,6 +15,7 @@ import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.cure.CureText;
 import dev.drydock.report.failure.FailureText;
 import dev.drydock.report.live.LiveText;
+import dev.drydock.report.servers.MeasuredSection;
 import dev.drydock.report.servers.ServicesSection;
 import dev.drydock.report.sweep.LoadCurves;
 import dev.drydock.report.sweep.PeakSection;
@@ -116,8 +117,8 @@ public final class TextReport {
                 && sections.stream().anyMatch(section -> section.name().equals(ServicesSection.NAME));
         boolean peaks = live.isEmpty() && LoadCurves.inQuestion(run).isPresent();
         Map<Boolean, List<Section>> leading = sections.stream()
-                .collect(Collectors.partitioningBy(
-                        section -> peaks && section.name().equals(PeakSection.NAME)));
+                .collect(Collectors.partitioningBy(section -> section.name().equals(MeasuredSection.NAME)
+                        || (peaks && section.name().equals(PeakSection.NAME))));
         leading.get(true).forEach(section -> screen.add(Need.MAIN, BlockText.titled(section)));
         if (run.search() == null && !Variants.measures(run).isEmpty()) {
             Need need = live.isPresent() || peaks

@@ -23,6 +23,7 @@ import dev.drydock.report.wording.HotMachineWords;
 import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.LimitNotes;
 import dev.drydock.report.wording.Means;
+import dev.drydock.report.wording.MeasuredWords;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.SettingWords;
 import dev.drydock.report.wording.Words;
@@ -147,6 +148,11 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
             case REORDERING ->
                 List.of(Words.sentence("resending messages that arrived out of order can explain the gap: set "
                         + subject + " to true"));
+            case UNLIKE_MEASURED ->
+                run.measured().stream()
+                        .filter(check -> check.service().equals(subject))
+                        .map(MeasuredWords::mismatch)
+                        .toList();
             case WARNING -> List.of("Warning: " + subject);
             case EXAMPLE, MODEL_LIMIT ->
                 run.limits().stream()

@@ -36,6 +36,7 @@ import java.util.TreeMap;
  * @param figures how its figures are labelled and scaled; null if nothing is set or declared
  * @param setup the parts of the scenario, its swept numbers, and the circumstances of the run
  * @param cures what reruns of a failed run have shown; null if there was no search for a cure
+ * @param measured the services that have a measured latency, each beside its simulation
  */
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false)
@@ -66,10 +67,12 @@ public record RunRecord(
         SortedMap<String, String> systems,
         FigureOptions figures,
         RunSetup setup,
-        Cures cures) {
+        Cures cures,
+        List<LatencyCheck> measured) {
     public RunRecord {
         setup = setup == null ? RunSetup.UNKNOWN.sweeping(variants) : setup;
         limits = List.copyOf(limits);
+        measured = List.copyOf(measured);
         systems = Collections.unmodifiableSortedMap(new TreeMap<>(systems));
         sections = List.copyOf(sections);
         answer = List.copyOf(answer);
@@ -132,7 +135,8 @@ public record RunRecord(
                 systems,
                 figures,
                 null,
-                null);
+                null,
+                List.of());
     }
 
     /** Creates a record that says nothing about the model. */

@@ -16,6 +16,7 @@ import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.QueueMeasures;
 import dev.drydock.record.course.Staleness;
 import dev.drydock.verdict.Finding.Kind;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -62,6 +63,12 @@ record CaveatRules(Question question, VariantRecord variant) {
                                         RULES.stream().flatMap(rule -> rule.apply(new CaveatRules(question, variant)))),
                         run.variants().stream().flatMap(variant -> new CaveatRules(question, variant).undecided()),
                         Harmless.finding(question).stream(),
+                        run.measured().stream()
+                                .filter(check -> !check.agrees())
+                                .max(Comparator.comparingDouble(
+                                        check -> check.worst().error()))
+                                .map(check -> Finding.of(Kind.UNLIKE_MEASURED, check.service(), run.variants()))
+                                .stream(),
                         run.warnings().stream().map(warning -> Finding.of(Kind.WARNING, warning, run.variants())),
                         run.limits().stream()
                                 .map(limit -> Finding.of(

@@ -60,6 +60,8 @@ public record Finding(
         /** A check broke only after a disk had lost confirmed writes. */
         DISK_LOSS(Role.OVERTURNS),
         NO_STEADY_STATE(Role.OVERTURNS),
+        /** The simulation of a service does not give its measured latency. */
+        UNLIKE_MEASURED(Role.OVERTURNS),
         /** Requests that clients lost, and that the result does not count. */
         LEFT_OUT(Role.OVERTURNS),
         /** A wait at servers does not count that in a balancer, whose mean is the weight. */

@@ -168,9 +168,9 @@ public final class DataFile {
         return new IllegalArgumentException("the file " + quoted() + " " + what);
     }
 
-    /** An error about one line. */
+    /** An error about one line; 0 if the format has no lines. */
     IllegalArgumentException wrong(int line, String what) {
-        return new IllegalArgumentException(name + ", line " + line + ": " + what);
+        return new IllegalArgumentException(name + (line > 0 ? ", line " + line : "") + ": " + what);
     }
 
     /** One pass over the text. It refuses a row that would fill the memory, as after a quote that is never closed. */

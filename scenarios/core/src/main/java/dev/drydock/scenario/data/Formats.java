@@ -1,5 +1,6 @@
 package dev.drydock.scenario.data;
 
+import dev.drydock.record.CommandLineText;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -16,6 +17,8 @@ public final class Formats {
                     + " Apache, HAProxy and Envoy, and for 'empirical' the histograms of HdrHistogram and Prometheus";
 
     private static final Pattern JSON = Pattern.compile("\\s*(\\{|\\[\\s*([{\\[\"\\]]|-?[\\d.]+(e-?\\d+)?\\s*[,\\]]))");
+    private static final Pattern TRACES =
+            Pattern.compile("\"(resourceSpans|scopeSpans)\"\\s*:|\"spans\"\\s*:\\s*\\[\\s*\\{\\s*\"(trace|span)ID\"");
     private static final Pattern NESTED = Pattern.compile("\":\\s*[{\\[]");
     private static final Pattern RECORDS = Pattern.compile("\":\\s*\\[\\s*\\{");
 
@@ -56,6 +59,10 @@ public final class Formats {
 
     /** Rejects JSON of another form, before any of it is taken for a row. */
     static void refuseJson(DataFile file, boolean isLog) {
+        if (TRACES.matcher(file.start()).find()) {
+            throw file.wrong(
+                    "has traces: turn them into a scenario with drydock import " + CommandLineText.quoted(file.name()));
+        }
         if (isLog ? isOneLineWith(file, RECORDS) : JSON.matcher(file.start()).lookingAt()) {
             throw json(file);
         }

@@ -19,6 +19,10 @@ final class Histograms {
 
     private Histograms() {}
 
+    static boolean isIn(String start) {
+        return PercentileOutput.isIn(start) || IntervalLog.isIn(start) || PrometheusBuckets.isIn(start);
+    }
+
     /**
      * Reads a histogram; empty if the file is none, or if the user named other columns of it.
      *
@@ -35,7 +39,7 @@ final class Histograms {
         if (IntervalLog.isIn(start) && columns.isEmpty()) {
             return Optional.of(IntervalLog.read(file, named.unit(), named.series()));
         }
-        if (PrometheusBuckets.isIn(start)) {
+        if (PrometheusBuckets.isIn(start) && (columns.isEmpty() || !BucketTable.isIn(start))) {
             if (!columns.isEmpty()) {
                 throw file.wrong("has metrics of Prometheus, not columns: choose a metric with 'series', and remove"
                         + " 'column' and 'count'");
@@ -47,8 +51,7 @@ final class Histograms {
 
     /** Rejects a histogram where arrivals are expected. */
     static void refuseAsArrivals(DataFile file) {
-        String start = file.start();
-        if (PercentileOutput.isIn(start) || IntervalLog.isIn(start) || PrometheusBuckets.isIn(start)) {
+        if (isIn(file.start())) {
             throw file.wrong("has histograms, which do not say when requests arrived: use it as { empirical: "
                     + file.name() + " }, and a log or a rate for the arrivals");
         }

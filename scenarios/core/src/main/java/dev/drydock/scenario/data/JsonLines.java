@@ -23,12 +23,18 @@ final class JsonLines implements Log.Format {
 
     @Override
     public boolean split(String line, BiConsumer<String, String> field) {
-        Parser parser = new Parser(line, field);
+        Parser parser = new Parser(line, field, false);
         parser.take('[');
         if (!parser.take('{') || !parser.members("", 0)) {
             return false;
         }
         return (parser.take(',') || parser.take(']') || parser.at == line.length()) && parser.at == line.length();
+    }
+
+    /** Passes on all values of one document, with the elements of arrays named by their index; false if it is malformed. */
+    static boolean document(String text, BiConsumer<String, String> field) {
+        Parser parser = new Parser(text, field, true);
+        return parser.value("", 0) && text.substring(parser.at).isBlank();
     }
 
     @Override
@@ -40,9 +46,11 @@ final class JsonLines implements Log.Format {
     private static final class Parser {
         private final String line;
         private final BiConsumer<String, String> field;
+        private final boolean withArrays;
         private int at;
 
-        Parser(String line, BiConsumer<String, String> field) {
+        Parser(String line, BiConsumer<String, String> field, boolean withArrays) {
+            this.withArrays = withArrays;
             this.line = line;
             this.field = field;
         }
@@ -82,7 +90,7 @@ final class JsonLines implements Log.Format {
                 return depth < DEEPEST && members(name, depth + 1);
             }
             if (take('[')) {
-                return depth < DEEPEST && elements(depth + 1);
+                return depth < DEEPEST && elements(withArrays ? name : null, depth + 1);
             }
             String value = take('"') ? string() : word();
             if (value != null && name != null) {
@@ -91,12 +99,13 @@ final class JsonLines implements Log.Format {
             return value != null;
         }
 
-        private boolean elements(int depth) {
+        private boolean elements(String prefix, int depth) {
             if (take(']')) {
                 return true;
             }
+            int index = 0;
             do {
-                if (!value(null, depth)) {
+                if (!value(name(prefix, Integer.toString(index++)), depth)) {
                     return false;
                 }
             } while (take(','));

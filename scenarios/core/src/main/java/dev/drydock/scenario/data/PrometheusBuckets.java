@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** The histograms in the text format of Prometheus and OpenMetrics. Other metrics and other text are skipped. */
+/** The histograms of Prometheus and OpenMetrics, as text, as the result of a query, or as a table. Other metrics and other text are skipped. */
 final class PrometheusBuckets {
     private static final Pattern BUCKET = Pattern.compile("[{,] ?le ?= ?\"");
     private static final Pattern OTHER_MATCHER = Pattern.compile("(!=|=~|!~) ?\"");
@@ -41,9 +41,11 @@ final class PrometheusBuckets {
     }
 
     static boolean isIn(String start) {
-        return start.lines()
-                .map(String::strip)
-                .anyMatch(line -> TYPE.matcher(line).matches() || isSample(line));
+        return QueryResult.isIn(start)
+                || BucketTable.isIn(start)
+                || start.lines()
+                        .map(String::strip)
+                        .anyMatch(line -> TYPE.matcher(line).matches() || isSample(line));
     }
 
     private static boolean isSample(String line) {
@@ -56,7 +58,13 @@ final class PrometheusBuckets {
 
     static MeasuredTimes read(DataFile file, Optional<Long> unit, Optional<String> series) {
         PrometheusBuckets metrics = new PrometheusBuckets(file);
-        file.lines(metrics::add);
+        if (QueryResult.isIn(file.start())) {
+            QueryResult.samples(file).forEach(sample -> metrics.addSample(0, sample));
+        } else if (BucketTable.isIn(file.start())) {
+            BucketTable.each(file, metrics::addSample);
+        } else {
+            file.lines(metrics::add);
+        }
         metrics.all.values().removeIf(histogram -> histogram.upTo.isEmpty());
         if (metrics.all.isEmpty()) {
             throw file.wrong("has metrics of Prometheus, but no histogram, and the quantiles of a summary do not show"
@@ -75,8 +83,12 @@ final class PrometheusBuckets {
             }
             return;
         }
-        MetricName name = found.get().name();
-        String value = found.get().value();
+        addSample(number, found.get());
+    }
+
+    private void addSample(int number, MetricName.Sample sample) {
+        MetricName name = sample.name();
+        String value = sample.value();
         String bound = name.labels().get("le");
         if (bound != null) {
             double le = bound.matches("(?i)\\+?inf(inity)?")
@@ -155,6 +167,7 @@ final class PrometheusBuckets {
         Buckets times = new Buckets(
                 file,
                 unit.or(() -> Units.inName(metric))
+                        .or(this::usualUnit)
                         .orElseThrow(() -> file.wrong("does not give the unit of its buckets, as a name that ends in"
                                 + " _seconds does: add 'unit: 1s' beside 'file:' if they are seconds")));
         List<MetricName> unbounded = new ArrayList<>();
@@ -178,6 +191,17 @@ final class PrometheusBuckets {
                     "add the line with le=\"+Inf\"");
         }
         return times.times(summed && count > 0 ? Optional.of(sum / count) : Optional.empty());
+    }
+
+    /** Queries drop the name of a metric, and with it the unit. */
+    private Optional<Long> usualUnit() {
+        if (!QueryResult.isIn(file.start()) && !BucketTable.isIn(file.start())) {
+            return Optional.empty();
+        }
+        file.note(
+                "takes the bounds in " + file.quoted() + " for seconds",
+                "add 'unit: 1s' beside 'file:', or their true unit");
+        return Optional.of(1_000_000_000L);
     }
 
     private void add(MetricName name, Histogram histogram, Buckets times) {

@@ -24,6 +24,7 @@ import dev.drydock.sim.service.spec.BalancerSpec;
 import dev.drydock.sim.service.spec.CallsSpec;
 import dev.drydock.sim.service.spec.FanOutSpec;
 import dev.drydock.sim.service.spec.MaxconnSpec;
+import dev.drydock.sim.service.spec.MeasuredSpec;
 import dev.drydock.sim.service.spec.PolicySpec;
 import dev.drydock.sim.service.spec.ServersSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
@@ -131,6 +132,12 @@ final class ServiceKeys {
                         "[cookie]",
                         service -> Optional.empty())
                 .optional(
+                        "measured",
+                        deferred(() -> OptionKeys.of(MeasuredSpec.class)),
+                        "Latency of the real service, which a run shows beside a simulation at that load. `drydock import` writes it. Default: none.",
+                        "{ rate: 40/s, p50: 12ms, p99: 77ms }",
+                        ServiceSpec::measured)
+                .optional(
                         "proxy",
                         Forms.constant("a proxy", Proxy.class).as(Proxy::word, Proxy::named),
                         "The real proxy: haproxy, nginx, envoy or istio. The winner of a comparison and a cure are then"
@@ -148,16 +155,23 @@ final class ServiceKeys {
             throw new IllegalArgumentException("the balancer needs a policy, such as balancer: { policy: random }");
         }
         requireZones(servers, balancer);
+        Optional<MeasuredSpec> measured = map.maybe("measured");
+        if (traffic.isPresent()
+                && measured.filter(spec -> spec.rate().isEmpty()).isPresent()) {
+            throw new IllegalArgumentException(
+                    "a service with traffic must say at which load it was measured: add measured.rate, such as 40/s");
+        }
         return new ServiceSpec(
-                "service",
-                traffic,
-                work(traffic, map.maybe("work")),
-                servers,
-                balancer,
-                map.maybe("fanOut"),
-                OptionKeys.of(CallsSpec.class).build().apply(map),
-                map.maybe("caller"),
-                map.<WorkPer>maybe("workPer").orElse(ServiceSpec.usualWorkPer(traffic)));
+                        "service",
+                        traffic,
+                        work(traffic, map.maybe("work")),
+                        servers,
+                        balancer,
+                        map.maybe("fanOut"),
+                        OptionKeys.of(CallsSpec.class).build().apply(map),
+                        map.maybe("caller"),
+                        map.<WorkPer>maybe("workPer").orElse(ServiceSpec.usualWorkPer(traffic)))
+                .withMeasured(measured);
     }
 
     private static void requireZones(ServersSpec servers, BalancerSpec balancer) {

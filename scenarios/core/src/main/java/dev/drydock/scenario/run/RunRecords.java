@@ -39,6 +39,7 @@ final class RunRecords {
         ScenarioText text = asked.source();
         String resolved = asked.resolved();
         List<VariantRecord> variants = asked.addedReferences().exempted(run.allRecords());
+        List<String> warnings = warnings(variants);
         RunRecord record = new RunRecord(
                 RunFolder.FORMAT,
                 DrydockVersion.number(),
@@ -56,17 +57,18 @@ final class RunRecords {
                 run.isInterrupted(),
                 machine,
                 variants,
-                notes(run, variants),
+                notes(run, variants, warnings),
                 asked.comparing().orElse(null),
                 scenario.answer(),
-                warnings(),
+                warnings,
                 List.of(),
                 null,
                 List.of(),
                 new TreeMap<>(),
                 null,
                 setup().sweeping(variants),
-                null);
+                null,
+                run.isInterrupted() ? List.of() : MeasuredLoad.checks(asked));
         return Limits.added(record, loaded.variants(), asked.protocols());
     }
 
@@ -88,9 +90,9 @@ final class RunRecords {
         return RunSetups.of(scenarios).under(circumstances);
     }
 
-    private List<String> notes(Run run, List<VariantRecord> variants) {
+    private List<String> notes(Run run, List<VariantRecord> variants, List<String> warnings) {
         return Stream.of(
-                        warnings().stream(),
+                        warnings.stream(),
                         assumed().stream(),
                         asked.addedReferences().note(loaded.variants()).stream(),
                         StartNotes.of(loaded.variants(), variants),
@@ -111,11 +113,11 @@ final class RunRecords {
         return workloads.isEmpty() ? Optional.empty() : Optional.of(LimitsAsRequests.note(workloads) + ".");
     }
 
-    private List<String> warnings() {
+    private List<String> warnings(List<VariantRecord> results) {
         List<Scenario> variants =
                 loaded.variants().stream().map(Variant::scenario).toList();
         return Stream.concat(
-                        loaded.remarks().stream()
+                        Stream.concat(DoubleWaiting.remarks(asked, results).stream(), loaded.remarks().stream())
                                 .filter(remark -> !remark.forecast())
                                 .map(Remark::toString),
                         IgnoredInFiles.warnings(variants).stream())

@@ -129,7 +129,7 @@ class MeasuredTimesTest {
         assertRefused("a_ms,b_ms\n1,2\n3,4\n", "several columns of times: name one of a_ms, b_ms");
         assertRefused("p50,1ms\np90,5ms\np99,20ms\n", "contains percentiles");
         assertRefused("percentile,latency_ms\n50,1\n99,20\n", "contains percentiles");
-        assertRefused("le,count\n0.005,10\n0.01,20\n", "contains percentiles or other summaries");
+        assertRefused("latency,cumulative\n0.005,10\n0.01,20\n", "contains percentiles or other summaries");
         assertRefused("latency_ms,share\n1,0.99\n100,0.01\n", "may give in column share how often");
         assertRefused("latency_ms\n0,5\n0.5\n", "there are 2 values");
         assertRefused("latency_ms;x\n0,5;a\n0.5;b\n", "'0.5' has a decimal point, but '0,5' in line 2 does not");

@@ -14,7 +14,7 @@ final class LaterComponents {
     /** @throws ClassCastException if the tree is not that of a run */
     static void fill(JsonNode run) {
         nulls(run, "search", "comparing", "figures", "cures");
-        lists(run, "notes", "answer", "warnings", "sections", "limits");
+        lists(run, "notes", "answer", "warnings", "sections", "limits", "measured");
         if (!run.has("systems")) {
             ((ObjectNode) run).putObject("systems");
         }

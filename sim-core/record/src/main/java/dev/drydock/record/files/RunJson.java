@@ -16,6 +16,7 @@ import dev.drydock.record.Expectation;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.FigureOptions;
 import dev.drydock.record.Grounds;
+import dev.drydock.record.LatencyCheck;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
@@ -117,6 +118,9 @@ final class RunJson {
 
         @JsonInclude(JsonInclude.Include.NON_NULL)
         Cures cures();
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<LatencyCheck> measured();
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<ModelLimit> limits();

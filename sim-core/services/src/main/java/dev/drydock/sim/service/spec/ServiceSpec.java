@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param streams identifies its random streams, so that a new name changes no draw; empty to use the name
  * @param queue present if it is a queue, whose policy is a broker and whose servers are consumers
  * @param proxy the real proxy that balances it, such as {@code haproxy}; it changes no trial
+ * @param measured latency of the real service
  */
 @RecordBuilder
 public record ServiceSpec(
@@ -34,7 +35,8 @@ public record ServiceSpec(
         WorkPer workPer,
         String streams,
         Optional<QueueSpec> queue,
-        Optional<String> proxy)
+        Optional<String> proxy,
+        Optional<MeasuredSpec> measured)
         implements ServiceSpecBuilder.With {
     private static final long MOST_CONNECTIONS = 1_000_000;
 
@@ -123,7 +125,20 @@ public record ServiceSpec(
             WorkPer workPer,
             String streams,
             Optional<QueueSpec> queue) {
-        this(name, traffic, work, servers, balancer, fanOut, calls, caller, workPer, streams, queue, Optional.empty());
+        this(
+                name,
+                traffic,
+                work,
+                servers,
+                balancer,
+                fanOut,
+                calls,
+                caller,
+                workPer,
+                streams,
+                queue,
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** A service whose random streams are identified by its name. */
