@@ -5,15 +5,11 @@ import dev.drydock.imports.draft.DraftService;
 import dev.drydock.imports.draft.DraftText;
 import dev.drydock.imports.draft.Settings;
 import dev.drydock.imports.draft.Source;
+import dev.drydock.imports.fit.Threads;
 import dev.drydock.scenario.form.Quantity;
-import dev.drydock.sim.service.spec.ServersSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
-import java.math.BigDecimal;
-import java.math.MathContext;
-import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Fills in what no file says, so that a service is busy enough for its policy to matter, but within its limits. */
@@ -93,7 +89,7 @@ final class Guesses {
 
     private static void unmeasured(DraftService service, ServiceSpec spec) {
         Settings keys = service.settings();
-        double servers = fullShares(spec.servers());
+        double servers = Threads.fullShares(spec.servers());
         double work = keys.has("work")
                 ? spec.work().mean() / 1e9
                 : Stream.of(
@@ -125,21 +121,8 @@ final class Guesses {
         }
         keys.setIfAbsent(
                 "work",
-                "{ exponential: " + digits(Math.max(work * 1e3, 0.001), 2) + "ms }",
+                "{ exponential: " + Settings.digits(Math.max(work * 1e3, 0.001), 2) + "ms }",
                 Source.guess("no latency was measured"));
-    }
-
-    /** Returns the load of all servers as a multiple of that of the busiest, if they share it by weight. */
-    private static double fullShares(ServersSpec spec) {
-        int first = IntStream.range(0, spec.servers().size())
-                .map(spec.priorities()::of)
-                .min()
-                .orElseThrow();
-        DoubleSummaryStatistics weights = IntStream.range(0, spec.servers().size())
-                .filter(number -> spec.priorities().of(number) == first)
-                .mapToDouble(number -> spec.servers().get(number).weight())
-                .summaryStatistics();
-        return weights.getSum() / weights.getMax();
     }
 
     private static double limit(Settings keys, String key) {
@@ -151,12 +134,6 @@ final class Guesses {
     }
 
     private static String poisson(double rate, int digits) {
-        return "{ poisson: " + digits(rate, digits) + "/s }";
-    }
-
-    private static String digits(double value, int digits) {
-        return new BigDecimal(value, new MathContext(digits))
-                .stripTrailingZeros()
-                .toPlainString();
+        return "{ poisson: " + Settings.digits(rate, digits) + "/s }";
     }
 }

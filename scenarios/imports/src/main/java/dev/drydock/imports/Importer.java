@@ -7,6 +7,8 @@ import dev.drydock.imports.draft.ImportReader;
 import dev.drydock.imports.draft.InputFile;
 import dev.drydock.imports.draft.Settings;
 import dev.drydock.imports.draft.Source;
+import dev.drydock.imports.fit.Fit;
+import dev.drydock.imports.fit.LatencyReader;
 import dev.drydock.imports.haproxy.HaproxyReader;
 import dev.drydock.imports.nginx.NginxReader;
 import dev.drydock.imports.trace.TraceReader;
@@ -29,7 +31,7 @@ import java.util.stream.Collectors;
 public final class Importer {
     /** Proxies, then traces, then latency. A file belongs to the first that recognises it. */
     private static final List<ImportReader> READERS =
-            List.of(new HaproxyReader(), new NginxReader(), new TraceReader());
+            List.of(new HaproxyReader(), new NginxReader(), new TraceReader(), new LatencyReader());
 
     /** Manifests and Compose files can embed the configuration of a proxy, so they are recognised first. */
     private static final Pattern MANIFEST = Pattern.compile(
@@ -104,6 +106,7 @@ public final class Importer {
         Facts.settings(draft, choices.settings());
         try {
             Guesses.load(draft);
+            Fit.apply(draft);
             String text = DraftText.shortest(draft);
             return new Result(
                     formats,

@@ -73,6 +73,12 @@ final class Buckets {
         // A mean at the very end of the buckets leaves the times little room, unless that end is 0.
         if (room > COARSE * (least + room / 2) && lean * room > TOLERANCE * least && lean < 1 - TOLERANCE) {
             noteWidest(total, fits);
+            SortedMap<Double, Double> shares = new TreeMap<>();
+            for (Bucket bucket : closed) {
+                shares.putIfAbsent(bucket.low(), 0.0);
+                shares.merge(bucket.high(), bucket.count() / total, Double::sum);
+            }
+            file.note(new WideBuckets(shares, fits));
         }
         if (!open.isEmpty()) {
             double bound = open.getFirst().low();

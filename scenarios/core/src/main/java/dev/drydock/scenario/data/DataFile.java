@@ -32,6 +32,7 @@ public final class DataFile {
 
     private final Optional<Source> large;
     private final List<Unclear> notes = new ArrayList<>();
+    private Optional<WideBuckets> wideBuckets = Optional.empty();
 
     /** Receives lines, numbered from 1. */
     interface LineVisitor {
@@ -151,6 +152,15 @@ public final class DataFile {
      */
     void note(String what, String advice) {
         notes.add(new Unclear(what, advice));
+    }
+
+    void note(WideBuckets buckets) {
+        wideBuckets = Optional.of(buckets);
+    }
+
+    /** The buckets over which its times were spread, if they are wide. */
+    Optional<WideBuckets> wideBuckets() {
+        return wideBuckets;
     }
 
     /** What was ignored or assumed so far. */

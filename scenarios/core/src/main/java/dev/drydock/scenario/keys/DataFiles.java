@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Reads values of scenario files from data files. */
-final class DataFiles {
+public final class DataFiles {
     /** A list of durations. */
     static final Form<List<Long>> TIMES = new ListForm<>(Forms.DURATION, false);
 
@@ -70,34 +70,56 @@ final class DataFiles {
         }
     }
 
+    /**
+     * Opens a file that no scenario names, within the same limits.
+     *
+     * @param name for messages
+     */
+    public static DataFile open(Path path, String name) throws IOException {
+        return Stored.at(path).open(name);
+    }
+
     private static RecentFiles.Read read(Path path, Question question, Function<DataFile, ?> reader)
             throws IOException {
-        long size = Files.isRegularFile(path) && Files.isReadable(path) ? Files.size(path) : 0;
-        if (size > LARGEST_BYTES) {
-            throw tooLarge("not " + (size >> 20));
-        }
-        boolean large = size > DataFile.LARGEST_KEPT;
-        byte[] bytes = large ? new byte[0] : TextFile.bytes(path, DataFile.LARGEST_KEPT);
-        DataFile.Source source = () -> large ? Files.newInputStream(path) : new ByteArrayInputStream(bytes);
+        Stored stored = Stored.at(path);
         RecentFiles.Key key;
-        try (InputStream in = source.open()) {
+        try (InputStream in = stored.source().open()) {
             key = RecentFiles.Key.of(in, question);
         }
         Optional<RecentFiles.Read> known = RecentFiles.get(key);
         if (known.isPresent()) {
             return known.get();
         }
-        // This also finds damage before any of it can be taken for an error in a line.
-        long unpacked = large || Gzip.begins(bytes) ? Gzip.size(source.content(), LARGEST_BYTES) : size;
-        if (unpacked > LARGEST_BYTES) {
-            throw tooLarge("but has more when unpacked");
-        }
-        DataFile file = large || unpacked > DataFile.LARGEST_KEPT
-                ? DataFile.streamed(question.file(), source)
-                : DataFile.of(question.file(), TextFile.unpacked(bytes, DataFile.LARGEST_KEPT));
+        DataFile file = stored.open(question.file());
         RecentFiles.Read read = new RecentFiles.Read(reader.apply(file), file.notes());
         RecentFiles.put(key, read);
         return read;
+    }
+
+    /** A file before it is unpacked; the bytes of a large one are not kept. */
+    @SuppressWarnings("ArrayRecordComponent") // It is never compared.
+    private record Stored(long size, boolean large, byte[] bytes, DataFile.Source source) {
+        static Stored at(Path path) throws IOException {
+            long size = Files.isRegularFile(path) && Files.isReadable(path) ? Files.size(path) : 0;
+            if (size > LARGEST_BYTES) {
+                throw tooLarge("not " + (size >> 20));
+            }
+            boolean large = size > DataFile.LARGEST_KEPT;
+            byte[] bytes = large ? new byte[0] : TextFile.bytes(path, DataFile.LARGEST_KEPT);
+            DataFile.Source source = () -> large ? Files.newInputStream(path) : new ByteArrayInputStream(bytes);
+            return new Stored(size, large, bytes, source);
+        }
+
+        DataFile open(String name) throws IOException {
+            // This also finds damage before any of it can be taken for an error in a line.
+            long unpacked = large || Gzip.begins(bytes) ? Gzip.size(source.content(), LARGEST_BYTES) : size;
+            if (unpacked > LARGEST_BYTES) {
+                throw tooLarge("but has more when unpacked");
+            }
+            return large || unpacked > DataFile.LARGEST_KEPT
+                    ? DataFile.streamed(name, source)
+                    : DataFile.of(name, TextFile.unpacked(bytes, DataFile.LARGEST_KEPT));
+        }
     }
 
     private static IOException tooLarge(String found) {

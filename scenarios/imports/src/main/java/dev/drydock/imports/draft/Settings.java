@@ -1,5 +1,7 @@
 package dev.drydock.imports.draft;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -55,6 +57,13 @@ public final class Settings {
 
     public Map<String, Value> all() {
         return Collections.unmodifiableMap(values);
+    }
+
+    /** Returns a number with this many significant digits. */
+    public static String digits(double value, int digits) {
+        return new BigDecimal(value, new MathContext(digits))
+                .stripTrailingZeros()
+                .toPlainString();
     }
 
     /** Returns any text as a string of YAML. */

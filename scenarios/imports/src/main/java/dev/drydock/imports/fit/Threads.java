@@ -1,0 +1,69 @@
+package dev.drydock.imports.fit;
+
+import dev.drydock.imports.draft.Timings;
+import dev.drydock.sim.service.spec.ServerSpec;
+import dev.drydock.sim.service.spec.ServersSpec;
+import dev.drydock.sim.service.spec.ServiceSpec;
+import java.util.DoubleSummaryStatistics;
+import java.util.stream.IntStream;
+
+/** Guesses the threads of a server. Latency rarely shows them: one busy thread and many idle ones can give the same. */
+public final class Threads {
+    private static final int MOST = 1 << 16;
+    /** With more requests than this for each thread that traces have shown, they have probably missed some threads. */
+    private static final double CROWDED = 0.75;
+
+    private static final double POOR = 0.04;
+    private static final int DOUBLINGS = 3;
+
+    private Threads() {}
+
+    /**
+     * Fits with the threads that traces show, or else with the lowest power of two that is at most about half busy. It takes more if the latency is too even for the waiting that so few would cause.
+     *
+     * @param shown the number that traces prove; 1 without them
+     */
+    static WorkSearch fit(Rig rig, Timings times, int shown) {
+        double present =
+                rig.perSecond() * times.mean() / fullShares(rig.service().servers());
+        int cores = 1;
+        // The second term is about the mean queue of M/M/c at half load.
+        while (cores < MOST && present > cores / 2.0 + 0.5 / cores) {
+            cores *= 2;
+        }
+        cores = present <= CROWDED * shown ? shown : Math.max(shown, cores);
+        WorkSearch best = WorkSearch.of(rig.withCores(cores), Slices.of(times));
+        for (int i = 1; i <= DOUBLINGS && best.error() > POOR && (cores << i) <= MOST; i++) {
+            WorkSearch more = WorkSearch.of(rig.withCores(cores << i), best.wanted());
+            if (more.error() >= best.error() * 2 / 3) {
+                break;
+            }
+            best = more;
+        }
+        return best;
+    }
+
+    static int of(ServiceSpec service) {
+        return service.servers().servers().getFirst().cores();
+    }
+
+    static ServiceSpec set(ServiceSpec service, int cores) {
+        return service.withServers(service.servers()
+                .withServers(service.servers().servers().stream()
+                        .map(each -> new ServerSpec(cores, each.speed(), each.weight(), each.zone(), each.changes()))
+                        .toList()));
+    }
+
+    /** Returns the load of all servers as a multiple of that of the busiest, if they share it by weight. */
+    public static double fullShares(ServersSpec spec) {
+        int first = IntStream.range(0, spec.servers().size())
+                .map(spec.priorities()::of)
+                .min()
+                .orElseThrow();
+        DoubleSummaryStatistics weights = IntStream.range(0, spec.servers().size())
+                .filter(number -> spec.priorities().of(number) == first)
+                .mapToDouble(number -> spec.servers().get(number).weight())
+                .summaryStatistics();
+        return weights.getSum() / weights.getMax();
+    }
+}
