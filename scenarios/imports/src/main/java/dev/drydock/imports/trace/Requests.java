@@ -141,11 +141,15 @@ final class Requests {
                 && (spans.is(parent, Spans.CLIENT) || spare >= -ROUNDING);
         if (waited) {
             long start = Math.max(spans.start[parent], Math.min(request.start, spans.start[parent] + spare));
+            boolean pair = answers[parent] == 1;
             boolean abandoned = spare < 0 || spans.is(parent, Spans.FAILED);
             if (start - request.start > ROUNDING || (request.start - start > ROUNDING && !abandoned)) {
                 request.service.count(Flaw.SKEWED);
+                if (!pair) {
+                    // Without a client span, nothing shows when the caller waited.
+                    incompleteTraces.add(spans.trace[parent]);
+                }
             }
-            boolean pair = answers[parent] == 1;
             request.start = pair ? spans.start[parent] : start;
             request.end = pair || spare < 0 ? spans.end[parent] : start + spans.duration(request.span);
             request.outside = pair ? Math.max(0, spare) : -1;

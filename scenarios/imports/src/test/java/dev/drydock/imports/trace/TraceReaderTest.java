@@ -201,6 +201,7 @@ class TraceReaderTest {
         });
         assertThat(calls("a")).isEmpty();
         assertThat(listed("a")).containsExactly("calls to web in a cycle");
+        assertThat(service("a").rate()).hasValue(10);
     }
 
     @Test
@@ -230,6 +231,15 @@ class TraceReaderTest {
                         Flaw.MISSING.words + ": 1 of api.",
                         Flaw.SKEWED.words + ": 1 of api.",
                         Flaw.FAILED.words + ": 1 of api.");
+    }
+
+    @Test
+    void skewWithoutClientSpansDoesNotMakeCallsOverlap() throws IOException {
+        traces(2, n -> {
+            span("db", SERVER, 2, 1, 10 - 300 * n, 30 - 300 * n);
+            span("db", SERVER, 3, 1, 30 - 300 * n, 50 - 300 * n);
+        });
+        assertService("web", 10, 60, 100);
     }
 
     @Test
