@@ -12,7 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Keeps what guests log in the first trial of a run, in the first that fails a check, and in one that stops the run. */
@@ -45,33 +46,33 @@ final class KeptLogs {
      * Listens to a trial while it is simulated.
      *
      * @param run has not started
-     * @param simulation runs and checks it
+     * @param simulation runs and checks it; it gets the step that keeps the logs, for a result that is needed earlier
      */
-    CheckedTrial listening(Run.Planned trial, TrialRun run, Supplier<CheckedTrial> simulation) {
+    CheckedTrial listening(
+            Run.Planned trial, TrialRun run, Function<UnaryOperator<CheckedTrial>, CheckedTrial> simulation) {
         Optional<GroupSpec> group = trial.spec().guests();
         if (group.isEmpty()) {
-            return simulation.get();
+            return simulation.apply(result -> result);
         }
         NodeLogs logs =
                 new NodeLogs(trial.variant(), trial.number(), group.get().count());
         run.passLogsTo(logs::add);
         try {
-            CheckedTrial result = simulation.get();
-            keep(logs, result.hasFailedCheck());
-            return result;
+            return keep(logs, simulation.apply(early -> keep(logs, early)));
         } catch (InputException problem) {
             stop(logs, problem);
             throw problem;
         }
     }
 
-    private synchronized void keep(NodeLogs logs, boolean hasFailed) {
+    private synchronized CheckedTrial keep(NodeLogs logs, CheckedTrial result) {
         if (TrialChecks.hasHistory(logs.variant(), logs.trial())) {
             first = logs;
         }
-        if (hasFailed && (failed == null || isBefore(logs, failed))) {
+        if (result.hasFailedCheck() && (failed == null || isBefore(logs, failed))) {
             failed = logs;
         }
+        return result;
     }
 
     private static boolean isBefore(NodeLogs one, NodeLogs other) {

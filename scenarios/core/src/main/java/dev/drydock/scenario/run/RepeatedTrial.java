@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -51,6 +52,7 @@ final class RepeatedTrial {
     private TrialOutcome outcome;
 
     private TrialRun second;
+    private Consumer<TrialOutcome> repeating = result -> {};
 
     /** The seconds that are repeated; empty for all. */
     private OptionalLong beginning = OptionalLong.empty();
@@ -117,8 +119,13 @@ final class RepeatedTrial {
                 .isPresent();
     }
 
-    /** Runs to the end; see {@link TrialRun#run}. */
-    TrialOutcome run(BooleanSupplier aborted, RunProgress progress) {
+    /**
+     * Runs to the end; see {@link TrialRun#run}.
+     *
+     * @param repeating gets the outcome of the first run if a second follows
+     */
+    TrialOutcome run(BooleanSupplier aborted, RunProgress progress, Consumer<TrialOutcome> repeating) {
+        this.repeating = repeating;
         if (spec.guests().isEmpty() && outputs == null) {
             return first.run(seed, number, aborted);
         }
@@ -158,6 +165,7 @@ final class RepeatedTrial {
             return Optional.of(result);
         }
         outcome = result;
+        repeating.accept(result);
         boolean programs = spec.guests()
                 .filter(group -> group.protocol().options() instanceof ProgramOptions)
                 .isPresent();

@@ -237,6 +237,16 @@ public abstract class Run {
         finished = false;
     }
 
+    /** Adds a trial whose repetition was cut short to those that wait; the run stays interrupted. */
+    final synchronized void addUnrepeated(Planned planned, CheckedTrial trial) {
+        waiting.put(planned.index(), new Waiting(planned, trial));
+        String note =
+                "Trial 1 finished, but its second run was interrupted, so it is not known whether a seed repeats it.";
+        if (!notes.contains(note)) {
+            notes.add(note);
+        }
+    }
+
     /** Merges the trials that wait for earlier ones, which will never finish. */
     final synchronized void mergeWaiting() {
         waiting.values().forEach(this::mergeAfterGap);

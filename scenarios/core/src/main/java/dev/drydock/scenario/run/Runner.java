@@ -2,13 +2,17 @@ package dev.drydock.scenario.run;
 
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CheckedTrial;
+import dev.drydock.record.TrialOutcome;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Variant;
 import dev.drydock.sim.measure.TrialRun;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Runs the trials on several threads, each trial on one.
@@ -19,6 +23,9 @@ public final class Runner extends Run {
     private final Finishing finishing;
     private final RunProgress progress;
     private final KeptLogs logs = new KeptLogs();
+    /** The trials that threads have taken, with the result of the first run once that is being repeated. */
+    private final IdentityHashMap<Planned, Optional<Supplier<CheckedTrial>>> taken = new IdentityHashMap<>();
+
     private int working;
     private volatile int jobs = 1;
     private volatile boolean abandoned;
@@ -58,7 +65,14 @@ public final class Runner extends Run {
     CheckedTrial simulate(Planned trial) {
         TrialRun run = prepare(trial);
         RepeatedTrial repeated = new RepeatedTrial(run, trial.spec(), trial.seed(), trial.number());
-        return logs.listening(trial, run, () -> checked(trial, repeated.run(() -> abandoned, progress)));
+        return logs.listening(trial, run, keeping -> {
+            Consumer<TrialOutcome> repeating = first -> hold(trial, () -> keeping.apply(checked(trial, first)));
+            return checked(trial, repeated.run(() -> abandoned, progress, repeating));
+        });
+    }
+
+    private synchronized void hold(Planned trial, Supplier<CheckedTrial> firstRun) {
+        taken.replace(trial, Optional.of(firstRun));
     }
 
     /**
@@ -85,7 +99,8 @@ public final class Runner extends Run {
     private void simulateForLogs(Planned trial) {
         TrialRun run = prepare(trial);
         try {
-            logs.listening(trial, run, () -> checked(trial, run.run(trial.seed(), trial.number(), () -> abandoned)));
+            logs.listening(
+                    trial, run, keeping -> checked(trial, run.run(trial.seed(), trial.number(), () -> abandoned)));
         } catch (InputException | IllegalStateException stopped) {
             // The results are complete without these logs, and must still be saved.
         }
@@ -182,7 +197,7 @@ public final class Runner extends Run {
     }
 
     /**
-     * Ends the run now: {@link #run} returns at once, with every trial that has finished. Results of the others are
+     * Ends the run now: {@link #run} returns with every trial that has finished its first run. Results of the others are
      * ignored, and their threads do not keep the program alive.
      */
     public synchronized void abandon() {
@@ -192,6 +207,13 @@ public final class Runner extends Run {
         if (pilot != null) {
             pilot.abandon();
         }
+        taken.forEach((trial, firstRun) -> {
+            try {
+                firstRun.ifPresent(result -> addUnrepeated(trial, result.get()));
+            } catch (RuntimeException | Error e) {
+                fail(explained(trial, e));
+            }
+        });
         mergeWaiting();
         abandoned = true;
         stop();
@@ -226,10 +248,16 @@ public final class Runner extends Run {
                 stop();
             }
         }
-        return isOver() ? null : next();
+        if (isOver()) {
+            return null;
+        }
+        Planned trial = next();
+        taken.put(trial, Optional.empty());
+        return trial;
     }
 
     private synchronized void add(Planned planned, CheckedTrial trial) {
+        taken.remove(planned);
         if (!abandoned) {
             merge(planned, trial, progress);
             notifyAll();

@@ -34,7 +34,7 @@ public final class SlicedTrial {
 
     /** Simulates the whole trial at once. */
     CheckedTrial finish() {
-        return checked(trial.run(() -> false, RunProgress.SILENT));
+        return checked(trial.run(() -> false, RunProgress.SILENT, first -> {}));
     }
 
     /** Ends its guests, if it is left before its end. */

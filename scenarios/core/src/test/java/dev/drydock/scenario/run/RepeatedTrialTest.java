@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -188,5 +189,23 @@ class RepeatedTrialTest {
 
         assertThatThrownBy(() -> scenario((host, boot) -> {}, services))
                 .hasMessageContaining("not a library or a program");
+    }
+
+    @Test
+    void anInterruptedRepetitionLeavesTheFirstRun() {
+        AtomicReference<Runner> runner = new AtomicReference<>();
+        ScenarioRun scenario = scenario((host, boot) -> {
+            if (boot == 2) {
+                runner.get().abandon();
+            }
+        });
+        runner.set(scenario.runner(RunProgress.SILENT));
+        runner.get().run(1);
+
+        assertThat(runner.get().done()).isOne();
+        RunRecord run = scenario.record(runner.get());
+        assertThat(run.interrupted()).isTrue();
+        assertThat(repeatable(run)).isEmpty();
+        assertThat(run.notes()).anyMatch(note -> note.contains("second run was interrupted"));
     }
 }
