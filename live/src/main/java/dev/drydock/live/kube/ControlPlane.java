@@ -159,20 +159,17 @@ public final class ControlPlane implements AutoCloseable {
     private void startClients() {
         clients.forEach(
                 each -> components.serve(each, CLIENT_FLAGS + (each.equals(CONTROLLERS) ? CONTROLLER_FLAGS : "")));
-        String space = "/api/v1/namespaces/default";
         if (hasControllers()) {
             awaitStart(
                     CONTROLLERS,
-                    () -> api.get(space + "/serviceaccounts/default").isObject());
+                    () -> api.get("/api/v1/namespaces/default/serviceaccounts/default")
+                            .isObject());
         }
         applier.prepare("default");
         if (clients.contains(SCHEDULER)) {
             // It has no port to ask, but it is at work once it finds no node for a pod.
-            Map<String, Object> spec = Map.of("containers", List.of(Map.of("name", "none", "image", "none")));
-            api.post(space + "/pods", Map.of("metadata", Map.of("name", "drydock-start"), "spec", spec));
-            String pod = space + "/pods/drydock-start";
-            awaitStart(SCHEDULER, () -> api.get(pod).path("status").has("conditions"));
-            api.delete(pod);
+            applier.prepare(SchedulerProbe.NAMESPACE);
+            awaitStart(SCHEDULER, () -> SchedulerProbe.pass(this, () -> api.list("/api/v1/pods"), PATIENCE));
         }
     }
 

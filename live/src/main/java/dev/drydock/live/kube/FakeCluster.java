@@ -35,7 +35,7 @@ public final class FakeCluster implements AutoCloseable {
         FakeCluster cluster = new FakeCluster(plane, exclusive);
         try {
             nodes.forEach(cluster.nodes::add);
-            require(SchedulerProbe.passFirst(plane, cluster.nodes, PATIENCE));
+            require(SchedulerProbe.pass(plane, cluster.nodes::pods, PATIENCE));
             return cluster;
         } catch (RuntimeException e) {
             cluster.close();
@@ -89,8 +89,8 @@ public final class FakeCluster implements AutoCloseable {
             plane.await(BETWEEN_LOOKS, () -> false);
             if (mayBeFinal) {
                 // Pods that it tries again come after new ones, so only the second probe is behind them.
-                require(SchedulerProbe.pass(plane, nodes, PATIENCE));
-                require(SchedulerProbe.pass(plane, nodes, PATIENCE));
+                require(SchedulerProbe.pass(plane, nodes::pods, PATIENCE));
+                require(SchedulerProbe.pass(plane, nodes::pods, PATIENCE));
                 plane.await(BETWEEN_LOOKS, () -> false);
             }
         }

@@ -7,8 +7,9 @@ import tools.jackson.databind.node.MissingNode;
 public final class Pods {
     private Pods() {}
 
-    public static String uid(JsonNode pod) {
-        return pod.at("/metadata/uid").asString("");
+    /** Returns the UID of any object. */
+    public static String uid(JsonNode object) {
+        return object.at("/metadata/uid").asString("");
     }
 
     /** Returns the name of its node; empty until it is bound. */

@@ -1,14 +1,16 @@
 package dev.drydock.live.kube;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 
 /** Finds out whether the scheduler has caught up, by queueing a pod that fits nowhere behind all others. */
 final class SchedulerProbe {
     /** Always exists, and has no pods of users. */
-    private static final String NAMESPACE = "kube-node-lease";
+    static final String NAMESPACE = "kube-node-lease";
 
     private static final Map<String, String> LABELS = Map.of("drydock.dev/probe", "true");
     private static final Map<String, Object> POD = Map.of(
@@ -21,8 +23,8 @@ final class SchedulerProbe {
         return pod.at("/metadata/labels").has("drydock.dev/probe");
     }
 
-    /** Waits until the scheduler has refused such a pod; false if the time ran out. */
-    static boolean pass(ControlPlane plane, FakeNodes nodes, Duration limit) {
+    /** Waits until the scheduler has refused such a pod, as the given view of the pods shows; false if the time ran out. */
+    static boolean pass(ControlPlane plane, Supplier<Collection<JsonNode>> pods, Duration limit) {
         KubeApi.Reply reply = plane.api().send("POST", "/api/v1/namespaces/" + NAMESPACE + "/pods", POD);
         if (!reply.isOk()) {
             // An admission policy in the files forbids it.
@@ -31,16 +33,10 @@ final class SchedulerProbe {
         String uid = Pods.uid(reply.body());
         boolean passed = plane.await(
                 limit,
-                () -> nodes.pods().stream()
+                () -> pods.get().stream()
                         .anyMatch(pod -> Pods.uid(pod).equals(uid)
                                 && !WorkloadState.unscheduled(pod).isEmpty()));
         plane.api().delete(Pods.path(reply.body()));
-        return passed && plane.await(limit, () -> nodes.pods().stream().noneMatch(SchedulerProbe::owns));
-    }
-
-    /** Like {@link #pass} for a new control plane, whose controllers have yet to create the account that the pod needs. */
-    static boolean passFirst(ControlPlane plane, FakeNodes nodes, Duration limit) {
-        String account = "/api/v1/namespaces/" + NAMESPACE + "/serviceaccounts/default";
-        return plane.await(limit, () -> !plane.api().get(account).isMissingNode()) && pass(plane, nodes, limit);
+        return passed && plane.await(limit, () -> pods.get().stream().noneMatch(SchedulerProbe::owns));
     }
 }

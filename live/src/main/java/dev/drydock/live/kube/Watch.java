@@ -48,10 +48,10 @@ public final class Watch implements AutoCloseable {
     private void list() {
         JsonNode list = api.get(path);
         Map<String, JsonNode> gone = new LinkedHashMap<>(known);
-        list.path("items").forEach(each -> gone.remove(uid(each)));
+        list.path("items").forEach(each -> gone.remove(Pods.uid(each)));
         gone.values().forEach(each -> tell(Change.DELETED, each));
         for (JsonNode each : list.path("items")) {
-            JsonNode before = known.get(uid(each));
+            JsonNode before = known.get(Pods.uid(each));
             if (before == null || !version(before).equals(version(each))) {
                 tell(before == null ? Change.ADDED : Change.MODIFIED, each);
             }
@@ -95,15 +95,11 @@ public final class Watch implements AutoCloseable {
 
     private void tell(Change change, JsonNode object) {
         if (change == Change.DELETED) {
-            known.remove(uid(object));
+            known.remove(Pods.uid(object));
         } else {
-            known.put(uid(object), object);
+            known.put(Pods.uid(object), object);
         }
         listener.accept(change, object);
-    }
-
-    private static String uid(JsonNode object) {
-        return object.at("/metadata/uid").asString("");
     }
 
     private static String version(JsonNode object) {

@@ -6,9 +6,6 @@ import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Json;
 import dev.drydock.scenario.text.Visible;
 import dev.drydock.sim.Simulation;
-import dev.drydock.sim.container.Docker;
-import dev.drydock.sim.machine.Machines;
-import dev.drydock.sim.machine.RegistrySpec;
 import dev.drydock.sim.orchestration.Change;
 import dev.drydock.sim.orchestration.Course;
 import dev.drydock.sim.orchestration.KubeTerms;
@@ -16,7 +13,7 @@ import dev.drydock.sim.orchestration.Obstacle;
 import dev.drydock.sim.orchestration.Orchestrator;
 import dev.drydock.sim.orchestration.OrchestratorFactory;
 import dev.drydock.sim.orchestration.WorkloadSpec;
-import dev.drydock.sim.orchestration.World;
+import dev.drydock.sim.orchestration.Worlds;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -62,14 +59,11 @@ public record Growth(int machines, List<Shortfall> shortfalls, List<String> crow
             Map<String, Integer> from,
             long seed) {
         Simulation simulation = new Simulation(seed);
-        Machines machines = new Machines(specs);
-        World world = new World(
-                simulation, machines, new Docker(simulation, machines, RegistrySpec.UNLIMITED), Course.SILENT);
         Predicate<WorkloadSpec> scales = each -> from.containsKey(each.name())
                 && (each.kind() == WorkloadSpec.Kind.REPLICATED || each.kind() == WorkloadSpec.Kind.STATEFUL);
         // What cannot be scaled comes last instead.
         Orchestrator orchestrator = factory.create(
-                world,
+                Worlds.of(simulation, specs, Course.SILENT),
                 workloads.stream()
                         .sorted(Comparator.comparing(each -> from.containsKey(each.name()) && !scales.test(each)))
                         .map(each -> OrchestratorScheduler.healthy(each)

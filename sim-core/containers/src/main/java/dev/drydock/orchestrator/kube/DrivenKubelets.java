@@ -7,12 +7,10 @@ import dev.drydock.orchestrator.kube.api.PodTemplate;
 import dev.drydock.orchestrator.kube.kubelet.Kubelets;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.container.Cgroups;
-import dev.drydock.sim.container.Docker;
-import dev.drydock.sim.machine.Machines;
 import dev.drydock.sim.machine.MachinesSpec;
 import dev.drydock.sim.orchestration.Course;
 import dev.drydock.sim.orchestration.WorkloadSpec;
-import dev.drydock.sim.orchestration.World;
+import dev.drydock.sim.orchestration.Worlds;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -26,9 +24,7 @@ public final class DrivenKubelets {
     /** @param observer gets a pod whenever its status changes, and when it is gone */
     public DrivenKubelets(MachinesSpec spec, KubernetesOptions options, long seed, Consumer<Pod> observer) {
         simulation = new Simulation(seed);
-        Machines machines = new Machines(spec.machines());
-        Docker engine = new Docker(simulation, machines, spec.registry(), Cgroups.KUBERNETES);
-        api = new ApiServer(new World(simulation, machines, engine, Course.SILENT), options);
+        api = new ApiServer(Worlds.of(simulation, spec, Cgroups.KUBERNETES, Course.SILENT), options);
         api.index(observer);
         new Kubelets(api).start();
     }

@@ -18,15 +18,13 @@ import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.protocol.placement.Resources;
 import dev.drydock.protocol.placement.Taint;
 import dev.drydock.sim.Simulation;
-import dev.drydock.sim.container.Docker;
-import dev.drydock.sim.machine.Machines;
-import dev.drydock.sim.machine.RegistrySpec;
 import dev.drydock.sim.orchestration.Course;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTerms.Spread;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import dev.drydock.sim.orchestration.WorkloadSpec.Kind;
 import dev.drydock.sim.orchestration.World;
+import dev.drydock.sim.orchestration.Worlds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,9 +95,8 @@ public record KubernetesPlacement(KubernetesFactory factory, long seed) implemen
     /** Returns the pods in the order in which they reach the scheduler, by running only the controllers that create them. */
     private List<PodClass> inOrder(List<WorkloadSpec> workloads) {
         Simulation simulation = new Simulation(seed);
-        Machines machines = new Machines(List.of(MachineSpec.of("any", Resources.NONE)));
-        Docker docker = new Docker(simulation, machines, RegistrySpec.UNLIMITED);
-        ApiServer api = new ApiServer(new World(simulation, machines, docker, Course.SILENT), factory.options());
+        World world = Worlds.of(simulation, List.of(MachineSpec.of("any", Resources.NONE)), Course.SILENT);
+        ApiServer api = new ApiServer(world, factory.options());
         Map<String, PodClass> kinds = new LinkedHashMap<>();
         for (WorkloadSpec each : workloads) {
             PodTemplate template = Derivation.template(each);

@@ -2,14 +2,13 @@ package dev.drydock.orchestrator.placement;
 
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.container.Container;
-import dev.drydock.sim.container.Docker;
-import dev.drydock.sim.machine.Machines;
 import dev.drydock.sim.machine.MachinesSpec;
 import dev.drydock.sim.orchestration.Course;
 import dev.drydock.sim.orchestration.Orchestrator;
 import dev.drydock.sim.orchestration.OrchestratorFactory;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import dev.drydock.sim.orchestration.World;
+import dev.drydock.sim.orchestration.Worlds;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,9 +39,8 @@ public record CrashTrial(
     /** Runs one trial and returns the outcome by workload. */
     public Map<String, Outcome> run(Domain domain, long seed) {
         Simulation simulation = new Simulation(seed);
-        Machines there = new Machines(machines.machines());
-        Docker docker = new Docker(simulation, there, machines.registry(), factory.cgroups());
-        Orchestrator orchestrator = factory.create(new World(simulation, there, docker, Course.SILENT), workloads);
+        World world = Worlds.of(simulation, machines, factory.cgroups(), Course.SILENT);
+        Orchestrator orchestrator = factory.create(world, workloads);
         Map<String, Watch> watches = new LinkedHashMap<>();
         for (WorkloadSpec workload : workloads) {
             Watch watch = new Watch(workload.replicas() / 2 + 1);
@@ -53,7 +51,7 @@ public record CrashTrial(
         deploy(simulation, orchestrator, watches);
         simulation.runFor(simulation.stream("crash").nextLong(PHASE_SECONDS * SECOND));
         watches.values().forEach(Watch::before);
-        domain.machines().forEach(there::crash);
+        domain.machines().forEach(world.machines()::crash);
         long crash = simulation.now();
         for (long at = 0; at <= horizonNanos && !watches.values().stream().allMatch(Watch::isDone); at += STEP) {
             long since = simulation.now() - crash;

@@ -7,10 +7,7 @@ import dev.drydock.protocol.placement.Resources;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.container.Container;
 import dev.drydock.sim.container.ContainerSpec;
-import dev.drydock.sim.container.Docker;
 import dev.drydock.sim.container.ImageSpec;
-import dev.drydock.sim.machine.Machines;
-import dev.drydock.sim.machine.RegistrySpec;
 import dev.drydock.sim.orchestration.Course;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTermsBuilder;
@@ -19,7 +16,7 @@ import dev.drydock.sim.orchestration.OrchestratorFactory;
 import dev.drydock.sim.orchestration.PodRequests;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import dev.drydock.sim.orchestration.WorkloadSpecBuilder;
-import dev.drydock.sim.orchestration.World;
+import dev.drydock.sim.orchestration.Worlds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,11 +38,9 @@ public record OrchestratorScheduler(String name, OrchestratorFactory factory, lo
     @Override
     public ContainerLayout place(List<MachineSpec> specs, List<WorkloadSpec> workloads, Course course) {
         Simulation simulation = new Simulation(seed);
-        Machines machines = new Machines(specs);
-        Docker docker = new Docker(simulation, machines, RegistrySpec.UNLIMITED);
         List<WorkloadSpec> healthy =
                 workloads.stream().map(OrchestratorScheduler::healthy).toList();
-        Orchestrator orchestrator = factory.create(new World(simulation, machines, docker, course), healthy);
+        Orchestrator orchestrator = factory.create(Worlds.of(simulation, specs, course), healthy);
         Map<String, List<Container>> routed = new LinkedHashMap<>();
         for (WorkloadSpec workload : healthy) {
             routed.put(workload.name(), List.of());
