@@ -98,10 +98,9 @@ class AnswerSentencesTest {
 
     @Test
     void containersFitOrDoNot() throws IOException {
-        assertThat(said(0, "place", cores(3, "3")))
-                .contains(" All 3 containers fit on the 3 machines under kubernetes. ");
+        assertThat(said(0, "place", cores(3, "3"))).contains(" All 3 pods fit on the 3 machines under kubernetes. ");
         assertThat(said(1, "place", cores(5, "3")))
-                .contains(" Failed: under kubernetes, 2 of 5 containers (web) fit nowhere on the 3 machines; all would"
+                .contains(" Failed: under kubernetes, 2 of 5 pods (web) fit nowhere on the 3 machines; all would"
                         + " fit on 5 machines. ");
         assertThat(said(1, "place", cores(1, "5"), "--policy", "swarm,best-fit", "--json"))
                 .containsPattern("\"fits\" ?: false")
@@ -111,7 +110,7 @@ class AnswerSentencesTest {
     @Test
     void theLossOfAMachineMustLeaveRoom() throws IOException {
         assertThat(said(1, "place", cores(3, "3"), "--policy", "kubernetes", "--blast", "--trials", "0"))
-                .containsPattern("Failed: all 3 containers fit .* but the loss of machine m. leaves 1 replica with"
+                .containsPattern("Failed: all 3 pods fit .* but the loss of machine m. leaves 1 replica with"
                         + " nowhere to go\\.");
         assertThat(said(0, "place", cores(3, "2"), "--policy", "kubernetes", "--blast", "--trials", "0"))
                 .contains("After the loss of any one machine, every workload still has a replica");

@@ -73,12 +73,16 @@ record PlaceAnswer(List<Placed> judged, boolean needsAreKnown) {
                 + Words.listed(rules, "and") + ", so more machines may be needed.";
     }
 
+    private String unit() {
+        return judged.stream().allMatch(each -> each.result().isByKubernetes()) ? "pod" : "container";
+    }
+
     private String fit() {
         PlaceResult first = judged.getFirst().result();
         int count = first.layout().replicas().size();
         String all = count == 1
-                ? "the container"
-                : count == 2 ? "both containers" : "all " + CountText.grouped(count) + " containers";
+                ? "the " + unit()
+                : count == 2 ? "both " + unit() + "s" : "all " + CountText.grouped(count, unit());
         if (!needsAreKnown) {
             return all + CountText.form(count, " has", " have") + " a machine " + under(judged) + ", but whether "
                     + CountText.form(count, "it fits", "they fit") + " is not known";
@@ -89,7 +93,7 @@ record PlaceAnswer(List<Placed> judged, boolean needsAreKnown) {
                                 == first.layout().machines().size());
         return alike
                 ? all + CountText.form(count, " fits", " fit") + " on " + machines(first) + " " + under(judged)
-                : "all containers fit " + under(judged);
+                : "all " + unit() + "s fit " + under(judged);
     }
 
     private String misfit(List<Placed> failed) {
@@ -118,14 +122,14 @@ record PlaceAnswer(List<Placed> judged, boolean needsAreKnown) {
         return words.isEmpty() ? "" : " The scheduler says of " + words + (words.endsWith(".") ? "" : ".");
     }
 
-    private static String pending(PlaceResult result) {
+    private String pending(PlaceResult result) {
         ContainerLayout layout = result.layout();
         List<String> names = layout.on(ContainerLayout.NOWHERE).stream()
                 .map(replica -> replica.demand().group())
                 .distinct()
                 .toList();
         return CountText.grouped(layout.pending()) + " of "
-                + CountText.grouped(layout.replicas().size(), "container")
+                + CountText.grouped(layout.replicas().size(), unit())
                 + " (" + WorkloadNames.of(names) + ")" + CountText.form(layout.pending(), " fits", " fit")
                 + " nowhere on " + machines(result);
     }

@@ -40,6 +40,7 @@ import java.util.stream.Stream;
  * @param needs keys with which the input would state them
  * @param isForOneMachine whether these are Compose files that {@code docker compose} runs on one machine
  * @param omissions what is not simulated in its Compose files or manifests
+ * @param imported the content of its files; empty for a scenario
  */
 public record PlaceInput(
         String name,
@@ -48,11 +49,24 @@ public record PlaceInput(
         List<String> lacking,
         String needs,
         boolean isForOneMachine,
-        List<Omission> omissions) {
+        List<Omission> omissions,
+        Optional<Imported> imported) {
     private static final String REQUESTS = "resources.requests";
     private static final String SCENARIO_NEEDS = "cpu and memory under nodes.containers";
 
     private static final Pattern SCENARIO = Pattern.compile("(?m)^['\"]?(scenario|nodes)['\"]?\\s*:");
+
+    /** Creates the input of a scenario. */
+    public PlaceInput(
+            String name,
+            String arguments,
+            List<Case> cases,
+            List<String> lacking,
+            String needs,
+            boolean isForOneMachine,
+            List<Omission> omissions) {
+        this(name, arguments, cases, lacking, needs, isForOneMachine, omissions, Optional.empty());
+    }
 
     /**
      * A deployment under one orchestrator or policy.
@@ -130,7 +144,11 @@ public record PlaceInput(
         List<Case> assumed = cases.stream()
                 .map(each -> new Case(each.chosen(), amounts.in(each.deployment()), each.limitsAsRequests()))
                 .toList();
-        return new PlaceInput(name, arguments, assumed, lacking, needs, isForOneMachine, omissions);
+        return with(assumed);
+    }
+
+    PlaceInput with(List<Case> others) {
+        return new PlaceInput(name, arguments, others, lacking, needs, isForOneMachine, omissions, imported);
     }
 
     /**
@@ -224,7 +242,8 @@ public record PlaceInput(
                 input.lacking(),
                 kubernetes ? REQUESTS : "deploy.resources.reservations",
                 !kubernetes && imported.workloads().stream().noneMatch(ImportedScenario::isForSwarm),
-                input.omissions());
+                input.omissions(),
+                Optional.of(imported));
     }
 
     /** Explains why files with errors, or without workloads, cannot be placed. */

@@ -45,14 +45,7 @@ final class PlaceManifests {
             for (Case each : chosen.cases()) {
                 cases.add(new Case(each.chosen(), under(each.chosen(), first.deployment()), first.limitsAsRequests()));
             }
-            return new PlaceInput(
-                    read.name(),
-                    read.arguments(),
-                    cases,
-                    read.lacking(),
-                    read.needs(),
-                    read.isForOneMachine(),
-                    read.omissions());
+            return read.with(cases);
         } catch (IllegalArgumentException e) {
             // Reading the whole scenario reports the position of each error.
             return PlaceInput.ofScenario(text, machines, Optional.of(orchestrators), protocols);

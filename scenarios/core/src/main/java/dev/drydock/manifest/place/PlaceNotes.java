@@ -86,7 +86,7 @@ public final class PlaceNotes {
         return results.stream()
                 .filter(each -> !explained && each.layout().pending() > 0)
                 .findFirst()
-                .map(each -> "To see why containers are pending, add "
+                .map(each -> "To see why " + each.unit() + "s are pending, add "
                         + (results.stream().anyMatch(other -> !other.policy().equals(each.policy()))
                                 ? "--policy " + each.policy() + " "
                                 : "")
@@ -134,9 +134,9 @@ public final class PlaceNotes {
         boolean alike = any.machines().stream().allMatch(each -> each.capacity().equals(first.capacity()));
         int count = any.replicas().size();
         List<Block> blocks = new ArrayList<>();
-        blocks.add(new Block.Sentence(
-                input.name() + ": " + CountText.of(count, "container") + " on " + CountText.of(machines, "machine")
-                        + (alike ? (machines == 1 ? " with " : ", each with ") + amounts(first, 1) : "")));
+        blocks.add(new Block.Sentence(input.name() + ": "
+                + CountText.of(count, shown.getFirst().unit()) + " on " + CountText.of(machines, "machine")
+                + (alike ? (machines == 1 ? " with " : ", each with ") + amounts(first, 1) : "")));
         String why = "The files do not state how much CPU or memory "
                 + (count == 1 ? "it needs, so it counts as 0" : "they need, so each counts as 0 and all fit anywhere")
                 + ": policies cannot be compared.";
@@ -144,7 +144,7 @@ public final class PlaceNotes {
         blocks.addAll(warnings);
         for (PlaceResult result : shown) {
             blocks.add(new Block.Heading("Placement by " + result.policy()));
-            blocks.add(layout(result.layout()));
+            blocks.add(layout(result.layout(), result.unit()));
         }
         if (input.isForOneMachine() && alike && count > 0) {
             String one = "docker compose runs all of them on one machine; on one of these each can use "
@@ -158,7 +158,7 @@ public final class PlaceNotes {
     }
 
     /** One row for each machine, with the amount that each container could use if they shared it evenly. */
-    private static Block layout(ContainerLayout layout) {
+    private static Block layout(ContainerLayout layout, String unit) {
         List<List<Cell>> rows = new ArrayList<>();
         List<List<PlacedReplica>> byMachine = layout.byMachine();
         for (int machine = 0; machine < byMachine.size(); machine++) {
@@ -174,7 +174,7 @@ public final class PlaceNotes {
             rows.add(PlaceText.cells("pending", "", PlaceText.counted(pending)));
         }
         return new Block.Table(
-                List.of(Column.text("machine"), Column.text("space for each"), Column.text("containers")), rows);
+                List.of(Column.text("machine"), Column.text("space for each"), Column.text(unit + "s")), rows);
     }
 
     private static String amounts(MachineSpec machine, int among) {

@@ -168,4 +168,9 @@ record PlaceResult(
     private static <O extends Record> PlacementSpec<O> spec(PlacementPolicyProvider<O> provider, Record options) {
         return new PlacementSpec<>(provider, (O) options);
     }
+
+    /** Returns the word for what it places. */
+    String unit() {
+        return isByKubernetes() ? "pod" : "container";
+    }
 }

@@ -106,7 +106,7 @@ final class PlaceText {
     }
 
     /** One row for each machine that is used, and what is pending. */
-    static List<Block> layout(ContainerLayout layout) {
+    static List<Block> layout(ContainerLayout layout, String unit) {
         List<List<Cell>> rows = new ArrayList<>();
         List<String> empty = new ArrayList<>();
         List<List<PlacedReplica>> byMachine = layout.byMachine();
@@ -132,11 +132,7 @@ final class PlaceText {
             rows.add(List.of(Cell.of("pending").withMark(), Cell.of(""), Cell.of(""), Cell.of(counted(pending))));
         }
         Block table = new Block.Table(
-                List.of(
-                        Column.text("machine"),
-                        Column.number("cpu"),
-                        Column.number("memory"),
-                        Column.text("containers")),
+                List.of(Column.text("machine"), Column.number("cpu"), Column.number("memory"), Column.text(unit + "s")),
                 rows);
         return empty.isEmpty()
                 ? List.of(table)

@@ -201,7 +201,8 @@ public final class Placements {
                 ? headed(
                         "Placement by ",
                         placed,
-                        PlaceText.layout(placed.result().layout()))
+                        PlaceText.layout(
+                                placed.result().layout(), placed.result().unit()))
                 : List.of();
     }
 

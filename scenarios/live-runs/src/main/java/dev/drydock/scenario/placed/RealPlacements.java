@@ -6,7 +6,6 @@ import dev.drydock.live.kube.FakeCluster;
 import dev.drydock.live.kube.WorkloadId;
 import dev.drydock.live.kube.WorkloadState;
 import dev.drydock.manifest.Imported;
-import dev.drydock.manifest.files.Manifests;
 import dev.drydock.manifest.place.LivePlaceJson.Run;
 import dev.drydock.manifest.place.LivePlaceJson.Workload;
 import dev.drydock.manifest.place.PlaceChoices;
@@ -18,6 +17,7 @@ import dev.drydock.scenario.Protocols;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,7 +46,7 @@ public final class RealPlacements {
                     + inputs.getLast().name() + " is a scenario; name the manifests instead");
         }
         PlaceInput input = inputs.getFirst();
-        Imported imported = Manifests.read(paths, choices.reading());
+        Imported imported = input.imported().orElseThrow();
         if (imported.origin() != Imported.Origin.KUBERNETES) {
             throw new InputException(
                     "--live needs Kubernetes manifests, not Compose files; to try those on Docker, use drydock rollout --live");
@@ -100,11 +100,11 @@ public final class RealPlacements {
     /** Lists the workloads in the order of the files. One that the server refused lacks all pods that the model wants. */
     static Run run(ClusterFiles files, ContainerLayout layout, List<Applied> applied, List<WorkloadState> states) {
         Map<String, Workload> workloads = new LinkedHashMap<>();
+        Map<String, Integer> pods = new HashMap<>();
+        layout.replicas().forEach(pod -> pods.merge(pod.demand().group(), 1, Integer::sum));
         for (Applied each : applied) {
             String name = files.name(WorkloadId.own(each.object().json()));
-            int wanted = (int) layout.replicas().stream()
-                    .filter(pod -> pod.demand().group().equals(name))
-                    .count();
+            int wanted = pods.getOrDefault(name, 0);
             if (wanted > 0) {
                 workloads.put(name, new Workload(name, 0, 0, wanted, List.of(), each.reason()));
             }
