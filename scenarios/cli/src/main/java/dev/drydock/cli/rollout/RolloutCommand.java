@@ -316,20 +316,15 @@ public final class RolloutCommand implements Callable<Integer> {
         List<Path> before = deployedNow();
         List<Path> after = newFiles();
         String command = new GivenOptions(spec).repeatingCommand(files, "--orchestrator") + " --orchestrator ";
-        List<ChangeForecast> all =
-                new ChangedFiles(options(), under -> watch(interruption, command + under)).between(before, after);
+        ChangedFiles changed = new ChangedFiles(options(), under -> watch(interruption, command + under));
+        List<ChangedFiles.Plan> plans = changed.between(before, after);
         if (live) {
-            Imported old = ChangedFiles.read(before, compose.chosen());
+            ChangedFiles.Plan plan = plans.getFirst();
             KubeRollout.requireKubernetes(
-                    "--live with two files", old, null, "for Compose files, use --update WORKLOAD");
-            ScenarioText unchanged =
-                    options().scenario(old, before, "kubernetes").unchanged();
-            return kube().run(
-                            ClusterChange.to(
-                                    after, all.getFirst(), () -> options().load(unchanged)),
-                            before,
-                            interruption);
+                    "--live with two files", plan.wanted(), null, "for Compose files, use --update WORKLOAD");
+            return kube().run(ClusterChange.to(after, plan, options()), before, interruption);
         }
+        List<ChangeForecast> all = plans.stream().map(changed::simulate).toList();
         Screen screen = new Screen(aboveCures(all.stream().flatMap(each -> each.run().stream())));
         all.forEach(each -> each.describe(screen, all.size() > 1, cure.isDefault()));
         if (orchestrators == null && all.size() == 1 && all.getFirst().target() == Target.COMPOSE) {

@@ -95,7 +95,9 @@ class AddedReplicasTest {
         String old = web + service("v: blue");
         Done relabelled = rollout(old, web.replace("blue", "green"));
         assertThat(relabelled.status()).isOne();
-        assertThat(relabelled.out()).containsIgnoringWhitespaces("Failed: the Service front loses all", "v=blue");
+        assertThat(relabelled.out())
+                .containsIgnoringWhitespaces("Failed: the Service front loses all", "v=blue")
+                .doesNotContain("no replica is missing");
         assertThat(rollout(old, web + service("app: api") + deployment("api", 0), "--json")
                         .json()
                         .at("/targets/0/emptiedServices")

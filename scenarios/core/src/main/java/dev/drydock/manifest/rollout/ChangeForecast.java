@@ -39,10 +39,13 @@ public record ChangeForecast(
 
     /** Returns true unless a change is refused, a Service loses its pods, new replicas cannot start, or an update fails or is undecided. */
     public boolean succeeds() {
-        return refused(consequences).isEmpty()
-                && emptiedServices.isEmpty()
-                && growth.shortfalls().isEmpty()
-                && run.map(UpdateForecast::succeeds).orElse(true);
+        return failures().isEmpty() && run.map(UpdateForecast::succeeds).orElse(true);
+    }
+
+    ChangeForecast with(UpdateForecast updates) {
+        List<String> all = new ArrayList<>(warnings);
+        all.addAll(updates.record().warnings());
+        return new ChangeForecast(target, consequences, Optional.of(updates), growth, emptiedServices, all);
     }
 
     /** Returns the same after a search for cures. */
@@ -83,44 +86,45 @@ public record ChangeForecast(
         Optional<RolloutText> updates = run.map(each -> each.words(offersCure));
         updates.ifPresent(text -> text.describe(screen, warnings));
         String command = named ? target.command() + ": " : "";
-        String answer = updates.map(RolloutText::answer).orElseGet(this::summary);
-        Screen.Part said = screen.say(Need.ESSENTIAL, (style.isShort() ? command : "") + answer)
+        List<String> answer = failures();
+        // That the updates go well would only mislead about a change that fails.
+        if (answer.isEmpty() || run.filter(UpdateForecast::succeeds).isEmpty()) {
+            answer.add(updates.map(RolloutText::answer).orElseGet(this::summary));
+        }
+        if (growth.machines() > 0 && growth.shortfalls().isEmpty()) {
+            answer.add("The added replicas fit on " + CountText.of(growth.machines(), "machine") + ".");
+        }
+        Screen.Part said = screen.say(Need.ESSENTIAL, (style.isShort() ? command : "") + answer.removeFirst())
                 .last();
+        answer.forEach(each -> screen.say(Need.ESSENTIAL, each).joined().last());
         if (run.isEmpty()) {
             said.joined();
             RolloutText.warn(screen, warnings);
         }
-        if (growth.machines() > 0) {
-            screen.say(Need.ESSENTIAL, added()).joined().last();
+    }
+
+    /** Says why the change fails however its updates go. */
+    private List<String> failures() {
+        List<String> all = new ArrayList<>();
+        if (!refused(consequences).isEmpty()) {
+            all.add("Failed: the change of " + WorkloadNames.of(refused(consequences)) + " is refused.");
         }
         if (!emptiedServices.isEmpty()) {
             int others = emptiedServices.size() - 1;
             String more =
                     others == 0 ? "" : " The same goes for " + CountText.of(others, "other Service") + "; see --json.";
-            screen.say(Need.ESSENTIAL, "Failed: " + emptiedServices.getFirst() + "." + more)
-                    .joined()
-                    .last();
+            all.add("Failed: " + emptiedServices.getFirst() + "." + more);
         }
-        if (!refused(consequences).isEmpty()) {
-            screen.say(
-                            Need.ESSENTIAL,
-                            "Failed: the change of " + WorkloadNames.of(refused(consequences)) + " is refused.")
-                    .joined()
-                    .last();
+        if (!growth.shortfalls().isEmpty()) {
+            List<String> others = growth.shortfalls().stream()
+                    .skip(1)
+                    .map(Growth.Shortfall::workload)
+                    .toList();
+            all.add("Failed: on " + CountText.of(growth.machines(), "machine") + ", "
+                    + growth.shortfalls().getFirst().text() + "."
+                    + (others.isEmpty() ? "" : " Replicas of " + WorkloadNames.of(others) + " are missing too."));
         }
-    }
-
-    private String added() {
-        String where = "on " + CountText.of(growth.machines(), "machine");
-        if (growth.shortfalls().isEmpty()) {
-            return "The added replicas fit " + where + ".";
-        }
-        List<String> others = growth.shortfalls().stream()
-                .skip(1)
-                .map(Growth.Shortfall::workload)
-                .toList();
-        return "Failed: " + where + ", " + growth.shortfalls().getFirst().text() + "."
-                + (others.isEmpty() ? "" : " Replicas of " + WorkloadNames.of(others) + " are missing too.");
+        return all;
     }
 
     private List<String> rows(List<Consequence> shown, TextStyle style) {

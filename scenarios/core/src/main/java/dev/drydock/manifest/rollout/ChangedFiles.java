@@ -44,22 +44,41 @@ import java.util.stream.Collectors;
 public record ChangedFiles(RolloutOptions given, Function<String, UpdateWatch> watches) {
     private static final int MAX_WORKLOADS = 100;
 
-    /** Returns a prediction for each command. */
-    public List<ChangeForecast> between(List<Path> before, List<Path> after) {
+    /**
+     * What one command changes, before its updates are simulated.
+     *
+     * @param effects has no run
+     * @param wanted the content of the new files
+     * @param scenario deploys the old files, and then updates and scales their workloads
+     */
+    public record Plan(ChangeForecast effects, Imported wanted, ScenarioText scenario, List<String> updated) {}
+
+    /** Returns the prediction of a plan with its updates. */
+    public ChangeForecast simulate(Plan plan) {
+        return plan.updated().isEmpty()
+                ? plan.effects()
+                : plan.effects()
+                        .with(watches.apply(orchestrator(plan.effects().target()))
+                                .of(plan.scenario(), plan.updated())
+                                .orElseThrow(() -> new InputException("no trial finished; shorten them with --for")));
+    }
+
+    /** Returns a plan for each command. */
+    public List<Plan> between(List<Path> before, List<Path> after) {
         ImportOptions reading = given.reading();
         Optional<String> orchestrators = given.orchestrators();
-        Origin origin = read(before, reading).origin();
-        if (read(after, reading).origin() != origin) {
+        Imported old = read(before, reading);
+        if (read(after, reading).origin() != old.origin()) {
             throw new InputException("Compose files cannot be compared with Kubernetes manifests");
         }
-        List<ChangeForecast> all = new ArrayList<>();
-        for (Target target : targets(origin, orchestrators)) {
+        List<Plan> all = new ArrayList<>();
+        for (Target target : targets(old.origin(), orchestrators)) {
             if (orchestrators.isEmpty() && target == Target.SWARM && !isStack(after)) {
                 continue;
             }
             // Files that docker compose needs, such as an env_file, may exist only where it will run.
             boolean lenient = orchestrators.isEmpty() && target == Target.COMPOSE;
-            all.add(forecast(before, after, target, lenient ? reading : reading.of(target)));
+            all.add(plan(old, before, after, target, lenient ? reading : reading.of(target)));
         }
         return all;
     }
@@ -114,9 +133,8 @@ public record ChangedFiles(RolloutOptions given, Function<String, UpdateWatch> w
     /**
      * @param strictness how strictly the new files are read
      */
-    private ChangeForecast forecast(List<Path> before, List<Path> after, Target target, ImportOptions strictness) {
+    private Plan plan(Imported old, List<Path> before, List<Path> after, Target target, ImportOptions strictness) {
         ImportOptions options = given.reading().of(target);
-        Imported old = read(before, given.reading());
         Imported now = read(after, strictness);
         Map<String, WorkloadSpec> running = old.byName();
         Map<String, WorkloadSpec> wanted = now.byName();
@@ -149,7 +167,6 @@ public record ChangedFiles(RolloutOptions given, Function<String, UpdateWatch> w
                         .toList())));
         if (updated.isEmpty()) {
             warnings.addAll(Omissions.about().in(now.omissions()));
-            return new ChangeForecast(target, consequences, Optional.empty(), growth, emptied, warnings);
         }
 
         List<String> changes = new ArrayList<>();
@@ -164,12 +181,12 @@ public record ChangedFiles(RolloutOptions given, Function<String, UpdateWatch> w
                                 changes.add("scale: " + RolloutScenario.quoted(to.name()) + ", to: " + to.replicas()));
             }
         }
-        ScenarioText text = scenario.text("A change of files", updated, changes);
-        UpdateForecast updates = watches.apply(orchestrator(target))
-                .of(text, updated)
-                .orElseThrow(() -> new InputException("no trial finished; shorten them with --for"));
-        warnings.addAll(updates.record().warnings());
-        return new ChangeForecast(target, consequences, Optional.of(updates), growth, emptied, warnings);
+        ScenarioText text = scenario.text("A change of files", updated.isEmpty() ? scenario.all() : updated, changes);
+        return new Plan(
+                new ChangeForecast(target, consequences, Optional.empty(), growth, emptied, warnings),
+                now,
+                text,
+                updated);
     }
 
     /** A service without a running container is replaced at once, so it must already see the updates that it waits for. */

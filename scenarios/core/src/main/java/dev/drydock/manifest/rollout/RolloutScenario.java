@@ -55,11 +55,11 @@ public record RolloutScenario(
     }
 
     /** Returns the scenario in which the files are only deployed. */
-    public ScenarioText unchanged() {
+    ScenarioText unchanged() {
         return text("The deployed files", all(), List.of());
     }
 
-    private List<String> all() {
+    List<String> all() {
         return imported.workloads().stream().map(WorkloadSpec::name).toList();
     }
 

@@ -25,11 +25,6 @@ public record UpdateForecast(ScenarioRun run, RunRecord record, List<String> wor
         return UpdateVerdict.status(record, workloads) == Verdict.Status.HELD;
     }
 
-    /** False also if the trials end too early to tell. */
-    public boolean fails() {
-        return !succeeds() && UpdateVerdict.status(record, workloads) != Verdict.Status.UNDECIDED;
-    }
-
     /**
      * Returns what starts the search for a cure; empty if there is nothing to cure.
      *

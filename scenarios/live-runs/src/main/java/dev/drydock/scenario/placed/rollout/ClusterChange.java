@@ -3,20 +3,20 @@ package dev.drydock.scenario.placed.rollout;
 import dev.drydock.live.kube.ControlPlane;
 import dev.drydock.live.kube.FakeCluster;
 import dev.drydock.live.kube.KubeObject;
-import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.ReplicaReset;
 import dev.drydock.manifest.change.Consequence;
 import dev.drydock.manifest.change.DeployEffect;
-import dev.drydock.manifest.files.Manifests;
 import dev.drydock.manifest.rollout.ChangeForecast;
-import dev.drydock.manifest.rollout.UpdateForecast;
+import dev.drydock.manifest.rollout.ChangedFiles;
+import dev.drydock.manifest.rollout.RolloutOptions;
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
 import dev.drydock.orchestrator.kube.Derivation;
 import dev.drydock.orchestrator.kube.KubernetesFactory;
 import dev.drydock.orchestrator.kube.api.KubernetesOptions;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.text.TimeText;
+import dev.drydock.scenario.Deployed;
 import dev.drydock.scenario.IgnoredInFiles;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.WorkloadNames;
@@ -43,9 +43,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** An update or a drain of Kubernetes manifests, which can be predicted, and made on a real control plane. */
@@ -58,6 +56,7 @@ public final class ClusterChange {
 
     private final ScenarioRun run;
     private final DeploymentSpec spec;
+    private final Deployed deployed;
     private final boolean ownNodes;
     private final List<Change> changes = new ArrayList<>();
     private final Set<String> warnings = new LinkedHashSet<>();
@@ -66,7 +65,7 @@ public final class ClusterChange {
     private final Map<WorkloadSpec, PodFate> fates = new HashMap<>();
     private List<Path> newFiles = List.of();
     private List<String> failures = List.of();
-    private boolean updatesFail;
+    private Map<String, WorkloadSpec> wanted = Map.of();
     private Optional<String> refusal = Optional.empty();
 
     /** @param run of a {@link RolloutScenario} under Kubernetes */
@@ -74,7 +73,8 @@ public final class ClusterChange {
         this.run = run;
         Scenario scenario = run.loaded().variants().getFirst().scenario();
         spec = scenario.trial(run.protocols()).deployment().orElseThrow();
-        ownNodes = scenario.nodes().orElseThrow().deployed().orElseThrow().usesNodes(scenario.machines());
+        deployed = scenario.nodes().orElseThrow().deployed().orElseThrow();
+        ownNodes = deployed.usesNodes(scenario.machines());
         if (run.loaded().variants().size() > 1
                 || !(spec.orchestrator() instanceof KubernetesFactory)
                 || !spec.machines().faults().isEmpty()
@@ -94,19 +94,15 @@ public final class ClusterChange {
         warnings.addAll(IgnoredInFiles.warnings(List.of(scenario)));
     }
 
-    /**
-     * Returns the change that applies new files.
-     *
-     * @param unchanged deploys the old files; for a forecast without updates
-     */
-    public static ClusterChange to(List<Path> newFiles, ChangeForecast forecast, Supplier<ScenarioRun> unchanged) {
-        ClusterChange change =
-                new ClusterChange(forecast.run().map(UpdateForecast::run).orElseGet(unchanged));
+    /** Returns the change that applies new files. */
+    public static ClusterChange to(List<Path> newFiles, ChangedFiles.Plan plan, RolloutOptions options) {
+        ClusterChange change = new ClusterChange(options.load(plan.scenario()));
+        ChangeForecast forecast = plan.effects();
         change.newFiles = newFiles;
         change.warnings.addAll(forecast.warnings());
-        Map<String, WorkloadSpec> wanted = read(newFiles).byName();
+        change.wanted = plan.wanted().byName();
         for (Consequence each : forecast.consequences()) {
-            WorkloadSpec to = wanted.get(each.workload());
+            WorkloadSpec to = change.wanted.get(each.workload());
             if (each.effect() == DeployEffect.REFUSED) {
                 change.refusal = Optional.of(Stream.of(each.workload(), String.join(", ", each.keys()), each.note())
                         .filter(part -> !part.isEmpty())
@@ -115,15 +111,9 @@ public final class ClusterChange {
                 change.after.put(to.name(), to);
                 change.warnings.add(
                         "The new workload " + to.name() + " is not compared, and takes room only on the real cluster.");
-            } else if (each.effect() == DeployEffect.SCALED
-                    && forecast.run().isEmpty()
-                    && to != null
-                    && !ReplicaReset.isScaled(to)) {
-                change.add(new Change.Scale(to.name(), to.replicas()));
             }
         }
         change.failures = forecast.otherFailures();
-        change.updatesFail = forecast.run().filter(UpdateForecast::fails).isPresent();
         return change;
     }
 
@@ -139,9 +129,15 @@ public final class ClusterChange {
     /** Simulates all trials, until the outcome is known or, if {@code bounded}, the scenario's duration is over. */
     public ChangeResult predict(boolean bounded) {
         long limit = bounded ? timeLeft().toNanos() : Long.MAX_VALUE;
-        List<ChangeCourse> trials = IntStream.rangeClosed(1, run.trials())
-                .mapToObj(trial -> new ModelledChange(this, TrialSeeds.of(seed(), trial)).run(limit))
-                .toList();
+        List<ChangeCourse> trials = new ArrayList<>();
+        List<String> failed = new ArrayList<>(failures);
+        for (int trial = 1; trial <= run.trials(); trial++) {
+            ModelledChange modelled = new ModelledChange(this, TrialSeeds.of(seed(), trial));
+            trials.add(modelled.run(limit));
+            if (failed.isEmpty() && drained().isEmpty() && trials.getLast().succeeds()) {
+                modelled.displaced().ifPresent(each -> failed.add("in the model, " + each.text()));
+            }
+        }
         List<String> all = new ArrayList<>(warnings);
         List<String> lacking = workloads().stream()
                 .filter(each -> each.kind() != WorkloadSpec.Kind.GLOBAL
@@ -152,10 +148,6 @@ public final class ClusterChange {
         if (!lacking.isEmpty()) {
             all.add("In the model, not all pods of " + WorkloadNames.of(lacking)
                     + " are ready even before the change.");
-        }
-        List<String> failed = new ArrayList<>(failures);
-        if (updatesFail && trials.stream().allMatch(ChangeCourse::succeeds)) {
-            failed.add("an update fails in the full simulation; run the command without --live to see why");
         }
         return ChangeResult.predicted(title(), trials, failed, all);
     }
@@ -176,9 +168,9 @@ public final class ClusterChange {
      * @param bounded whether the scenario's duration ends the real wait
      */
     public ChangeResult perform(List<Path> files, boolean bounded, Consumer<String> progress) {
-        Imported imported = read(files);
-        requireAsWritten(before.values(), imported);
-        requireAsWritten(after.values(), newFiles.isEmpty() ? imported : read(newFiles));
+        Imported imported = deployed.files().orElseThrow().imported();
+        requireAsWritten(before.values(), imported.byName());
+        requireAsWritten(after.values(), newFiles.isEmpty() ? imported.byName() : wanted);
         ClusterFiles old = ClusterFiles.of(KubeObjects.read(files), spec, ownNodes, imported.originalNames());
         Optional<List<KubeObject>> next = Optional.of(newFiles)
                 .filter(each -> !each.isEmpty())
@@ -211,12 +203,7 @@ public final class ClusterChange {
         }
     }
 
-    private static Imported read(List<Path> files) {
-        return Manifests.read(files, ImportOptions.DEFAULT);
-    }
-
-    private static void requireAsWritten(Collection<WorkloadSpec> workloads, Imported files) {
-        Map<String, WorkloadSpec> written = files.byName();
+    private static void requireAsWritten(Collection<WorkloadSpec> workloads, Map<String, WorkloadSpec> written) {
         for (WorkloadSpec each : workloads) {
             if (!written.containsKey(each.name())
                     || !forControllers(each).equals(forControllers(written.get(each.name())))) {

@@ -1,20 +1,21 @@
 package dev.drydock.scenario.placed.rollout;
 
+import dev.drydock.manifest.rollout.Growth.Shortfall;
 import dev.drydock.orchestrator.kube.Kubernetes;
 import dev.drydock.orchestrator.kube.api.Pod;
 import dev.drydock.scenario.placed.rollout.ChangeCourse.Outcome;
 import dev.drydock.scenario.placed.rollout.PodTally.Stage;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.container.Cgroups;
-import dev.drydock.sim.container.Docker;
-import dev.drydock.sim.machine.Machines;
 import dev.drydock.sim.orchestration.Course;
 import dev.drydock.sim.orchestration.Obstacle;
 import dev.drydock.sim.orchestration.RolloutStatus;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import dev.drydock.sim.orchestration.World;
+import dev.drydock.sim.orchestration.Worlds;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -36,6 +37,7 @@ final class ModelledChange implements Course {
     private final long patienceNanos;
     private final Set<String> everywhere;
     private final Set<String> late = new HashSet<>();
+    private List<String> wholeBefore = List.of();
     private boolean crashes;
 
     ModelledChange(ClusterChange change, long seed) {
@@ -47,10 +49,8 @@ final class ModelledChange implements Course {
                 .filter(each -> each.kind() == WorkloadSpec.Kind.GLOBAL)
                 .map(WorkloadSpec::name)
                 .collect(Collectors.toSet());
-        Machines machines = new Machines(change.machines().machines());
-        Docker engine = new Docker(simulation, machines, change.machines().registry(), Cgroups.KUBERNETES);
-        cluster = (Kubernetes)
-                change.orchestrator().create(new World(simulation, machines, engine, this), change.workloads());
+        World world = Worlds.of(simulation, change.machines(), Cgroups.KUBERNETES, this);
+        cluster = (Kubernetes) change.orchestrator().create(world, change.workloads());
         cluster.observe(this::count);
     }
 
@@ -61,6 +61,10 @@ final class ModelledChange implements Course {
         simulation.runFor(ClusterChange.START.toNanos());
         tally.begin(simulation.now());
         late.clear();
+        wholeBefore = change.workloads().stream()
+                .map(WorkloadSpec::name)
+                .filter(this::isWhole)
+                .toList();
         if (change.refusal().isPresent()) {
             return tally.course(
                     Outcome.REFUSED, OptionalLong.empty(), change.refusal().get());
@@ -79,6 +83,19 @@ final class ModelledChange implements Course {
                 Outcome.DONE,
                 OptionalLong.of(done),
                 obstacle(tally.notBack().stream()).orElse(""));
+    }
+
+    /** Runs on after the change, and returns a workload that has lost pods for good, as by preemption. */
+    Optional<Shortfall> displaced() {
+        runUntil(() -> wholeBefore.stream().allMatch(this::isWhole), Long.MAX_VALUE);
+        return wholeBefore.stream()
+                .filter(each -> !isWhole(each))
+                .findFirst()
+                .map(each -> new Shortfall(
+                        each,
+                        cluster.available(each),
+                        cluster.wanted(each),
+                        obstacle(Stream.of(each)).orElse("")));
     }
 
     /** Runs until the condition holds or progress has ended; returns false if the time is up before. */
