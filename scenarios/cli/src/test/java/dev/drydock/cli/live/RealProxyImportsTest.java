@@ -238,9 +238,11 @@ class RealProxyImportsTest {
                 harbour.control(server, "/control/begin", "{\"at\": " + System.nanoTime() + "}");
             }
             double errors = load(front, faults);
+            // A simulated server also counts the requests that a fault fails at once.
             return percentages(
                     servers.stream()
-                            .mapToDouble(server -> harbour.counter(server, "requests"))
+                            .mapToDouble(server ->
+                                    harbour.counter(server, "requests") + harbour.counter(server, "requests.failed"))
                             .toArray(),
                     errors);
         } finally {
