@@ -264,6 +264,9 @@ services:
 YAML
 ends 0 drydock import compose.yaml
 prints '^web +replicated +2 +nginx +0.25/- +64MiB/-'
+printf 'backend api\n  mode http\n  balance roundrobin\n  server a 127.0.0.1:9001\n  server b 127.0.0.1:9002\n' >haproxy.cfg
+ends 0 drydock import haproxy.cfg --scenario imported.yaml
+prints '^  api: 2 servers, weighted-round-robin' '^  drydock compare imported.yaml'
 ends 0,1 drydock lint compose.yaml
 prints '^compose.yaml:3:5 latest-tag'
 ends 0 drydock place compose.yaml --policy swarm,best-fit

@@ -4,6 +4,8 @@
   keys: [scenario, about, answer]
 - reason: They are used after or between trials, which RunnerTest and SequentialTest check.
   keys: [expect, measure.trials, measure.confidence, measure.precision]
+- reason: It is named beside the answer, which AssumptionsTest checks.
+  keys: [services.api.ignored]
 - reason: It adds lines to winners and cures, which ProxyLinesTest checks.
   keys: [services.api.proxy]
 - reason: They are compared with a trial of their own, which MeasuredLoadTest checks.

@@ -31,6 +31,14 @@ final class Guesses {
     static void structure(Draft draft) {
         for (DraftService service : draft.services()) {
             service.settings().setIfAbsent("balancer.policy", "round-robin", Source.guess("no file names it"));
+            if (service.servers().stream()
+                            .map(each ->
+                                    each.get("weight").map(Settings.Value::yaml).orElse("1"))
+                            .distinct()
+                            .count()
+                    > 1) {
+                service.settings().set("servers.speed", "1", Source.guess("equal, although the weights differ"));
+            }
             if (service.servers().isEmpty() && !service.settings().has("servers.groups")) {
                 service.settings().setIfAbsent("servers.count", "1", Source.guess("no file lists the servers"));
             }

@@ -58,7 +58,7 @@ public final class Importer {
                 : READERS.stream().filter(reader -> reader.recognises(file)).findFirst();
     }
 
-    /** @throws InputException if a file or a choice is wrong, or they do not make a valid scenario */
+    /** Imports files. Throws an {@link InputException} if a file or a choice is wrong, or they do not make a valid scenario */
     public static Result read(List<Path> paths, ImportChoices choices) {
         ImportReader.Load load = new ImportReader.Load(
                 choices.sampling().map(Facts::sampling).orElse(OptionalDouble.empty()),

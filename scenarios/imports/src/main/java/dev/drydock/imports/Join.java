@@ -91,7 +91,7 @@ final class Join {
         if (!unmeasured.isEmpty()
                 && whole.services().stream().anyMatch(each -> !each.settings().has("proxy"))) {
             whole.notes()
-                    .add("No traced service is named like "
+                    .add("No measured service is named like "
                             + Nearest.oneOf(unmeasured.stream().limit(3).toList()) + ". If one is the same, add --join "
                             + unmeasured.getFirst() + "=NAME.");
         }
@@ -131,7 +131,11 @@ final class Join {
                     .toList();
         }
         String other = service.name().isEmpty() ? service.place().file() : valid(service.name());
-        if (found.size() > 1 || (found.isEmpty() && !free.isEmpty() && isOnlyLatency(service))) {
+        if (found.size() > 1
+                || (found.isEmpty()
+                        && !free.isEmpty()
+                        && isOnlyLatency(service)
+                        && part.services().size() == 1)) {
             List<String> candidates = found.isEmpty() ? free : found;
             throw new InputException(other + " must belong to one service, such as "
                     + Nearest.oneOf(candidates.stream().limit(6).toList()) + "; say which with --join "

@@ -1,5 +1,6 @@
 package dev.drydock.cli.given;
 
+import dev.drydock.imports.Importer;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.RunRecord;
 import dev.drydock.scenario.Protocols;
@@ -95,8 +96,19 @@ public record GivenScenario(Path file, ScenarioText source, ScenarioText text, O
             return run.isEmpty() ? read : read.withoutRemarks();
         } catch (Mistakes wrong) {
             checkRecord(protocols);
-            throw wrong;
+            throw run.isEmpty() ? pointingToImport(file, wrong) : wrong;
         }
+    }
+
+    /** Replaces the errors of a file that should be imported; they could quote its secrets. A table has other uses too. */
+    private static Mistakes pointingToImport(Path file, Mistakes wrong) {
+        return Importer.formatOf(file)
+                .filter(format -> !file.toString().endsWith(".csv"))
+                .map(format -> Mistakes.ofFile(
+                        file.toString(),
+                        "it is a file to import (" + format + "), not a scenario: 'drydock import " + file
+                                + " --scenario NEW.yaml' converts it"))
+                .orElse(wrong);
     }
 
     /**
@@ -144,7 +156,11 @@ public record GivenScenario(Path file, ScenarioText source, ScenarioText text, O
                     run);
         }
         Path file = Library.find(word);
-        ScenarioText text = ScenarioText.read(file);
-        return new GivenScenario(file, text, text, Optional.empty());
+        try {
+            ScenarioText text = ScenarioText.read(file);
+            return new GivenScenario(file, text, text, Optional.empty());
+        } catch (Mistakes wrong) {
+            throw pointingToImport(file, wrong);
+        }
     }
 }

@@ -1,7 +1,6 @@
 package dev.drydock.cli.manifest;
 
 import dev.drydock.cli.manifest.SetupJson.Omitted;
-import dev.drydock.cli.terminal.Console;
 import dev.drydock.imports.draft.Place;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.CommandLineText;
@@ -64,10 +63,14 @@ final class SetupText {
                         .map(each -> new Place(each.file(), each.line()) + ": " + each.directive()
                                 + (each.instead().isEmpty() ? "" : " (" + each.instead() + ")")));
         String next = setup.services().stream().anyMatch(each -> each.servers() > 1) ? "compare " : "run ";
+        String others =
+                setup.services().stream().filter(each -> each.servers() > 1).count() > 1
+                        ? " (--by SERVICE chooses the service)"
+                        : "";
         screen.add(
                         Need.ESSENTIAL,
                         written.map(Path::toString)
-                                .map(file -> Listing.lines("Wrote " + file + ". Next:", style)
+                                .map(file -> Listing.lines("Wrote " + file + ". Next" + others + ":", style)
                                         + Listing.command("drydock " + next + CommandLineText.quoted(file), style))
                                 .orElse("To write the scenario, add --scenario NEW.yaml.\n"))
                 .last();
@@ -78,7 +81,7 @@ final class SetupText {
         Listing.of(
                 screen,
                 Need.MAIN,
-                Console.wrapped(Visible.of(heading) + ":", ""),
+                Listing.lines(Visible.of(heading) + ":", screen.style()),
                 entries.map(each -> "  "
                                 + TextStyle.wrap(
                                         Visible.of(each), screen.style().width() - 4, "    ") + "\n")

@@ -35,7 +35,8 @@ import picocli.CommandLine.Spec;
             "Every policy gets the same requests in each trial. The ranking shows which differences are"
                     + " statistically significant, and how many more trials would separate the rest. The policies"
                     + " random and clairvoyant are added as references: the gap between them shows how much a"
-                    + " good policy can gain. Policies for the leaders of shards are ranked together with none.",
+                    + " good policy can gain. Policies for the leaders of shards are ranked together with none."
+                    + " The policy of an imported service is compared with the others that its proxy offers.",
             "",
             "Given the folders of two runs, it simulates nothing: it pairs their trials by seed, and says in which"
                     + " checks and measures the second is better or worse."
@@ -104,7 +105,8 @@ public final class CompareCommand implements Callable<Integer> {
     @Option(
             names = "--by",
             paramLabel = "KEY",
-            description = "Key whose values are compared. Default: the policy, otherwise the protocol.")
+            description =
+                    "Key whose values are compared, or the service whose policy is. Default: the policy, otherwise the protocol.")
     private String key;
 
     @Option(

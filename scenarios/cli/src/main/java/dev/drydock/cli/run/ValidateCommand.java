@@ -15,6 +15,8 @@ import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.keys.PresetComments;
 import dev.drydock.scenario.load.ScenarioLoader;
+import dev.drydock.scenario.run.Assumptions;
+import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.sim.machine.MachinesSpec;
@@ -74,10 +76,11 @@ public final class ValidateCommand implements Callable<Integer> {
             try {
                 GivenScenario given = GivenScenario.named(file);
                 ScenarioText text = given.text();
-                ScenarioLoader.Loaded loaded =
-                        given.toRun(scenario.parsed(List.of()), protocols).loaded();
+                ScenarioRun run = given.toRun(scenario.parsed(List.of()), protocols);
+                ScenarioLoader.Loaded loaded = run.loaded();
+                String of = files.size() > 1 ? text.name() + ": " : "";
+                Assumptions.of(run).forEach(sentence -> Console.note(spec.commandLine(), of + sentence));
                 if (isShort) {
-                    String of = files.size() > 1 ? text.name() + ": " : "";
                     loaded.remarks().forEach(remark -> warnings.add("warning: " + of + remark));
                     valid.add(text.name() + ": valid" + described(loaded));
                     continue;

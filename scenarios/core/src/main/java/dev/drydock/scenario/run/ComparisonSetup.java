@@ -47,6 +47,8 @@ final class ComparisonSetup {
     private final List<String> added = new ArrayList<>();
     private Loaded loaded;
     private String key;
+    /** The service whose only policy is compared with its {@link Alternatives}. */
+    private final Optional<ServiceSpec> real;
 
     /** The settings of the points, beginning with their name if they have one; empty without points. */
     private final List<String> ofPoints = new ArrayList<>();
@@ -72,8 +74,32 @@ final class ComparisonSetup {
         if (loaded.scenario().measure().trials() == 1 && choices.trials() != 1) {
             set("--trials ", "measure.trials", Integer.toString(choices.trials()));
         }
-        choose(choices.by(), choices.policies(), choices.withReferences());
-        this.comparing = comparing(choices.baseline());
+        this.real = real(choices.by());
+        choose(real.isPresent() ? null : choices.by(), choices.policies(), choices.withReferences());
+        boolean againstCurrent = real.isPresent() && choices.policies() == null && choices.baseline() == null;
+        this.comparing = comparing(againstCurrent ? names().getFirst() : choices.baseline());
+    }
+
+    /** @param by may name the service; null to choose one */
+    private Optional<ServiceSpec> real(String by) {
+        if (keys().stream()
+                .anyMatch(each -> each.endsWith(".policy")
+                        || each.endsWith(".balancer")
+                        || (by != null && ("." + each).endsWith("." + by)))) {
+            return Optional.empty();
+        }
+        List<ServiceSpec> services = loaded.scenario().services().stream()
+                .filter(each -> each.queue().isEmpty() && hasPolicy(each))
+                .toList();
+        Optional<ServiceSpec> chosen = by == null
+                ? Alternatives.service(services)
+                : services.stream().filter(each -> each.name().equals(by)).findFirst();
+        if (chosen.isPresent() && keys().isEmpty() && !Alternatives.hasChoice(chosen.get())) {
+            String name = chosen.get().name();
+            throw new InputException(name + " must have several servers for a policy to choose from, not 1; add --set "
+                    + name + ".servers.count=3");
+        }
+        return chosen;
     }
 
     /** @param option by which errors name the setting */
@@ -96,6 +122,12 @@ final class ComparisonSetup {
         return AddedReferences.of(key, added, loaded);
     }
 
+    /** Says which policy a real service has. */
+    Optional<String> note() {
+        return real.map(
+                service -> "The current policy of " + service.name() + " is " + Alternatives.current(service) + ".");
+    }
+
     /** What is ranked, for the record. */
     Comparing comparing() {
         return comparing;
@@ -115,6 +147,8 @@ final class ComparisonSetup {
                 .toList();
         if (entries.isEmpty()) {
             return ofGroup;
+        } else if (real.isPresent() && !real.get().name().equals(entries.getFirst())) {
+            return real.get().name() + "." + TAIL;
         }
         Optional<String> other = entries.stream()
                 .skip(1)
@@ -182,7 +216,7 @@ final class ComparisonSetup {
      * @param withReferences whether to add the reference policies random and clairvoyant
      */
     private void choose(String by, String policies, boolean withReferences) {
-        Optional<ServiceSpec> service = balanced();
+        Optional<ServiceSpec> service = real.or(this::balanced);
         boolean leaders = meansLeaders(service, policies);
         if (policies != null && service.isEmpty() && !leaders) {
             throw new InputException(
@@ -307,6 +341,15 @@ final class ComparisonSetup {
                 wanted == null
                         ? written("services", service, "balancer", "policy")
                         : PolicyList.of(wanted, protocols.policiesAndBrokers().keySet()));
+        if (wanted == null && real.isPresent()) {
+            String current = Alternatives.current(real.get());
+            if (all.isEmpty()) {
+                all.add(current);
+            }
+            Alternatives.policies(real.get())
+                    .filter(name -> !name.equals(current))
+                    .forEach(all::add);
+        }
         boolean oracle = all.contains(BEST);
         if (withReferences && all.size() + (all.contains(WORST) ? 0 : 1) > 1) {
             for (String name : List.of(WORST, BEST)) {

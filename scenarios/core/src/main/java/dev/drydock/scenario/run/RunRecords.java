@@ -93,6 +93,7 @@ final class RunRecords {
     private List<String> notes(Run run, List<VariantRecord> variants, List<String> warnings) {
         return Stream.of(
                         warnings.stream(),
+                        asked.rankingNote().stream(),
                         assumed().stream(),
                         asked.addedReferences().note(loaded.variants()).stream(),
                         StartNotes.of(loaded.variants(), variants),
@@ -120,7 +121,7 @@ final class RunRecords {
                         Stream.concat(DoubleWaiting.remarks(asked, results).stream(), loaded.remarks().stream())
                                 .filter(remark -> !remark.forecast())
                                 .map(Remark::toString),
-                        IgnoredInFiles.warnings(variants).stream())
+                        Stream.concat(IgnoredInFiles.warnings(variants).stream(), Assumptions.of(asked).stream()))
                 .toList();
     }
 

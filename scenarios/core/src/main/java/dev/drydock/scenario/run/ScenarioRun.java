@@ -64,7 +64,11 @@ public final class ScenarioRun {
      * @param comparing null if nothing is
      * @param options of {@code drydock compare}, including the settings; null if it was not set up as by that command
      */
-    private record Ranking(Comparing comparing, List<String> options, AddedReferences added) {}
+    private record Ranking(Comparing comparing, List<String> options, AddedReferences added, Optional<String> note) {
+        Ranking(Comparing comparing, List<String> options, AddedReferences added) {
+            this(comparing, options, added, Optional.empty());
+        }
+    }
 
     private ScenarioRun(ScenarioText text, List<Setting> settings, Protocols protocols, Loaded loaded, Labels labels) {
         this(text, settings, protocols, loaded, labels, List.of(), false);
@@ -150,7 +154,7 @@ public final class ScenarioRun {
             options.add("--no-references");
         }
         return new ScenarioRun(text, setup.settings(), protocols, setup.loaded(), labels)
-                .ranked(new Ranking(setup.comparing(), options, setup.added()));
+                .ranked(new Ranking(setup.comparing(), options, setup.added(), setup.note()));
     }
 
     private List<String> settingWords() {
@@ -362,6 +366,10 @@ public final class ScenarioRun {
                         Stream.of("drydock", compared == null ? "run" : "compare"),
                         words.stream().map(CommandLineText::quoted))
                 .collect(Collectors.joining(" "));
+    }
+
+    Optional<String> rankingNote() {
+        return labels.ranking().note();
     }
 
     AddedReferences addedReferences() {

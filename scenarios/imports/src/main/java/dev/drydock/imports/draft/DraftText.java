@@ -45,7 +45,7 @@ public final class DraftText {
         return new DraftText().text(draft, true);
     }
 
-    /** @throws Mistakes if the draft is not a valid scenario */
+    /** Loads the scenario, or throws {@link Mistakes} if it is not valid. */
     public static Scenario load(Draft draft) {
         return LOADER.load(new ScenarioText("import", of(draft)), List.of()).scenario();
     }

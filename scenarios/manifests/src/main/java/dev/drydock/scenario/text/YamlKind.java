@@ -29,9 +29,7 @@ public enum YamlKind {
     DOCKERFILE("a Dockerfile", "a Compose file names it below 'build'"),
     TABLE_OF_VALUES("a table (CSV)", "a scenario names it, such as arrivals: { trace: FILE }"),
     HISTORY("a history of operations", "check it with 'drydock check FILE'"),
-    PROXY(
-            "the configuration of a proxy",
-            "Drydock cannot import it; docs/balancing.md shows how to translate its settings");
+    PROXY("the configuration of a proxy", "'drydock import FILE --scenario NEW.yaml' converts it to a scenario");
 
     /** Advice for files of other kinds. */
     private static final class Advice {

@@ -1,0 +1,49 @@
+package dev.drydock.scenario.run;
+
+import dev.drydock.balance.proxy.Method;
+import dev.drydock.balance.proxy.Proxy;
+import dev.drydock.sim.service.spec.ServiceSpec;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Chooses what to compare in a scenario that describes real services, and so has only their current policies. */
+final class Alternatives {
+    private static final List<String> WITHOUT_PROXY =
+            List.of("round-robin", "least-outstanding", "two-choices", "peak-ewma");
+    /** These are chosen to keep a key on its server, not for their latency. */
+    private static final List<String> HASHING = List.of("ring-hash", "bounded-ring-hash", "maglev");
+
+    private Alternatives() {}
+
+    /** Returns the real service whose policy most likely matters; empty if none names a proxy or was measured. */
+    static Optional<ServiceSpec> service(List<ServiceSpec> services) {
+        return services.stream()
+                .filter(each -> each.proxy().isPresent() || each.measured().isPresent())
+                .max(Comparator.comparing(Alternatives::hasChoice)
+                        .thenComparing(each -> each.proxy().isPresent())
+                        .thenComparing(each ->
+                                each.measured().isPresent() ? each.work().mean() : 0));
+    }
+
+    static String current(ServiceSpec service) {
+        return service.balancer().policies().getFirst().provider().name();
+    }
+
+    static boolean hasChoice(ServiceSpec service) {
+        return service.servers().servers().size() > 1
+                || service.servers().containers().isPresent();
+    }
+
+    /** Returns the policies that the service's proxy offers, or else the common ones. */
+    static Stream<String> policies(ServiceSpec service) {
+        return service.proxy()
+                .map(proxy -> Proxy.named(proxy).table().methods().stream()
+                        .filter(method -> method.match() == Method.Match.SAME)
+                        .map(Method::policy)
+                        .filter(policy -> !HASHING.contains(policy))
+                        .distinct())
+                .orElseGet(WITHOUT_PROXY::stream);
+    }
+}
