@@ -20,6 +20,10 @@
     </dependency>
     <dependency>
       <groupId>dev.drydock</groupId>
+      <artifactId>drydock-balancers</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.drydock</groupId>
       <artifactId>drydock-reports</artifactId>
     </dependency>
     <dependency>

@@ -7,6 +7,8 @@ import dev.drydock.imports.draft.ImportReader;
 import dev.drydock.imports.draft.InputFile;
 import dev.drydock.imports.draft.Settings;
 import dev.drydock.imports.draft.Source;
+import dev.drydock.imports.envoy.EnvoyReader;
+import dev.drydock.imports.envoy.IstioReader;
 import dev.drydock.imports.fit.Fit;
 import dev.drydock.imports.fit.LatencyReader;
 import dev.drydock.imports.haproxy.HaproxyReader;
@@ -29,9 +31,11 @@ import java.util.stream.Collectors;
 
 /** Turns configurations of proxies, traces and measured latency into one scenario. */
 public final class Importer {
+    private static final ImportReader ISTIO = new IstioReader();
+
     /** Proxies, then traces, then latency. A file belongs to the first that recognises it. */
-    private static final List<ImportReader> READERS =
-            List.of(new HaproxyReader(), new NginxReader(), new TraceReader(), new LatencyReader());
+    private static final List<ImportReader> READERS = List.of(
+            new HaproxyReader(), new NginxReader(), new EnvoyReader(), ISTIO, new TraceReader(), new LatencyReader());
 
     /** Manifests and Compose files can embed the configuration of a proxy, so they are recognised first. */
     private static final Pattern MANIFEST = Pattern.compile(
@@ -52,10 +56,17 @@ public final class Importer {
         return readerOf(InputFile.of(file)).map(ImportReader::format);
     }
 
+    /** Returns true for manifests with Istio's objects, which {@link #read} imports without their workloads. */
+    public static boolean hasMesh(Path file) {
+        return ISTIO.recognises(InputFile.of(file));
+    }
+
     private static Optional<ImportReader> readerOf(InputFile file) {
         return file.start().isBlank() || MANIFEST.matcher(file.start()).find()
                 ? Optional.empty()
-                : READERS.stream().filter(reader -> reader.recognises(file)).findFirst();
+                : READERS.stream()
+                        .filter(reader -> !reader.equals(ISTIO) && reader.recognises(file))
+                        .findFirst();
     }
 
     /** Imports files. Throws an {@link InputException} if a file or a choice is wrong, or they do not make a valid scenario */
@@ -67,7 +78,11 @@ public final class Importer {
         Map<InputFile, ImportReader> files = new LinkedHashMap<>();
         paths.stream()
                 .map(InputFile::of)
-                .forEach(file -> files.put(file, readerOf(file).orElseThrow(() -> unknown(file))));
+                .forEach(file -> files.put(
+                        file,
+                        readerOf(file)
+                                .or(() -> Optional.of(ISTIO).filter(istio -> istio.recognises(file)))
+                                .orElseThrow(() -> unknown(file))));
         Join join = new Join(choices.joins());
         for (ImportReader reader : READERS) {
             List<InputFile> own = files.keySet().stream()

@@ -1,5 +1,7 @@
 package dev.drydock.manifest;
 
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -8,9 +10,14 @@ import java.util.Map;
  *
  * @param objects of all kinds, in the order of the files
  * @param refusals the findings about what the API server rejects although it can be simulated
+ * @param mesh what Istio does with the requests to each workload, by name
  */
 public record KubeFacts(
-        List<Listed> objects, List<Finding> refusals, List<BrokenReference> broken, List<ServiceAddress> services) {
+        List<Listed> objects,
+        List<Finding> refusals,
+        List<BrokenReference> broken,
+        List<ServiceAddress> services,
+        Map<String, Meshed> mesh) {
     /** Those of Compose files. */
     public static final KubeFacts NONE = new KubeFacts(List.of(), List.of(), List.of(), List.of());
 
@@ -19,7 +26,22 @@ public record KubeFacts(
         refusals = List.copyOf(refusals);
         broken = List.copyOf(broken);
         services = List.copyOf(services);
+        mesh = Collections.unmodifiableMap(new LinkedHashMap<>(mesh));
     }
+
+    /** Creates the facts of manifests without a mesh. */
+    public KubeFacts(
+            List<Listed> objects, List<Finding> refusals, List<BrokenReference> broken, List<ServiceAddress> services) {
+        this(objects, refusals, broken, services, Map.of());
+    }
+
+    /**
+     * The settings of a mesh for one workload.
+     *
+     * @param settings YAML by the path of its key in a service
+     * @param statesConnections false if all that they say about connections are defaults
+     */
+    public record Meshed(Map<String, String> settings, boolean statesConnections) {}
 
     /**
      * An object in a file.

@@ -91,7 +91,9 @@ public final class ImportCommand implements Callable<Integer> {
     public Integer call() {
         ImportChoices choices =
                 new ImportChoices(Optional.ofNullable(sampling), rates, joins, settings, compose.environment());
-        return files.stream().anyMatch(file -> Importer.formatOf(file).isPresent()) ? setup(choices) : manifests();
+        return files.stream().anyMatch(file -> Importer.formatOf(file).isPresent())
+                ? setup(choices)
+                : manifests(choices);
     }
 
     private int setup(ImportChoices choices) {
@@ -117,10 +119,15 @@ public final class ImportCommand implements Callable<Integer> {
         }
     }
 
-    private int manifests() {
+    private int manifests(ImportChoices choices) {
         ImportOptions options = compose.chosen();
         Imported imported = Manifests.read(files, options);
         if (imported.isAccepted()) {
+            if (scenario != null
+                    && imported.workloads().isEmpty()
+                    && files.stream().allMatch(Importer::hasMesh)) {
+                return setup(choices);
+            }
             refuse("proxies, traces and latency", "--sampling", "--rate", "--join", "--set");
         }
         PrintWriter out = spec.commandLine().getOut();

@@ -3,6 +3,7 @@ package dev.drydock.cli.manifest;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.manifest.Finding;
 import dev.drydock.manifest.Imported;
+import dev.drydock.manifest.Omissions;
 import dev.drydock.protocol.placement.Resources;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Block;
@@ -13,6 +14,7 @@ import dev.drydock.report.block.Listing;
 import dev.drydock.report.block.Screen;
 import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.text.TextStyle;
+import dev.drydock.scenario.text.Visible;
 import dev.drydock.sim.container.ContainerSpec;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import dev.drydock.sim.orchestration.WorkloadSpec.Kind;
@@ -59,6 +61,11 @@ final class ImportText {
             } else {
                 screen.add(Need.MAIN, BlockText.withWholeTables(table, "", style));
             }
+        }
+        if (!imported.facts().mesh().isEmpty()) {
+            String names = Omissions.listed(List.copyOf(imported.facts().mesh().keySet()));
+            screen.add(
+                    Need.MAIN, Console.wrapped(Visible.of("Istio's settings apply to requests to " + names + "."), ""));
         }
         List<Finding> warnings = of(imported, Finding.Kind.WARNING);
         Listing.of(

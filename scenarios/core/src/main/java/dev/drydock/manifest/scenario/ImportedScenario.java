@@ -37,7 +37,10 @@ public final class ImportedScenario {
         scenario.put("scenario", title(files));
         scenario.put(
                 "about",
-                "How long does it take until everything in " + names(files) + " serves, and what does an update of "
+                (imported.facts().mesh().isEmpty()
+                                ? "How long does it take until everything in " + names(files) + " serves"
+                                : "Does the mesh let requests through")
+                        + ", and what does an update of "
                         + (updates.minutes().size() < PlannedUpdates.MOST ? "each workload" : "the first workloads")
                         + " cost? Machines, start times and image sizes are assumptions: replace them with"
                         + " your own.");
@@ -45,14 +48,29 @@ public final class ImportedScenario {
         scenario.put("duration", updates.end() + "m");
         Map<String, Object> measure = new LinkedHashMap<>();
         measure.put("trials", TRIALS);
-        measure.put("start", "cold");
+        if (imported.facts().mesh().isEmpty()) {
+            measure.put("start", "cold");
+        }
         scenario.put("measure", measure);
         if (imported.machines().isEmpty()) {
             scenario.put("machines", ImportedMachines.of(imported, orchestrator.equals("compose") ? 1 : SEVERAL));
         }
         scenario.put("nodes", nodes(imported, relative(files, out), orchestrator, options, updates));
         scenario.put("expect", List.of(Completeness.NAME));
-        return YamlPrinter.print(scenario);
+        return YamlPrinter.print(scenario) + services(imported);
+    }
+
+    /** Sends requests to the workloads that Istio's objects select; each run reads their settings from the files. */
+    private static String services(Imported imported) {
+        StringBuilder text = new StringBuilder();
+        for (String name : imported.facts().mesh().keySet()) {
+            text.append("  " + YamlPrinter.flow(name.replace('.', '-').replaceFirst("^(?=\\d)", "s")) + ":\n")
+                    .append("    proxy: istio\n")
+                    .append("    traffic: { arrivals: { poisson: 10/s } }  # guess: manifests state no load\n")
+                    .append("    work: { exponential: 2ms }  # guess: manifests state no work\n")
+                    .append("    servers: { containers: " + YamlPrinter.flow(name) + " }\n");
+        }
+        return text.isEmpty() ? "" : "services:\n" + text;
     }
 
     private static String title(List<Path> files) {

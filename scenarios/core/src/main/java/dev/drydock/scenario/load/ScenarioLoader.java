@@ -246,6 +246,7 @@ public final class ScenarioLoader {
 
     /** Reads the scenario; errors are noted in the document. */
     private Optional<Scenario> read(Document document) {
+        MeshSettings.fill(document.root());
         Optional<Scenario> scenario = form.read(document.root());
         References.check(document);
         scenario.ifPresent(read -> checkAgainstProtocol(read, document));

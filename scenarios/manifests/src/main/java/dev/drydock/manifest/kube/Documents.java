@@ -1,6 +1,7 @@
 package dev.drydock.manifest.kube;
 
 import dev.drydock.manifest.Finding;
+import dev.drydock.manifest.mesh.Istio;
 import dev.drydock.scenario.text.Document;
 import dev.drydock.scenario.text.DocumentStream;
 import dev.drydock.scenario.text.Mistakes;
@@ -29,6 +30,7 @@ final class Documents {
     private final Map<String, String> securityLevels = new HashMap<>();
     private final SortedMap<String, String> jobTemplates = new TreeMap<>();
     private final Inventory inventory = new Inventory();
+    private final MeshObjects mesh;
     private boolean anyRead;
     private Optional<Consumer<RawObject>> diverted = Optional.empty();
 
@@ -39,6 +41,11 @@ final class Documents {
     Documents(Findings findings, Consumer<Manifest> to) {
         this.findings = findings;
         this.to = to;
+        this.mesh = new MeshObjects(findings);
+    }
+
+    MeshObjects mesh() {
+        return mesh;
     }
 
     Inventory inventory() {
@@ -134,10 +141,13 @@ final class Documents {
         }
         Optional<Kinds.Kind> read = Kinds.read(kind, version);
         inventory.add(file, kind, version, namespace(value.under("metadata").orElse(value)), value);
+        if (Istio.reads(kind, version)) {
+            mesh.add(file, kind, namespace(value.under("metadata").orElse(value)), nameOf(value), value);
+        }
         if (read.isPresent()) {
             anyRead |= !read.get().isAuxiliary();
             manifest(file, value, read.get(), version);
-        } else {
+        } else if (!Istio.reads(kind, version)) {
             other(file, value, kind, version);
         }
     }

@@ -102,6 +102,7 @@ public final class KubernetesManifests {
         nodes.reportAssumed(workloads.all());
         rules.reportIdle(workloads.all());
         rules.reportLimitsOnClaims(volumes.anyClaims(workloads));
+        Map<String, KubeFacts.Meshed> mesh = documents.mesh().attach(workloads, inventory.services());
         return new Imported(
                 Imported.Origin.KUBERNETES,
                 workloads.all(),
@@ -111,7 +112,7 @@ public final class KubernetesManifests {
                 workloads.originalNames(),
                 documents.jobTemplates(),
                 attachments.budgets(),
-                new KubeFacts(inventory.objects(), findings.refusals(), broken, inventory.services()));
+                new KubeFacts(inventory.objects(), findings.refusals(), broken, inventory.services(), mesh));
     }
 
     /** Reads the objects that apply to pods even if they are defined further below or in another file. */

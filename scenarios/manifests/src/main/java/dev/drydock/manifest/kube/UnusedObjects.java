@@ -54,7 +54,7 @@ final class UnusedObjects {
                     "MutatingAdmissionPolicy" ->
                 namesPods(value) ? ofPods(what, "change or reject pods") : Optional.empty();
             case "ClusterPolicy", "Policy" -> ofPods(what, "change or reject pods");
-            case "DestinationRule", "VirtualService" ->
+            case "DestinationRule", "VirtualService", "EnvoyFilter" ->
                 Optional.of(new Omission(what, "change where requests go", Concern.REQUESTS));
             default -> mayRunPods(group, kind) ? ofPods(what, "run pods") : Optional.empty();
         };

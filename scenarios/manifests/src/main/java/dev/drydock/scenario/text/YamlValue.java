@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -231,6 +232,26 @@ public final class YamlValue {
                 document,
                 new ScalarNode(tag, true, text, ScalarStyle.PLAIN, node.getStartMark(), node.getEndMark()),
                 path);
+    }
+
+    /** Adds a word or a list of words below this map, unless the path has a value or leads through what is no map. */
+    public void putIfAbsent(String dotted, String yaml) {
+        String[] steps = dotted.split("\\.", 2);
+        if (node instanceof MappingNode map && under(steps[0]).isEmpty()) {
+            List<NodeTuple> tuples = new ArrayList<>(map.getValue());
+            Node added = steps.length == 1 ? unplaced(yaml) : new MappingNode(Tag.MAP, List.of(), FlowStyle.FLOW);
+            tuples.add(new NodeTuple(unplaced(steps[0]), added));
+            map.setValue(tuples);
+        }
+        under(steps[0]).filter(below -> steps.length > 1).ifPresent(below -> below.putIfAbsent(steps[1], yaml));
+    }
+
+    private static Node unplaced(String yaml) {
+        if (!yaml.startsWith("[")) {
+            return new ScalarNode(Tag.STR, yaml, ScalarStyle.PLAIN);
+        }
+        List<String> words = List.of(yaml.substring(1, yaml.length() - 1).split(", ", -1));
+        return new SequenceNode(Tag.SEQ, words.stream().map(YamlValue::unplaced).toList(), FlowStyle.FLOW);
     }
 
     /** Returns the whole document to which it belongs. */
