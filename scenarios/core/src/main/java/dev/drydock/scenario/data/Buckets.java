@@ -140,7 +140,7 @@ final class Buckets {
                 .filter(bucket -> bucket.low() == widest.low() && bucket.high() == widest.high())
                 .toList());
         file.note(
-                "spreads the times " + (fitted ? "" : "evenly ") + "over the wide buckets of " + file.quoted()
+                "spreads the times over the wide buckets of " + file.quoted()
                         + (fitted ? ", keeping their mean" : "") + ": " + share(count, total)
                         + " of them may be anywhere from " + time(widest.low()) + " to " + time(widest.high()),
                 "for exact percentiles, record finer buckets or the times themselves");

@@ -81,7 +81,7 @@ public final class LatencyReader implements ImportReader {
 
     /** The readers of data files quote what they reject, which in a log can be a secret. */
     private static String withoutContent(String message, InputFile file) {
-        return CONTENT.matcher(KEYS.matcher(message).replaceFirst(""))
+        String reason = KEYS.matcher(message).replaceFirst("").replaceAll("'(-?\\d{1,9}([.,]\\d+)?)'", "$1"); return CONTENT.matcher(reason)
                 .replaceFirst("")
                 .replace(FILE, file.path().toString());
     }

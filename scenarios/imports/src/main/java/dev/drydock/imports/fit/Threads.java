@@ -13,7 +13,10 @@ public final class Threads {
     /** With more requests than this for each thread that traces have shown, they have probably missed some threads. */
     private static final double CROWDED = 0.75;
 
-    private static final double POOR = 0.04;
+    private static final double POOR = 0.04; private static final double VERY_POOR = 0.2;
+/** Work with a smaller squared coefficient of variation can hardly cause less waiting. */
+private static final double EVEN = 0.1;
+
     private static final int DOUBLINGS = 3;
 
     private Threads() {}
@@ -33,7 +36,7 @@ public final class Threads {
         }
         cores = present <= CROWDED * shown ? shown : Math.max(shown, cores);
         WorkSearch best = WorkSearch.of(rig.withCores(cores), Slices.of(times));
-        for (int i = 1; i <= DOUBLINGS && best.error() > POOR && (cores << i) <= MOST; i++) {
+        for (int i = 1; i <= DOUBLINGS && needsMore(best) && (cores << i) <= MOST; i++) {
             WorkSearch more = WorkSearch.of(rig.withCores(cores << i), best.wanted());
             if (more.error() >= best.error() * 2 / 3) {
                 break;
@@ -43,7 +46,9 @@ public final class Threads {
         return best;
     }
 
-    static int of(ServiceSpec service) {
+    private static boolean needsMore(WorkSearch fit) { return fit.error() > (fit.work().cv2() < EVEN ? POOR : VERY_POOR); }
+
+static int of(ServiceSpec service) {
         return service.servers().servers().getFirst().cores();
     }
 

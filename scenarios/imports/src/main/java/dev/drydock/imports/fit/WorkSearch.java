@@ -3,7 +3,7 @@ package dev.drydock.imports.fit;
 import java.util.Optional;
 
 /**
- * The work that comes closest to a latency. The search assumes no distribution: it simulates, corrects each slice of the work by the error of the same slice of the latency, and repeats.
+ * The work that comes closest to a latency. The search assumes no distribution: it simulates, corrects each slice of the work by the error of the latency, and repeats.
  *
  * @param error the {@linkplain Slices#distance distance} that remains; infinite if no request succeeded
  */
@@ -12,7 +12,7 @@ record WorkSearch(Rig rig, Slices wanted, Slices work, double error) {
     private static final double CLOSE = 0.005;
     private static final double MOST_BUSY = 0.97;
     /** A named distribution may be this much further off than the slices, apart from the noise of the samples. */
-    private static final double PRICE_OF_A_NAME = 0.03;
+    private static final double PRICE_OF_A_NAME = 0.04;
 
     static WorkSearch of(Rig rig, Slices wanted) {
         double full = rig.fullWork();
@@ -37,7 +37,7 @@ record WorkSearch(Rig rig, Slices wanted, Slices work, double error) {
             double slope =
                     (mean + result.get().waiting() * (1 + 1 / (1 - Math.min(MOST_BUSY, mean / full)))) / latency.mean();
             double next = mean * StrictMath.exp(Math.clamp(damping * off / slope, -0.7, 0.7));
-            work = work.reshaped(latency, wanted).withMean(Math.min(next, (mean + MOST_BUSY * full) / 2));
+            work = work.reshaped(latency, wanted, latency.mean() - mean - result.get().waiting()).withMean(Math.min(next, (mean + MOST_BUSY * full) / 2));
         }
         return best;
     }
