@@ -81,7 +81,8 @@ public final class LatencyReader implements ImportReader {
 
     /** The readers of data files quote what they reject, which in a log can be a secret. */
     private static String withoutContent(String message, InputFile file) {
-        String reason = KEYS.matcher(message).replaceFirst("").replaceAll("'(-?\\d{1,9}([.,]\\d+)?)'", "$1"); return CONTENT.matcher(reason)
+        String reason = KEYS.matcher(message).replaceFirst("").replaceAll("'(-?\\d{1,9}([.,]\\d+)?)'", "$1");
+        return CONTENT.matcher(reason)
                 .replaceFirst("")
                 .replace(FILE, file.path().toString());
     }

@@ -54,26 +54,26 @@ final class Slices {
         return new Slices(means().map(each -> each * factor));
     }
 
-/**
- * Corrects the shape of work, and keeps its mean. A slice is corrected by the error at the latency that its requests have if they do not wait. That at the same percentile would mislead: there, short requests wait behind long ones.
- *
- * @param elsewhere mean time of a request outside the server
- */
-Slices reshaped(Slices simulated, Slices wanted, double elsewhere) {
- double delay = Math.max(0, Math.min(elsewhere, simulated.means[0] - means[0]));
- return new Slices(means().map(work -> work * simulated.ratioTo(wanted, work + delay))).withMean(mean());
-}
+    /**
+     * Corrects the shape of work, and keeps its mean. A slice is corrected by the error at the latency that its requests have if they do not wait. That at the same percentile would mislead: there, short requests wait behind long ones.
+     *
+     * @param elsewhere mean time of a request outside the server
+     */
+    Slices reshaped(Slices simulated, Slices wanted, double elsewhere) {
+        double delay = Math.max(0, Math.min(elsewhere, simulated.means[0] - means[0]));
+        return new Slices(means().map(work -> work * simulated.ratioTo(wanted, work + delay))).withMean(mean());
+    }
 
-/** Returns how many times as long the other times are at the percentile of one of these. */
-private double ratioTo(Slices other, double time) {
- int above = (int) means().filter(each -> each < time).count();
- if (above == 0 || above == means.length) {
-  int end = Math.max(0, above - 1);
-  return other.means[end] / means[end];
- }
- double along = (time - means[above - 1]) / (means[above] - means[above - 1]);
- return ((1 - along) * other.means[above - 1] + along * other.means[above]) / time;
-}
+    /** Returns how many times as long the other times are at the percentile of one of these. */
+    private double ratioTo(Slices other, double time) {
+        int above = (int) means().filter(each -> each < time).count();
+        if (above == 0 || above == means.length) {
+            int end = Math.max(0, above - 1);
+            return other.means[end] / means[end];
+        }
+        double along = (time - means[above - 1]) / (means[above] - means[above - 1]);
+        return ((1 - along) * other.means[above - 1] + along * other.means[above]) / time;
+    }
 
     /** Returns the root mean square of the relative differences. A slice counts by its share of the total time. */
     double distance(Slices other) {

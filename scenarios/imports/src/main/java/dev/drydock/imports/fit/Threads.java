@@ -13,9 +13,10 @@ public final class Threads {
     /** With more requests than this for each thread that traces have shown, they have probably missed some threads. */
     private static final double CROWDED = 0.75;
 
-    private static final double POOR = 0.04; private static final double VERY_POOR = 0.2;
-/** Work with a smaller squared coefficient of variation can hardly cause less waiting. */
-private static final double EVEN = 0.1;
+    private static final double POOR = 0.04;
+    private static final double VERY_POOR = 0.2;
+    /** Work with a smaller squared coefficient of variation can hardly cause less waiting. */
+    private static final double EVEN = 0.1;
 
     private static final int DOUBLINGS = 3;
 
@@ -46,9 +47,11 @@ private static final double EVEN = 0.1;
         return best;
     }
 
-    private static boolean needsMore(WorkSearch fit) { return fit.error() > (fit.work().cv2() < EVEN ? POOR : VERY_POOR); }
+    private static boolean needsMore(WorkSearch fit) {
+        return fit.error() > (fit.work().cv2() < EVEN ? POOR : VERY_POOR);
+    }
 
-static int of(ServiceSpec service) {
+    static int of(ServiceSpec service) {
         return service.servers().servers().getFirst().cores();
     }
 

@@ -37,7 +37,11 @@ record WorkSearch(Rig rig, Slices wanted, Slices work, double error) {
             double slope =
                     (mean + result.get().waiting() * (1 + 1 / (1 - Math.min(MOST_BUSY, mean / full)))) / latency.mean();
             double next = mean * StrictMath.exp(Math.clamp(damping * off / slope, -0.7, 0.7));
-            work = work.reshaped(latency, wanted, latency.mean() - mean - result.get().waiting()).withMean(Math.min(next, (mean + MOST_BUSY * full) / 2));
+            work = work.reshaped(
+                            latency,
+                            wanted,
+                            latency.mean() - mean - result.get().waiting())
+                    .withMean(Math.min(next, (mean + MOST_BUSY * full) / 2));
         }
         return best;
     }

@@ -14,8 +14,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +45,26 @@ class FitTest {
         assertThat(result.draft().notes().toString())
                 .contains("--set services.api.servers.cores=N")
                 .doesNotContain("poorly");
+    }
+
+    @Test
+    @Tag("long")
+    void shortRequestsThatWaitBehindLongOnesAreNotTakenForLongWork() throws IOException {
+        Random random = new Random(1);
+        StringBuilder times = new StringBuilder("latency_s\n");
+        double latency = 0;
+        for (int i = 0; i < 5_000; i++) {
+            latency = Math.max(0, latency + StrictMath.log(1 - random.nextDouble()) / 0.4)
+                    + (random.nextInt(29) == 0 ? 15 : 0.5);
+            times.append(latency).append('\n');
+        }
+        assertThat(imported(times.toString(), List.of("0.4/s"), "cores=1")
+                        .scenario()
+                        .services()
+                        .getFirst()
+                        .work()
+                        .mean())
+                .isCloseTo(1e9, withinPercentage(10));
     }
 
     @Test
