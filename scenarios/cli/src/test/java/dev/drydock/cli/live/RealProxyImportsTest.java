@@ -29,6 +29,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -60,6 +61,9 @@ class RealProxyImportsTest {
 
     private final TestServers harbour = new TestServers();
     private final List<TestProcess> servers = new ArrayList<>();
+
+    /** How late requests were sent, which tells a busy machine from a wrong import. */
+    private final LongAdder lateNanos = new LongAdder();
 
     @TempDir
     private Path folder;
@@ -122,8 +126,8 @@ class RealProxyImportsTest {
         double[] real = real(file, front, Faults.of(text));
 
         System.out.printf(
-                "%s: shares and errors in %%: real %s, simulated %s%n",
-                file.getFileName(), rounded(real), rounded(simulated));
+                "%s: shares and errors in %%: real %s, simulated %s; sent %.1f ms late%n",
+                file.getFileName(), rounded(real), rounded(simulated), lateNanos.sum() / 1e6 / PER_SECOND / SECONDS);
         assertThat(simulated).containsExactly(real, within(3.0));
     }
 
@@ -265,7 +269,7 @@ class RealProxyImportsTest {
                 .doubles((long) PER_SECOND * SECONDS, 0, SECONDS)
                 .sorted()
                 .toArray();
-        try (ExecutorService clients = Executors.newCachedThreadPool()) {
+        try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             long start = System.nanoTime();
             Future<?> failure = clients.submit(() -> {
                 sleepUntil(start, FAILS_AT);
@@ -276,7 +280,10 @@ class RealProxyImportsTest {
             });
             for (double time : times) {
                 sleepUntil(start, time);
-                answers.add(clients.submit(() -> succeeds(front)));
+                answers.add(clients.submit(() -> {
+                    lateNanos.add(System.nanoTime() - start - (long) (time * 1e9));
+                    return succeeds(front);
+                }));
             }
             failure.get();
         }
