@@ -45,7 +45,7 @@ final class EnvoyFiles {
         } catch (Mistakes e) {
             e.all()
                     .forEach(each ->
-                            draft.ignored().add(new Ignored("duplicate key", file.at(each.line()), "the first")));
+                            draft.ignored().add(new Ignored("duplicate key", file.at(each.line()), "the last")));
         }
     }
 

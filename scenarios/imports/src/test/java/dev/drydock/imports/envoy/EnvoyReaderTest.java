@@ -129,7 +129,7 @@ final class EnvoyReaderTest {
         cluster | circuit_breakers: { thresholds: [{ priority: HIGH, max_requests: 9 }] } | caller.limit.requests | 1024 |
         cluster | http2_protocol_options: {} | caller.limit.queue | 0 |
         cluster | typed_extension_protocol_options: { a.b: { explicit_http_config: { http2_protocol_options: {} } } } | balancer.connections.protocol | http2 |
-        cluster | name: other | proxy | envoy | duplicate key:22
+        host | routes: | caller.deadline | 15s | duplicate key:13
         cluster | never_seen: 1 | caller.limit.queue | 1024 | never_seen:22
         """)
     void fieldsAreUsedOrListed(String place, String line, String key, String value, String listed) throws IOException {

@@ -165,7 +165,7 @@ public final class Field {
             children = new LinkedHashMap<>();
             value.ifPresent(own -> {
                 Map<String, TextPosition> places = own.places();
-                own.entries().forEach((key, entry) -> add(plain(key), key, places.get(key), entry));
+                own.entries(true).forEach((key, entry) -> add(plain(key), key, places.get(key), entry));
                 own.elements().forEach(entry -> add(String.valueOf(children.size()), name, entry.place(), entry));
             });
         }

@@ -98,12 +98,19 @@ public final class YamlValue {
 
     /** The entries of a map in the order of the file; the first of duplicate keys. Empty for anything else. */
     public Map<String, YamlValue> entries() {
+        return entries(false);
+    }
+
+    /** Like {@link #entries()}, but can take the last of duplicate keys. */
+    public Map<String, YamlValue> entries(boolean lastWins) {
         Map<String, YamlValue> entries = new LinkedHashMap<>();
         if (node instanceof MappingNode mapping) {
             for (NodeTuple tuple : mapping.getValue()) {
                 if (tuple.getKeyNode() instanceof ScalarNode key) {
-                    entries.putIfAbsent(
-                            key.getValue(), document.value(tuple.getValueNode(), join(path, key.getValue())));
+                    YamlValue value = document.value(tuple.getValueNode(), join(path, key.getValue()));
+                    if (lastWins || !entries.containsKey(key.getValue())) {
+                        entries.put(key.getValue(), value);
+                    }
                 } else {
                     document.mistake(tuple.getKeyNode(), path, "a key must be a word, not a list or a map");
                 }
