@@ -31,8 +31,8 @@ public final class MeasuredLoad {
     private static final int REQUESTS = 100_000;
 
     private static final int MOST_REQUESTS = 1_000_000;
-    /** Health checks go on however rare requests are. */
-    private static final double MOST_SECONDS = 20_000;
+    /** Health checks go on however rare requests are, so the trial is at most this many times as long as the scenario's. */
+    private static final double MOST_DURATIONS = 30;
 
     private MeasuredLoad() {}
 
@@ -170,7 +170,7 @@ public final class MeasuredLoad {
                         .flatMap(each -> each.traffic().stream())
                         .allMatch(traffic -> traffic.arrivals() instanceof ArrivalSpec.Poisson);
         double seconds = Math.min(Math.max(requests / rate, 10 * slow), MOST_REQUESTS / rate);
-        long nanos = 1 + (long) Math.min(1e9 * seconds, open ? 1e9 * MOST_SECONDS : (double) of.durationNanos());
+        long nanos = 1 + (long) Math.min(1e9 * seconds, (open ? MOST_DURATIONS : 1) * of.durationNanos());
         Scenario calm = new Scenario(
                 of.title(),
                 "",

@@ -17,7 +17,7 @@ class MeasuredLoadTest {
     /** M/M/1, whose latency at 40/s is exponential with a mean of 1/60 s. */
     private static final String QUEUE = """
             scenario: One server
-            duration: 10s
+            duration: 90s
             measure: { trials: 2, warmup: 1s }
             services:
               api:
