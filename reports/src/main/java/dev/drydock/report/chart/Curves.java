@@ -3,6 +3,7 @@ package dev.drydock.report.chart;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.record.course.Percentiles;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -36,12 +37,13 @@ public final class Curves {
     /** Latency by percentile, starting at 0, up to the highest percentile that the number of operations supports. */
     public static List<PercentilePoint> percentiles(Histogram histogram) {
         List<PercentilePoint> points = new ArrayList<>();
+        Percentiles values = new Percentiles(histogram);
         double beyond = 1;
         double resolution = 1.0 / Math.max(1, histogram.getTotalCount());
         for (int step = 0; beyond >= resolution; step++) {
             beyond = FastMath.pow(2, -step / (double) STEPS_PER_HALVING);
             double percentile = 100 * (1 - beyond);
-            points.add(new PercentilePoint(percentile, histogram.getValueAtPercentile(percentile)));
+            points.add(new PercentilePoint(percentile, values.at(percentile)));
         }
         return points;
     }

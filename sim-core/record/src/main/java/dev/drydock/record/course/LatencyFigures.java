@@ -17,11 +17,12 @@ final class LatencyFigures {
     /** Adds these figures as measures, such as {@code read.p99}. */
     static void measure(
             String name, List<String> figures, Histogram histogram, double mean, Map<String, Double> measures) {
+        Percentiles percentiles = new Percentiles(histogram);
         for (String figure : figures) {
             double value = switch (figure) {
                 case "mean" -> mean;
                 case "max" -> histogram.getMaxValue();
-                default -> histogram.getValueAtPercentile(Measures.percentileOf(figure));
+                default -> percentiles.at(Measures.percentileOf(figure));
             };
             measures.put(name + "." + figure, value);
         }
