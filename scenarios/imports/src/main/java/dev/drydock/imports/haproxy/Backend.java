@@ -191,9 +191,12 @@ final class Backend {
         List<String> outcomes = retryOn.map(this::outcomes).orElse(List.of("rejected"));
         Optional<Line> redispatch = to.directive("option redispatch")
                 .filter(line -> line.word(0).isEmpty() || line.number(-MOST_RETRIES, MOST_RETRIES) != 0);
+        // A request that waits to connect again still counts at its server, which keeps most others away under
+        // leastconn.
+        boolean repels = section.word("balance").equals("leastconn") && outcomes.equals(List.of("rejected"));
         if (most == 0 || outcomes.isEmpty()) {
             return 0;
-        } else if (redispatch.isEmpty() && active > 1) {
+        } else if (redispatch.isEmpty() && active > 1 && !repels) {
             to.list("retries", "none; without option redispatch they stay at the failed server");
             return 0;
         }
@@ -216,7 +219,7 @@ final class Backend {
             to.list("retries", "no pause before connecting again");
         }
         if (redispatch.isEmpty() && servers.size() > 1) {
-            to.list("retries", "they can move to a backup");
+            to.list("retries", "as with option redispatch, so fewer requests fail");
         }
         return most;
     }

@@ -109,6 +109,7 @@ class HaproxyReaderTest {
             balance random(3) | draws=3 | rate
             balance hdr(secret) | policy=maglev | ring
             balance uri; hash-type consistent; hash-balance-factor 150 | balanceFactor=1.5 | maglev
+            balance leastconn | on=[rejected] [weight=1, weight=1][retries@1] | backoff
             balance first | balance@3 | round-robin
             option httpchk GET /secret; default-server check inter 300 | timeout=300ms | deep=false
             option httpchk; default-server check; default-server no-check | proxy=haproxy | health
