@@ -7,6 +7,7 @@
 - reason: It is named beside the answer, which AssumptionsTest checks.
   keys: [services.api.ignored]
 - reason: It adds lines to winners and cures, which ProxyLinesTest checks.
+  in: [service, service-in-containers, side-by-side, registry]
   keys: [services.api.proxy]
 - reason: They are compared with a trial of their own, which MeasuredLoadTest checks.
   in: [service, service-in-containers, side-by-side, registry]

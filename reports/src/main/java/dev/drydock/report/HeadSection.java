@@ -13,10 +13,12 @@ import dev.drydock.record.Circumstance;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.answer.Answer;
+import dev.drydock.report.comparison.WinnerLines;
 import dev.drydock.report.cure.CureSection;
 import dev.drydock.report.failure.FailureSection;
 import dev.drydock.report.live.LiveAnswer;
 import dev.drydock.report.page.PageFrame;
+import dev.drydock.report.proxy.ProxyAdvice;
 import dev.drydock.report.wording.Interrupted;
 import dev.drydock.report.wording.LimitNotes;
 import dev.drydock.report.wording.LineBreaks;
@@ -57,6 +59,7 @@ final class HeadSection {
                         failure.isPresent()
                                 ? answer(beside.flatMap(found -> LiveAnswer.of(run, found)))
                                 : CureSection.of(run),
+                        ProxyAdvice.html(WinnerLines.of(run)),
                         each(answer.notices(), notice -> p(notice).withClass("banner undecided")),
                         outcome(run),
                         iff(LimitNotes.versions(run), versions -> p(versions).withClass("note")),

@@ -12,9 +12,11 @@ import dev.drydock.report.answer.Answer;
 import dev.drydock.report.block.BlockText;
 import dev.drydock.report.block.Screen;
 import dev.drydock.report.block.Screen.Need;
+import dev.drydock.report.comparison.WinnerLines;
 import dev.drydock.report.cure.CureText;
 import dev.drydock.report.failure.FailureText;
 import dev.drydock.report.live.LiveText;
+import dev.drydock.report.proxy.ProxyAdvice;
 import dev.drydock.report.servers.MeasuredSection;
 import dev.drydock.report.servers.ServicesSection;
 import dev.drydock.report.sweep.LoadCurves;
@@ -145,6 +147,13 @@ public final class TextReport {
                                 + live.map(text -> "\n" + text.verdict(style)).orElse(""))
                 .last(OUTCOME);
         CureText.addTo(screen, whole).last(OUTCOME + 1);
+        List<ProxyAdvice> lines = WinnerLines.of(run);
+        if (!lines.isEmpty()) {
+            screen.add(Need.ESSENTIAL, ProxyAdvice.terminal(lines, style))
+                    .joined()
+                    .last(OUTCOME + 1)
+                    .shortly(1, lines.size(), count -> ProxyAdvice.terminal(lines.subList(0, count), style));
+        }
     }
 
     private void notices(List<String> notices) {

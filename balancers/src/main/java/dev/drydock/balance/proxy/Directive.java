@@ -9,7 +9,8 @@ import java.util.Optional;
  * @param key its path in a service, such as {@code caller.timeout}
  * @param byDefault what applies if the file leaves it out, as a scenario writes it
  * @param example a value for hints, as a scenario writes it
- * @param form how it stands in the proxy's file, with {@code %s} for the value; empty if it is never written
+ * @param form how it stands in the proxy's file, with {@code %s} for the value, or else only for the example;
+ *     {@code +} separates lines; empty if it is never written
  * @param note what a hint adds; may be empty
  */
 public record Directive(
@@ -21,6 +22,9 @@ public record Directive(
 
     /** Returns the line that gives the key this value; empty if there is none. */
     public Optional<String> line(String ours) {
-        return unit.write(ours).filter(value -> !form.isEmpty()).map(value -> form.replace("%s", value));
+        if (!form.contains("%s")) {
+            return Optional.of(form).filter(any -> !form.isEmpty() && ours.equals(example));
+        }
+        return unit.write(ours).map(value -> form.replace("%s", value));
     }
 }

@@ -68,6 +68,7 @@ final class EnvoyTable {
 
     private static final String IMPLIED = """
             balancer.connections.streams | balancer.connections.protocol | http2
+            balancer.connections.keepalive | balancer.connections.protocol | http2
             balancer.connections | balancer.connections.mode | http-proxy
             balancer.connections | balancer.connections.protocol | http1
             balancer.connections.maxAge | balancer.connections.jitter | 0%

@@ -2,6 +2,9 @@ package dev.drydock.live.proxy;
 
 import dev.drydock.balance.health.CheckOptions;
 import dev.drydock.balance.health.HealthOptions;
+import dev.drydock.balance.proxy.Method;
+import dev.drydock.balance.proxy.Proxy;
+import dev.drydock.balance.proxy.ProxyTable;
 import dev.drydock.live.fleet.Installation;
 import dev.drydock.live.plan.HttpLimits;
 import dev.drydock.live.plan.ProxyPart;
@@ -22,6 +25,7 @@ import tools.jackson.databind.JsonNode;
 
 /** HAProxy, with one thread. Servers are drained through a socket in its folder. */
 final class Haproxy implements ProxySystem {
+    private static final ProxyTable TABLE = Proxy.HAPROXY.table();
     private static final String FILE = "haproxy.cfg";
     private static final String SOCKET = "admin.sock";
     private static final int RING_POINTS = 16;
@@ -78,6 +82,14 @@ final class Haproxy implements ProxySystem {
         return Arrays.compare(parts, new int[] {major, minor}) >= 0;
     }
 
+    private static String set(String key, Object value) {
+        return ProxySettings.directive(TABLE, key, " ", value);
+    }
+
+    private static String time(String key, long nanos, ProxySettings settings) {
+        return set(key, settings.millis(nanos, key) + "ms");
+    }
+
     private static int draws(JsonNode options) {
         return options.path("draws").asInt(options.path("d").asInt(2));
     }
@@ -118,9 +130,9 @@ final class Haproxy implements ProxySystem {
                   mode http
                   option abortonclose
                   timeout client 1h
-                  timeout connect %dms
-                  timeout server %dms
-                  timeout queue %<dms
+                  %s
+                  %s
+                  %s
 
                 frontend clients
                   bind %s
@@ -141,8 +153,9 @@ final class Haproxy implements ProxySystem {
                         part.policy(),
                         HttpLimits.DEFAULT.connections(),
                         SOCKET,
-                        settings.connectMillis(),
-                        settings.timeoutMillis(),
+                        set("balancer.connections.connectTimeout", settings.connectMillis() + "ms"),
+                        set("caller.timeout", settings.timeoutMillis() + "ms"),
+                        set("balancer.queueTimeout", settings.timeoutMillis() + "ms"),
                         part.address(),
                         queueExpires(part, settings) ? " !{ var(txn.state) -m str sQ }" : "",
                         String.join("\n  ", backend));
@@ -151,17 +164,13 @@ final class Haproxy implements ProxySystem {
     /** Adds the lines of the policy, and returns the weights of the servers. */
     private static List<Integer> balance(ProxyPart part, ProxySettings settings, List<String> backend) {
         JsonNode options = part.policyOptions();
+        Method method = settings.method(TABLE);
         switch (part.policy()) {
-            case "round-robin" -> backend.add("balance roundrobin");
-            case "weighted-round-robin" -> {
+            case "weighted-round-robin" ->
                 settings.note("gives servers the same shares as weighted-round-robin, but in another order");
-                backend.add("balance roundrobin");
-            }
-            case "haproxy-leastconn" -> backend.add("balance leastconn");
             case "least-outstanding", "least" -> {
                 settings.requireOutstanding();
                 settings.note("lets equally loaded servers take turns, as the policy haproxy-leastconn does");
-                backend.add("balance leastconn");
             }
             case "random", "weighted-random" -> {
                 return random(1, part, settings, backend);
@@ -178,32 +187,22 @@ final class Haproxy implements ProxySystem {
                 return random(draws, part, settings, backend);
             }
             case "ring-hash", "bounded-ring-hash" -> {
-                backend.addAll(List.of("balance hdr(x-drydock-key)", "hash-type consistent"));
+                backend.addAll(
+                        List.of(method.line().replace("KEY", "x-drydock-key").split(" \\+ ", -1)));
                 if (options.has("balanceFactor")) {
                     double percent = 100 * options.path("balanceFactor").asDouble();
                     settings.refuseIf(
                             Math.abs(percent - Math.rint(percent)) > 1e-6 || percent > 1e6,
                             "use a balanceFactor with more than two decimals, or above 10000",
                             "round it");
-                    backend.add("hash-balance-factor " + Math.round(percent));
+                    backend.add(
+                            set("balancer.policy.bounded-ring-hash.balanceFactor", Long.toString(Math.round(percent))));
                 }
                 return settings.ringWeights(RING_POINTS);
             }
-            default ->
-                throw settings.lacksPolicy(
-                        "round-robin",
-                        "weighted-round-robin",
-                        "random",
-                        "weighted-random",
-                        "least-outstanding",
-                        "least",
-                        "haproxy-leastconn",
-                        "haproxy-random",
-                        "two-choices",
-                        "power-of-d",
-                        "ring-hash",
-                        "bounded-ring-hash");
+            default -> {}
         }
+        backend.add(method.line());
         return settings.weights();
     }
 
@@ -220,7 +219,7 @@ final class Haproxy implements ProxySystem {
     }
 
     private static void retries(ProxySettings settings, List<String> backend) {
-        backend.add("retries " + settings.retries());
+        backend.add(set("caller.retries.most", settings.retries()));
         if (settings.retries() == 0) {
             return;
         }
@@ -247,8 +246,10 @@ final class Haproxy implements ProxySystem {
                     "return an ejected server except by health checks",
                     "add balancer.health.active, and leave outliers.checkUnejects on");
             settings.note("returns an ejected server after healthyThreshold checks, whatever the ejection times");
-            options.append(" observe layer7 on-error mark-down error-limit ")
-                    .append(outliers.rules().consecutiveErrors());
+            options.append(" observe layer7 on-error mark-down ")
+                    .append(set(
+                            "balancer.health.outliers.consecutiveErrors",
+                            outliers.rules().consecutiveErrors()));
         });
         health.slowStart().ifPresent(start -> {
             settings.refuseIf(
@@ -256,9 +257,9 @@ final class Haproxy implements ProxySystem {
                     "raise a weight other than linearly",
                     "remove balancer.health.slowStart.aggression");
             settings.note("starts a server slowly from almost no weight, whatever minimumWeight is");
-            options.append(" slowstart ")
-                    .append(settings.millis(start.window().toNanos(), "balancer.health.slowStart.window"))
-                    .append("ms");
+            options.append(' ')
+                    .append(time(
+                            "balancer.health.slowStart.window", start.window().toNanos(), settings));
         });
         return options.toString();
     }
@@ -268,14 +269,15 @@ final class Haproxy implements ProxySystem {
         backend.add("option httpchk");
         backend.add("http-check send meth GET uri /healthz hdr x-drydock-work " + checks.costNanos());
         backend.add("http-check expect status " + (checks.deep() ? "200" : "200,500"));
-        backend.add("timeout check " + settings.millis(checks.timeout().toNanos(), "balancer.health.active.timeout")
-                + "ms");
+        backend.add(time("balancer.health.active.timeout", checks.timeout().toNanos(), settings));
         if (checks.unhealthyThreshold() > 1 && !checks.errorsCount()) {
             settings.note("takes a server out after unhealthyThreshold failed checks; the simulation does so at"
                     + " the first that is answered with an error, unless health.active.errorsCount is true");
         }
-        return " check inter " + settings.millis(checks.interval().toNanos(), "balancer.health.active.interval")
-                + "ms fall " + checks.unhealthyThreshold() + " rise " + checks.healthyThreshold();
+        return " check "
+                + time("balancer.health.active.interval", checks.interval().toNanos(), settings) + " "
+                + set("balancer.health.active.unhealthyThreshold", checks.unhealthyThreshold()) + " "
+                + set("balancer.health.active.healthyThreshold", checks.healthyThreshold());
     }
 
     /** Adds the lines of the queue, and returns the option of servers. */
@@ -286,7 +288,7 @@ final class Haproxy implements ProxySystem {
             settings.refuseIf(nanos == 0, "do without a queue", "set balancer.queueTimeout to at least 1ms");
             long millis = settings.millis(nanos, "balancer.queueTimeout");
             if (queueExpires(part, settings)) {
-                backend.add("timeout queue " + millis + "ms");
+                backend.add(set("balancer.queueTimeout", millis + "ms"));
             }
             if (part.caller().retries().isPresent()) {
                 settings.note("does not retry a request whose time in the queue has run out");
@@ -294,9 +296,9 @@ final class Haproxy implements ProxySystem {
         });
         if (limit.keysMove()) {
             // Versions before 3.2 refuse this line.
-            backend.add("hash-preserve-affinity maxconn");
+            backend.add(set("balancer.hashPreserveAffinity", "maxconn"));
         }
-        return " maxconn " + limit.requests();
+        return " " + set("balancer.maxconn", limit.requests());
     }
 
     /** Returns true if requests leave the queue by its own timeout, and not by that of their caller. */
@@ -329,14 +331,15 @@ final class Haproxy implements ProxySystem {
                 settings.note(
                         "passes over servers whose connections are all busy, and keeps one queue for all, as with balancer.maxconn");
                 queues(part, settings, "balancer.connections.size");
-                options.append(" maxconn ").append(size);
+                options.append(' ').append(set("balancer.maxconn", size));
             });
-            pool.maxIdle().ifPresent(most -> options.append(" pool-max-conn ").append(most));
-            pool.maxRequests().ifPresent(most -> options.append(" max-reuse ").append(most - 1));
+            pool.maxIdle().ifPresent(most -> options.append(' ').append(set("balancer.connections.maxIdle", most)));
+            pool.maxRequests()
+                    .ifPresent(most -> options.append(' ').append(set("balancer.connections.maxRequests", most)));
         });
         if (part.pool().flatMap(Pool::idleTimeoutNanos).isPresent()) {
             settings.note("closes only half of the idle connections in each idleTimeout");
-            options.append(" pool-purge-delay ").append(settings.idleMillis()).append("ms");
+            options.append(' ').append(set("balancer.connections.idleTimeout", settings.idleMillis() + "ms"));
         }
         return options.toString();
     }

@@ -1,5 +1,7 @@
 package dev.drydock.live.proxy;
 
+import dev.drydock.balance.proxy.Proxy;
+import dev.drydock.balance.proxy.ProxyTable;
 import dev.drydock.live.fleet.Installation;
 import dev.drydock.live.plan.HttpLimits;
 import dev.drydock.live.plan.ProxyPart;
@@ -18,6 +20,7 @@ import java.util.stream.IntStream;
 
 /** The free edition of nginx. It has one worker, whose counts of requests are those of the whole balancer. */
 final class Nginx implements ProxySystem {
+    private static final ProxyTable TABLE = Proxy.NGINX.table();
     private static final String FILE = "nginx.conf";
     private static final int RING_POINTS = 160;
     private static final int UNLIMITED = 1_000_000_000;
@@ -100,10 +103,10 @@ final class Nginx implements ProxySystem {
                       proxy_pass http://servers;
                       proxy_http_version 1.1;
                       proxy_set_header Connection "";
-                      proxy_connect_timeout %dms;
-                      proxy_read_timeout %dms;
-                      proxy_next_upstream %s;
-                      proxy_next_upstream_tries %d;
+                      %s;
+                      %s;
+                      %s;
+                      %s;
                       add_header x-drydock-server $server always;
                       add_header x-drydock-attempts $attempts always;
                       add_header x-drydock-ended $ended always;
@@ -117,10 +120,18 @@ final class Nginx implements ProxySystem {
                         block(names),
                         block(attempts),
                         part.address(),
-                        settings.connectMillis(),
-                        settings.timeoutMillis(),
-                        retried(part, settings),
-                        settings.retries() + 1);
+                        set("balancer.connections.connectTimeout", settings.connectMillis() + "ms"),
+                        set("caller.timeout", settings.timeoutMillis() + "ms"),
+                        set("caller.retries.on", retried(part, settings)),
+                        set("caller.retries.most", settings.retries()));
+    }
+
+    private static String set(String key, Object value) {
+        return ProxySettings.directive(TABLE, key, " ", value);
+    }
+
+    private static String option(String key, Object value) {
+        return ProxySettings.directive(TABLE, key, "=", value);
     }
 
     private static String block(List<String> directives) {
@@ -129,36 +140,20 @@ final class Nginx implements ProxySystem {
 
     /** Returns the directive of the policy; round robin has none. */
     private static Optional<String> method(ProxyPart part, ProxySettings settings) {
-        Optional<String> method = switch (part.policy()) {
-            case "round-robin", "weighted-round-robin" -> Optional.empty();
-            case "random", "weighted-random" -> Optional.of("random");
-            case "nginx-least-conn" -> Optional.of("least_conn");
-            case "least-outstanding", "least" -> {
+        Optional<String> method = Optional.of(settings.method(TABLE).line())
+                .filter(line -> !line.isEmpty())
+                .map(line -> line.replace(";", "").replace("KEY", "$http_x_drydock_key"));
+        switch (part.policy()) {
+            case "least-outstanding", "least" ->
                 settings.note("lets equally loaded servers take turns, as the policy nginx-least-conn does");
-                yield Optional.of("least_conn");
-            }
-            case "two-choices", "power-of-d" -> {
+            case "two-choices", "power-of-d" ->
                 settings.refuseIf(
                         part.policyOptions().path("d").asInt(2) != 2
                                 || part.policyOptions().path("replacement").asBoolean(false),
                         "draw anything but two different servers",
                         "use the policy two-choices");
-                yield Optional.of("random two least_conn");
-            }
-            case "ring-hash" -> Optional.of("hash $http_x_drydock_key consistent");
-            default ->
-                throw settings.lacksPolicy(
-                        "round-robin",
-                        "weighted-round-robin",
-                        "random",
-                        "weighted-random",
-                        "least-outstanding",
-                        "least",
-                        "nginx-least-conn",
-                        "two-choices",
-                        "power-of-d",
-                        "ring-hash");
-        };
+            default -> {}
+        }
         settings.requireOutstanding();
         settings.refuseIf(
                 settings.hasBackups() && !method.orElse("least_conn").equals("least_conn"),
@@ -194,7 +189,7 @@ final class Nginx implements ProxySystem {
                     if (settings.hasBackups()) {
                         settings.note("also uses backup servers while all others are at maxconn");
                     }
-                    return " max_conns=" + limit.requests();
+                    return " " + option("balancer.maxconn", limit.requests());
                 })
                 .orElse("");
     }
@@ -218,8 +213,10 @@ final class Nginx implements ProxySystem {
                             "round balancer.health.outliers.baseEjectionTime");
                     settings.note("ejects a server for baseEjectionTime every time. Its errors need not be"
                             + " consecutive, and an error answer counts only if the request is retried");
-                    return "max_fails=" + outliers.rules().consecutiveErrors() + " fail_timeout="
-                            + nanos / 1_000_000_000L + "s";
+                    return option(
+                                    "balancer.health.outliers.consecutiveErrors",
+                                    outliers.rules().consecutiveErrors()) + " "
+                            + option("balancer.health.outliers.baseEjectionTime", nanos / 1_000_000_000L + "s");
                 })
                 .orElse("max_fails=0");
     }
@@ -243,11 +240,13 @@ final class Nginx implements ProxySystem {
                                 all,
                                 idle.map(most -> (long) most * part.servers().size())
                                         .orElse(all)),
-                "keepalive_timeout " + settings.idleMillis() + "ms",
-                "keepalive_requests " + pool.flatMap(Pool::maxRequests).orElse(UNLIMITED)));
+                set("balancer.connections.idleTimeout", settings.idleMillis() + "ms"),
+                set(
+                        "balancer.connections.maxRequests",
+                        pool.flatMap(Pool::maxRequests).orElse(UNLIMITED))));
         pool.flatMap(Pool::maxAgeNanos).ifPresent(age -> {
             settings.note("closes a connection with the first answer after maxAge, without jitter");
-            lines.add("keepalive_time " + settings.millis(age, "balancer.connections.maxAge") + "ms");
+            lines.add(set("balancer.connections.maxAge", settings.millis(age, "balancer.connections.maxAge") + "ms"));
         });
         return lines;
     }

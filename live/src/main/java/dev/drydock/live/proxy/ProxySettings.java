@@ -4,6 +4,9 @@ import dev.drydock.balance.caller.CallerOptions;
 import dev.drydock.balance.caller.RetryOptions;
 import dev.drydock.balance.health.EjectionOptions;
 import dev.drydock.balance.health.Panic;
+import dev.drydock.balance.proxy.Directive;
+import dev.drydock.balance.proxy.Method;
+import dev.drydock.balance.proxy.ProxyTable;
 import dev.drydock.live.plan.ProxyPart;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.balance.Ended;
@@ -98,6 +101,21 @@ public final class ProxySettings {
     public InputException lacksPolicy(String... policies) {
         return new InputException(part.system() + " has no policy " + part.policy() + ": set balancer.policy to one of "
                 + String.join(", ", policies));
+    }
+
+    /** Returns the proxy's method for the scenario's policy, or throws its refusal. */
+    Method method(ProxyTable table) {
+        return table.methodFor(part.policy())
+                .orElseThrow(() -> lacksPolicy(
+                        table.methods().stream().map(Method::policy).distinct().toArray(String[]::new)));
+    }
+
+    /** Returns the directive of a key with a count in the proxy's unit, or with a time as it is given. */
+    static String directive(ProxyTable table, String key, String separator, Object value) {
+        Directive row = table.directiveFor(key).orElseThrow();
+        return row.name()
+                + separator
+                + (value instanceof Integer ? row.unit().write(value.toString()).orElseThrow() : value);
     }
 
     /** Adds a note that begins with the name of the proxy. */

@@ -6,6 +6,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.comparison.Contest.Row;
 import dev.drydock.report.json.EstimateJson;
+import dev.drydock.report.proxy.ProxyAdvice;
 import dev.drydock.stats.Comparison;
 import dev.drydock.stats.Comparison.Pair;
 import dev.drydock.verdict.Ranking;
@@ -45,6 +46,9 @@ public record ComparisonJson(
                 nullable = true,
                 required = false)
         Optional<String> toDecide,
+
+        @Json(value = "The best contender that a service's proxy has, as lines for its file.", omitEmpty = true)
+        List<ProxyAdvice> proxyLines,
 
         @Json(inline = true) Optional<Result> result) {
 
@@ -188,6 +192,7 @@ public record ComparisonJson(
                 terms.references(),
                 contest.leftOut(run),
                 Contests.toDecide(run, List.of(contest)),
+                WinnerLines.of(run, contest, ""),
                 contest.comparison().map(comparison -> Result.of(contest, comparison)));
     }
 

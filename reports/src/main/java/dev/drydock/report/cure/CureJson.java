@@ -4,6 +4,7 @@ import dev.drydock.record.Cures;
 import dev.drydock.record.Json;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.cure.CureWords.Advice;
+import dev.drydock.report.proxy.ProxyAdvice;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -22,7 +23,10 @@ public record CureJson(
         Optional<Shift> effect,
 
         @Json("Other main measures that it makes clearly worse.")
-        List<Shift> worse) {
+        List<Shift> worse,
+
+        @Json(value = "The change for the services that name their proxy.", omitEmpty = true)
+        List<ProxyAdvice> proxyLines) {
 
     @Json(name = "shift", value = "The mean of a measure in the scenario as written, and with a change.")
     record Shift(String measure, double before, double after) {
@@ -115,6 +119,7 @@ public record CureJson(
                 advice.text(),
                 cure.capacity(),
                 Shift.of(cure.shift()),
-                cure.worse().stream().flatMap(shift -> Shift.of(shift).stream()).toList());
+                cure.worse().stream().flatMap(shift -> Shift.of(shift).stream()).toList(),
+                advice.proxyLines());
     }
 }

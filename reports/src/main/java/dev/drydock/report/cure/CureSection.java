@@ -11,6 +11,7 @@ import static j2html.TagCreator.pre;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.cure.CureWords.Advice;
 import dev.drydock.report.page.PageFrame;
+import dev.drydock.report.proxy.ProxyAdvice;
 import dev.drydock.report.text.JsonText;
 import dev.drydock.report.wording.LineBreaks;
 import j2html.tags.DomContent;
@@ -41,7 +42,10 @@ public final class CureSection {
                         iff(!advice.set().isEmpty(), apply),
                         button("Copy").withType("button").withClass("copy-cure needs-script"))
                 .withClass("command");
-        return div(p(LineBreaks.unbroken(advice.text())), iff(!advice.command().isEmpty(), command))
+        return div(
+                        p(LineBreaks.unbroken(advice.text())),
+                        iff(!advice.command().isEmpty(), command),
+                        ProxyAdvice.html(advice.proxyLines()))
                 .withClass(advice.set().isEmpty() ? "no-cure" : "cure");
     }
 }

@@ -3,6 +3,7 @@ package dev.drydock.report.cure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.block.Screen;
 import dev.drydock.report.cure.CureWords.Advice;
+import dev.drydock.report.proxy.ProxyAdvice;
 import dev.drydock.report.text.TextStyle;
 
 /** The cures of a run for a terminal. A short screen has the best one, and as many others as fit. */
@@ -45,7 +46,8 @@ public final class CureText {
         StringBuilder text = new StringBuilder(lines(CureWords.joined(words.variant(), words.blame()), style));
         for (Advice advice : words.advice().subList(0, count)) {
             text.append(lines(advice.text(), style))
-                    .append(advice.command().isEmpty() ? "" : style.command(advice.command()));
+                    .append(advice.command().isEmpty() ? "" : style.command(advice.command()))
+                    .append(ProxyAdvice.terminal(advice.proxyLines(), style));
         }
         return text.toString();
     }

@@ -6,6 +6,7 @@ import dev.drydock.record.Cures;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
+import dev.drydock.report.proxy.ProxyAdvice;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Words;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ public final class CureWords {
      * @param command runs the cure, or searches further; empty if there is nothing to run
      * @param set of the cure; empty if there is none
      */
-    public record Advice(String text, String command, List<String> set) {}
+    public record Advice(String text, String command, List<String> set, List<ProxyAdvice> proxyLines) {}
 
     private CureWords(RunRecord run) {
         this.run = run;
@@ -88,7 +89,10 @@ public final class CureWords {
                         + cure.set().stream()
                                 .map(setting -> " --set " + CommandLineText.quoted(setting))
                                 .collect(Collectors.joining()),
-                cure.set());
+                cure.set(),
+                cure.proxyLines().stream()
+                        .map(change -> ProxyAdvice.of(change, "", ""))
+                        .toList());
     }
 
     private Advice none() {
@@ -113,6 +117,7 @@ public final class CureWords {
         return new Advice(
                 joined(result, tried, closest(), goesOn ? "To search further:" : ""),
                 goesOn ? run.command() + " --cure" : "",
+                List.of(),
                 List.of());
     }
 

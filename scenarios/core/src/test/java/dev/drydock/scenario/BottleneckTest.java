@@ -96,6 +96,7 @@ class BottleneckTest {
     @CsvSource(delimiter = '|', textBlock = """
             40  | 4 cores, held for 100 ms   | work: 10ms, holdsCore: true, servers: { cores: 4 }, RANDOM, calls: [ { service: slow } ]
             60  | carry 3 requests at a time | work: 50ms, servers: { cores: 64 }, balancer: { policy: random, connections: { protocol: http1, size: 3 } }
+            100 | mode: http-proxy           | work: 10ms, servers: { count: 4 }, balancer: { policy: haproxy-leastconn, connections: { connectTimeout: 1s } }
             100 | stay with 1 server         | work: 10ms, servers: { count: 4 }, balancer: { policy: pick-first }
             200 | stay with 2 servers        | work: 10ms, servers: { count: 4 }, balancer: { policy: round-robin, connections: { size: 2 } }
             50  | s2 gets 50 % of the work   | work: 10ms, fanOut: { count: 2 }, servers: { groups: [ { count: 1 }, { count: 1, speed: 0.5 } ] }, balancer: { policy: jsq }

@@ -104,11 +104,19 @@ public record Cures(
      * @param capacity true if it adds capacity
      * @param shift of the failed measure; null for a check, or if there is no such value
      * @param worse the other main measures that it makes clearly worse, the most important first
+     * @param proxyLines the change for the services that name their proxy
      */
-    public record Cure(List<String> set, boolean capacity, Shift shift, List<Shift> worse) {
+    public record Cure(
+            List<String> set, boolean capacity, Shift shift, List<Shift> worse, List<ProxyLines> proxyLines) {
         public Cure {
             set = List.copyOf(set);
             worse = List.copyOf(worse);
+            proxyLines = List.copyOf(proxyLines);
+        }
+
+        /** Creates a cure without lines for proxies. */
+        public Cure(List<String> set, boolean capacity, Shift shift, List<Shift> worse) {
+            this(set, capacity, shift, worse, List.of());
         }
     }
 

@@ -13,13 +13,15 @@ import java.util.TreeMap;
  * @param services the policies of each service, in the order of the scenario
  * @param queues the brokers of each queue, such as {@code Kafka}
  * @param numbers the swept keys whose values are numbers
+ * @param proxyLines of the compared variants, if a service names its proxy
  */
 public record RunSetup(
         Group group,
         Map<String, List<String>> services,
         Map<String, List<String>> queues,
         List<NumericKey> numbers,
-        Map<Circumstance, String> circumstances) {
+        Map<Circumstance, String> circumstances,
+        List<ProxyLines.OfVariant> proxyLines) {
     /** That of a record which says nothing about it. */
     public static final RunSetup UNKNOWN =
             new RunSetup(null, new TreeMap<>(), new TreeMap<>(), List.of(), new TreeMap<>());
@@ -55,6 +57,22 @@ public record RunSetup(
         queues = Collections.unmodifiableMap(new LinkedHashMap<>(queues));
         numbers = List.copyOf(numbers);
         circumstances = Collections.unmodifiableMap(new TreeMap<>(circumstances));
+        proxyLines = List.copyOf(proxyLines);
+    }
+
+    /** Creates one without lines for proxies. */
+    public RunSetup(
+            Group group,
+            Map<String, List<String>> services,
+            Map<String, List<String>> queues,
+            List<NumericKey> numbers,
+            Map<Circumstance, String> circumstances) {
+        this(group, services, queues, numbers, circumstances, List.of());
+    }
+
+    /** Returns it with these lines for proxies. */
+    public RunSetup withProxyLines(List<ProxyLines.OfVariant> lines) {
+        return new RunSetup(group, services, queues, numbers, circumstances, lines);
     }
 
     /** Returns it with the numbers that these variants sweep. */
@@ -64,13 +82,14 @@ public record RunSetup(
                 services,
                 queues,
                 NumericKey.read(variants.stream().map(VariantRecord::settings).toList()),
-                circumstances);
+                circumstances,
+                proxyLines);
     }
 
     /** Returns it with further circumstances. */
     public RunSetup under(Map<Circumstance, String> more) {
         Map<Circumstance, String> all = new TreeMap<>(circumstances);
         all.putAll(more);
-        return new RunSetup(group, services, queues, numbers, all);
+        return new RunSetup(group, services, queues, numbers, all, proxyLines);
     }
 }

@@ -210,7 +210,8 @@ final class ChangeSearch {
                                     screen.reruns().selected(set),
                                     lead.addsCapacity(),
                                     screen.failure().shiftTo(rerun),
-                                    SideEffects.of(screen.failure(), rerun))));
+                                    SideEffects.of(screen.failure(), rerun),
+                                    screen.reruns().proxyLines(set))));
             // A larger value would postpone the failure beyond the longer trial too.
             if (result.flaw().isEmpty() || result.flaw().get() == Cures.Flaw.POSTPONES) {
                 settled.add(lead.key());

@@ -1,5 +1,7 @@
 package dev.drydock.scenario.cure;
 
+import dev.drydock.balance.proxy.Method;
+import dev.drydock.balance.proxy.Proxy;
 import dev.drydock.protocol.KeyRole;
 import dev.drydock.record.Amount;
 import dev.drydock.record.Cures;
@@ -97,6 +99,19 @@ final class Changes {
                         .anyMatch(limit -> keys.written(broker + limit).isPresent());
     }
 
+    /** Returns policies that avoid busy servers: those of the proxy, if the service names one. */
+    private static List<String> byLoad(String proxy) {
+        return proxy.isEmpty()
+                ? List.of("least-outstanding", "peak-ewma")
+                : Proxy.named(proxy).table().methods().stream()
+                        .filter(method -> method.match() == Method.Match.SAME)
+                        .map(Method::policy)
+                        .filter(policy ->
+                                !HASHING.contains(policy) && !policy.matches("(weighted-)?(random|round-robin)"))
+                        .distinct()
+                        .toList();
+    }
+
     private List<?> words(String path) {
         if (path.endsWith(".balancer.policy")) {
             if (keys.word(path.replace(".balancer.policy", ".servers.count")).equals("1")
@@ -106,7 +121,7 @@ final class Changes {
             // The model has no caches, so it cannot see what giving up affinity would cost.
             return HASHING.contains(keys.word(path))
                     ? List.of("bounded-ring-hash")
-                    : List.of("least-outstanding", "peak-ewma");
+                    : byLoad(keys.word(path.replace(".balancer.policy", ".proxy")));
         } else if (path.equals(GROUP + "shards.leaders.policy")) {
             return List.of("by-load", "near-clients", "equal-counts");
         } else if (path.equals(GROUP + "leader")) {

@@ -1,12 +1,14 @@
 package dev.drydock.scenario.cure;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.ProxyLines;
 import dev.drydock.scenario.Measuring;
 import dev.drydock.scenario.Precision;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.form.Quantity;
 import dev.drydock.scenario.run.PointRuns;
+import dev.drydock.scenario.run.ProxyChanges;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.run.SlicedRunner;
 import dev.drydock.scenario.run.SlicedTrial;
@@ -52,6 +54,7 @@ final class Reruns {
     private final Map<Order, Result> results = new HashMap<>();
     private final Map<List<String>, SlicedRunner> runners = new LinkedHashMap<>();
     private final Set<List<String>> simulated = new HashSet<>();
+    private final Map<List<String>, List<ProxyLines>> lines = new HashMap<>();
     private final Set<Order> charged = new HashSet<>();
     private BooleanSupplier sliceIsOver = () -> false;
     private long spent;
@@ -211,6 +214,19 @@ final class Reruns {
 
     private List<Setting> settings(List<String> set) {
         return selected(set).stream().map(Setting::parse).toList();
+    }
+
+    /** Returns what these settings change, as lines for the files of proxies. */
+    List<ProxyLines> proxyLines(List<String> set) {
+        if (original.scenario().services().stream()
+                .allMatch(service -> service.proxy().isEmpty())) {
+            return List.of();
+        }
+        return lines.computeIfAbsent(set, any -> {
+            Variant changed = runs.load(settings(set)).variants().getFirst();
+            return ProxyChanges.among(List.of(changed.scenario(), original.scenario()), protocols)
+                    .getFirst();
+        });
     }
 
     Candidates candidates() {

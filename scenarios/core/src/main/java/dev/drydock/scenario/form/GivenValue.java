@@ -18,9 +18,9 @@ public record GivenValue(String text, Map<String, GivenValue> parts) {
     public static final long MILLISECONDS = 1_000_000;
     public static final long SECONDS = 1_000_000_000;
 
-    static final String NUMBER = "\\d{1,9}(\\.\\d{1,9})?";
+    private static final String NUMBER = "\\d{1,9}(\\.\\d{1,9})?";
 
-    private static final int DEEPEST = 3;
+    private static final int DEEPEST = 5;
     private static final String WHOLE = "\\d{1,9}";
     private static final String DURATION = NUMBER + "(ms|s|m|h)";
 
@@ -34,6 +34,12 @@ public record GivenValue(String text, Map<String, GivenValue> parts) {
     }
 
     private static GivenValue of(YamlValue value, int depth) {
+        // Envoy has lists of one block, such as health_checks.
+        if (depth > 0
+                && value.elements().size() == 1
+                && value.elements().getFirst().isMap()) {
+            return of(value.elements().getFirst(), depth - 1);
+        }
         Map<String, GivenValue> parts = new LinkedHashMap<>();
         if (value.isMap() && depth > 0) {
             value.entries().forEach((key, part) -> parts.put(key, of(part, depth - 1)));
@@ -53,7 +59,7 @@ public record GivenValue(String text, Map<String, GivenValue> parts) {
     }
 
     /** Returns this value written like an example; empty if it is of another kind. */
-    Optional<String> as(String example, long unitNanos) {
+    private Optional<String> as(String example, long unitNanos) {
         if (example.matches(DURATION) && text.matches(WHOLE) && unitNanos != NO_UNIT) {
             return Optional.of(Quantity.DURATION.print(Long.parseLong(text) * unitNanos));
         }

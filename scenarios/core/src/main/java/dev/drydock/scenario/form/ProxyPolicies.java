@@ -1,12 +1,13 @@
 package dev.drydock.scenario.form;
 
+import dev.drydock.balance.proxy.Method;
+import dev.drydock.balance.proxy.Proxy;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Maps the balancing methods of Envoy, nginx and HAProxy to Drydock's policies. */
+/** Says which policy to write for a balancing method of a proxy. */
 public final class ProxyPolicies {
-    private static final String ROUND_ROBIN = "weighted-round-robin";
-
     private ProxyPolicies() {}
 
     /**
@@ -14,53 +15,38 @@ public final class ProxyPolicies {
      * differently here. The nearest name would then be another algorithm.
      */
     public static Optional<String> question(String name) {
-        // In lower case, round_robin is gRPC's, which has no weights.
-        if (name.matches("ROUND_ROBIN|roundrobin|static-rr")) {
-            return Optional.of("; did you mean '" + ROUND_ROBIN + "'? Unlike 'round-robin', it uses weights, as "
-                    + (name.equals("ROUND_ROBIN") ? "Envoy" : "HAProxy") + " does");
-        }
-        return name.matches("LEAST_REQUEST|RING_HASH|leastconn|least_conn|random[ (].*|ip_hash")
-                ? ofEnvoy(name).or(() -> ofOthers(name)).map(policy -> "; did you mean '" + policy + "'?")
-                : Optional.empty();
+        return policy(name, Proxy.values())
+                .map(policy -> "; did you mean '" + policy + "'?"
+                        + (policy.equals("weighted-round-robin")
+                                ? " Unlike 'round-robin', it uses weights, as proxies do"
+                                : ""));
     }
 
-    /** Translates a value of Envoy's {@code lb_policy}. */
-    static Optional<String> ofEnvoy(String value) {
-        return Optional.ofNullable(
-                switch (value.toUpperCase(Locale.ROOT).replace('-', '_')) {
-                    case "ROUND_ROBIN" -> ROUND_ROBIN;
-                    case "LEAST_REQUEST" -> "envoy-least-request";
-                    case "RANDOM" -> "random";
-                    case "RING_HASH" -> "{ ring-hash: { minimumRingSize: 1024 } }";
-                    case "MAGLEV" -> "maglev";
-                    default -> null;
-                });
-    }
-
-    /** Translates a value of HAProxy's {@code balance}, or a directive of nginx; a plain {@code random} is HAProxy's. */
-    static Optional<String> ofOthers(String value) {
+    /** Translates a method with its arguments. The longest name counts, and of equal ones that of the first proxy. */
+    static Optional<String> policy(String value, Proxy... proxies) {
         if (value.matches("random\\(\\d{1,4}\\)")) {
             return Optional.of("{ haproxy-random: { draws: " + value.replaceAll("\\D", "") + " } }");
         }
-        return Optional.ofNullable(
-                switch (value.startsWith("random two") ? "random two" : value.split("[ (]", -1)[0]) {
-                    case "roundrobin", "static-rr" -> ROUND_ROBIN;
-                    case "leastconn" -> "haproxy-leastconn";
-                    case "least_conn" -> "nginx-least-conn";
-                    case "random" -> "haproxy-random";
-                    case "random two" -> "two-choices";
-                    case "source", "uri", "url_param", "hdr", "hash", "ip_hash" -> "ring-hash";
-                    default -> null;
-                });
+        return Stream.of(proxies)
+                .flatMap(proxy -> proxy.table().methods().stream())
+                .filter(method -> (value.replace('(', ' ') + " ").startsWith(method.name() + " "))
+                .reduce((first, next) -> next.name().length() > first.name().length() ? next : first)
+                .map(Method::policy)
+                .map(policy -> value.equals("RING_HASH") ? "{ " + policy + ": { minimumRingSize: 1024 } }" : policy);
     }
 
-    /** Returns what to write for {@code lb_policy} or {@code balance} with this value. */
-    static String advice(boolean envoy, String value) {
-        return (envoy ? ofEnvoy(value) : ofOthers(value))
-                .map(policy -> "write balancer: { policy: " + policy + " }"
+    /** Returns what to write for a key, in lower case and without separators, if it chooses a proxy's method. */
+    static Optional<String> advice(String key, String value) {
+        if (!key.matches("lbpolicy|balance|leastconn")) {
+            return Optional.empty();
+        }
+        Optional<String> found = key.equals("lbpolicy")
+                ? policy(value.toUpperCase(Locale.ROOT).replace('-', '_'), Proxy.ENVOY)
+                : policy(key.equals("balance") ? value : "least_conn", Proxy.HAPROXY, Proxy.NGINX);
+        return Optional.of(found.map(policy -> "write balancer: { policy: " + policy + " }"
                         + (policy.equals("ring-hash") ? " (it always hashes consistently, by traffic.keys)" : ""))
                 .orElse("write balancer: { policy: NAME } ("
                         + (value.isEmpty() ? "" : "no policy is known for '" + value + "'; ")
-                        + "drydock list policies has all)");
+                        + "drydock list policies has all)"));
     }
 }

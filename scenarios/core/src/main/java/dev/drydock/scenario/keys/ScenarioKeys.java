@@ -352,4 +352,10 @@ public final class ScenarioKeys {
         schema.put("definitions", definitions.all());
         return schema;
     }
+
+    /** Returns the options of a plug-in as a map, including those with their default. */
+    @SuppressWarnings("unchecked") // It is the class of this very record.
+    public static <O extends Record> Object printed(O options) {
+        return OptionKeys.of((Class<O>) options.getClass()).print(options);
+    }
 }

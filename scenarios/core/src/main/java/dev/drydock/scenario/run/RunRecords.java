@@ -87,7 +87,11 @@ final class RunRecords {
         if (zeros.size() == 1) {
             circumstances.put(Circumstance.NODE_ZERO, "n" + zeros.getFirst());
         }
-        return RunSetups.of(scenarios).under(circumstances);
+        return RunSetups.of(scenarios)
+                .under(circumstances)
+                .withProxyLines(asked.comparing()
+                        .map(terms -> ProxyChanges.of(loaded.variants(), terms, asked.protocols()))
+                        .orElse(List.of()));
     }
 
     private List<String> notes(Run run, List<VariantRecord> variants, List<String> warnings) {

@@ -107,8 +107,8 @@ class ProxyMembersTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            nginx   | policy: prequal          | work: 1ms | no policy prequal: set balancer.policy to one of round-robin,
-            haproxy | policy: nginx-least-conn | work: 1ms | least, haproxy-leastconn,
+            nginx   | policy: prequal          | work: 1ms | no policy prequal: set balancer.policy to one of weighted-round-robin, round-robin,
+            haproxy | policy: nginx-least-conn | work: 1ms | haproxy-leastconn, least-outstanding,
             nginx   | policy: { power-of-d: { d: 3 } }            | work: 1ms | two different servers
             haproxy | policy: { least: { metric: latency } }      | work: 1ms | remove metric
             nginx   | policy: { ring-hash: { virtualNodes: 50 } } | work: 1ms | a multiple of 160

@@ -22,6 +22,7 @@ import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.ModelLimit;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.RunSetup;
 import dev.drydock.record.SearchRecord;
 import dev.drydock.record.Section;
 import dev.drydock.record.SeriesPoint;
@@ -69,6 +70,8 @@ final class RunJson {
             .addMixIn(Verdict.class, VerdictWithEvidence.class)
             .addMixIn(Expectation.class, ExpectationWithGrounds.class)
             .addMixIn(Cause.class, CauseWithoutDefaults.class)
+            .addMixIn(RunSetup.class, WithProxyLines.class)
+            .addMixIn(Cures.Cure.class, WithProxyLines.class)
             .addMixIn(Term.class, TermWithoutDefaults.class)
             .addMixIn(Action.class, ActionByName.class)
             .addMixIn(Block.class, BlockByKind.class)
@@ -151,6 +154,11 @@ final class RunJson {
 
         @JsonInclude(JsonInclude.Include.NON_ABSENT)
         Optional<String> caveat();
+    }
+
+    interface WithProxyLines {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<?> proxyLines();
     }
 
     interface EventWithMark {

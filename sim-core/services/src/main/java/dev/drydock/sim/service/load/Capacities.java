@@ -321,7 +321,10 @@ final class Capacities {
         long reached = (long) balancer.count() * (connections == null ? 1 : connections.poolSize());
         return all.orLower(
                 reached * servers.stream().mapToDouble(this::rate).max().orElseThrow(),
-                "its clients stay with " + CountText.grouped(reached, "server"));
+                "its clients stay with " + CountText.grouped(reached, "server")
+                        + (connections != null && connections.sharesProxy(balancer.policy())
+                                ? ", because the policy chooses once for each connection; with connections.mode: http-proxy it chooses for each request"
+                                : ""));
     }
 
     /** A message takes up its place in the window until its acknowledgement is back at the broker. */
