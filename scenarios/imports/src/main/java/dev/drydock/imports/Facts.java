@@ -8,8 +8,10 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.scenario.text.Nearest;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.Setting;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,7 +23,32 @@ final class Facts {
     private static final Pattern SECTION =
             Pattern.compile("services(\\.[^.]+(\\.(traffic|servers|balancer|caller))?)?");
 
+    private static final int MANY_ENTRIES = 5;
+
     private Facts() {}
+
+    /** Keeps the chosen services and all that calls connect them with, whose load they share. */
+    static void only(Draft draft, List<String> chosen) {
+        Set<String> kept = new HashSet<>();
+        chosen.forEach(name -> kept.add(named(draft, name, "--only").name()));
+        for (int before = 0; before < kept.size(); ) {
+            before = kept.size();
+            draft.services()
+                    .forEach(service -> service.calls().stream()
+                            .filter(call -> kept.contains(service.name()) || kept.contains(call.service()))
+                            .forEach(call -> kept.addAll(List.of(service.name(), call.service()))));
+        }
+        if (!kept.isEmpty()) {
+            draft.keepOnly(kept);
+        } else if (draft.services().stream()
+                        .filter(each -> !draft.isCalled(each))
+                        .count()
+                > MANY_ENTRIES) {
+            draft.notes()
+                    .add(
+                            "Every run simulates all these services. For a quicker and more precise comparison, import one with --only SERVICE.");
+        }
+    }
 
     static OptionalDouble sampling(String typed) {
         Matcher words = SHARE.matcher(typed);

@@ -6,6 +6,7 @@ import dev.drydock.imports.draft.DraftText;
 import dev.drydock.imports.draft.Settings;
 import dev.drydock.imports.draft.Source;
 import dev.drydock.imports.fit.Threads;
+import dev.drydock.protocol.InputException;
 import dev.drydock.scenario.form.Quantity;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.HashMap;
@@ -109,6 +110,9 @@ final class Guesses {
                         .mapToDouble(value -> Quantity.DURATION.parse(value.yaml()) / 1e9 / TIMEOUT_MARGIN)
                         .filter(seconds -> seconds > 0)
                         .reduce(WORK_SECONDS, Math::min);
+        if (work <= 0 || !Double.isFinite(work)) {
+            throw new InputException("--set: the work of " + service.name() + " must have a finite mean above 0");
+        }
         long cores = spec.servers().servers().getFirst().cores();
         if (!keys.has("servers.cores") && !keys.has("servers.groups")) {
             cores = Math.max(CORES, (long) Math.ceil(service.rate().orElse(0) * work / servers / BUSY));

@@ -11,13 +11,25 @@ import java.util.Optional;
  * @param rates each {@code [SERVICE=]N/s}
  * @param joins each {@code SERVICE=NAME}, with the name of a traced service or of a file
  * @param settings each {@code key=value}
+ * @param only the services to keep; empty for all
  */
 public record ImportChoices(
         Optional<String> sampling,
         List<String> rates,
         List<String> joins,
         List<String> settings,
-        Map<String, String> variables) {
+        Map<String, String> variables,
+        List<String> only) {
     public static final ImportChoices NONE =
             new ImportChoices(Optional.empty(), List.of(), List.of(), List.of(), Map.of());
+
+    /** Keeps all services. */
+    public ImportChoices(
+            Optional<String> sampling,
+            List<String> rates,
+            List<String> joins,
+            List<String> settings,
+            Map<String, String> variables) {
+        this(sampling, rates, joins, settings, variables, List.of());
+    }
 }

@@ -69,7 +69,7 @@ public final class Importer {
                         .findFirst();
     }
 
-    /** Imports files. Throws an {@link InputException} if a file or a choice is wrong, or they do not make a valid scenario */
+    /** Imports files. Throws an {@link InputException} if a file or a choice is wrong, or they do not make a valid scenario. */
     public static Result read(List<Path> paths, ImportChoices choices) {
         ImportReader.Load load = new ImportReader.Load(
                 choices.sampling().map(Facts::sampling).orElse(OptionalDouble.empty()),
@@ -111,6 +111,10 @@ public final class Importer {
                         "scenario",
                         Settings.quoted("Imported from " + title + (paths.size() > 3 ? " and more" : "")),
                         Source.MEASURED);
+        if (load.sampling().isPresent() && files.values().stream().noneMatch(TraceReader.class::isInstance)) {
+            throw new InputException("--sampling applies only to traces: remove it, or give the load with --rate");
+        }
+        Facts.only(draft, choices.only());
         Facts.rates(draft, choices);
         draft.services().stream()
                 .max(Comparator.comparing((DraftService each) -> !draft.isCalled(each))

@@ -137,9 +137,15 @@ final class Join {
                         && isOnlyLatency(service)
                         && part.services().size() == 1)) {
             List<String> candidates = found.isEmpty() ? free : found;
-            throw new InputException(other + " must belong to one service, such as "
-                    + Nearest.oneOf(candidates.stream().limit(6).toList()) + "; say which with --join "
-                    + candidates.getFirst() + "=" + other);
+            throw service.place()
+                    .error((service.name().isEmpty() ? "it" : other) + " must belong to one service, such as "
+                            + Nearest.oneOf(candidates.stream()
+                                    .limit(4)
+                                    .map(name -> name + " ("
+                                            + whole.find(name).orElseThrow().place() + ")")
+                                    .toList())
+                            + "; say which with --join "
+                            + candidates.getFirst() + "=" + other);
         }
         found.stream()
                 .filter(name -> !name.equals(other))

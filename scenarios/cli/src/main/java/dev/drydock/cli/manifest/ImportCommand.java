@@ -81,6 +81,13 @@ public final class ImportCommand implements Callable<Integer> {
             description = "A fact to use instead of a guess, such as api.servers.cores=8; may be repeated.")
     private List<String> settings = new ArrayList<>();
 
+    @Option(
+            names = "--only",
+            paramLabel = "SERVICE",
+            split = ",",
+            description = "Keep only these services, and those that calls connect them with.")
+    private List<String> only = new ArrayList<>();
+
     @Option(names = "--json", description = "Print the result as JSON.")
     private boolean json;
 
@@ -90,7 +97,7 @@ public final class ImportCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         ImportChoices choices =
-                new ImportChoices(Optional.ofNullable(sampling), rates, joins, settings, compose.environment());
+                new ImportChoices(Optional.ofNullable(sampling), rates, joins, settings, compose.environment(), only);
         return files.stream().anyMatch(file -> Importer.formatOf(file).isPresent())
                 ? setup(choices)
                 : manifests(choices);
@@ -128,7 +135,7 @@ public final class ImportCommand implements Callable<Integer> {
                     && files.stream().allMatch(Importer::hasMesh)) {
                 return setup(choices);
             }
-            refuse("proxies, traces and latency", "--sampling", "--rate", "--join", "--set");
+            refuse("proxies, traces and latency", "--sampling", "--rate", "--join", "--set", "--only");
         }
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();

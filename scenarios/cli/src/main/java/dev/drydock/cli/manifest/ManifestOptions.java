@@ -20,7 +20,7 @@ public final class ManifestOptions {
     @Option(
             names = "--env",
             paramLabel = "KEY=VALUE",
-            description = "Variable for Compose files; overrides .env. May be repeated.")
+            description = "Variable used in the files; overrides the .env of Compose. May be repeated.")
     private List<String> variables = new ArrayList<>();
 
     /** Returns the options for reading the files. */

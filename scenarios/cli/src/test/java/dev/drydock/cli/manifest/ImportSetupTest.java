@@ -7,6 +7,7 @@ import dev.drydock.cli.Done;
 import dev.drydock.scenario.run.ComparisonChoices;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.sim.service.spec.ServiceSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -176,12 +177,26 @@ class ImportSetupTest {
     }
 
     @Test
+    void onlyKeepsAServiceWithThoseThatItCalls() throws IOException {
+        assertThat(ScenarioRun.of(imported(
+                                file(HAPROXY), file(JAEGER), "--join=static=pay", "--only=static", "--rate=1/s"))
+                        .loaded()
+                        .scenario()
+                        .services())
+                .extracting(ServiceSpec::name)
+                .hasSize(2)
+                .contains("static")
+                .doesNotContain("be_cart");
+    }
+
+    @Test
     void whatIsUnclearIsRefused() throws IOException {
         Path proxy = file(HAPROXY);
         refused("say which with --join be_cart=", "import", proxy, file(HISTOGRAM));
         refused("--rate must name its service", "import", proxy, "--rate=5/s");
         refused("'pay' must be a traced service", "import", proxy, "--join=static=pay");
         refused("--set services.static.servers.cores", "import", proxy, "--set=static.servers.cores=0");
+        refused("finite mean above 0", "import", proxy, "--set=static.work=0s");
         refused("import them separately", "import", proxy, file("services: { web: { image: nginx } }"));
     }
 

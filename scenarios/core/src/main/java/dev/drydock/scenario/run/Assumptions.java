@@ -98,7 +98,8 @@ public final class Assumptions {
     private static String name(String path) {
         return String.join(".", KeyPath.keys(KeyPath.steps(path)))
                 .replaceFirst("^services\\.[^.]+\\.", "")
-                .replaceFirst("^(traffic\\.[^.]+|work|balancer\\.policy)\\..*", "$1");
+                .replaceFirst("^(traffic\\.[^.]+|work|balancer\\.policy)\\..*", "$1")
+                .replaceFirst("^servers\\.(groups\\.)?+(?!count)", "");
     }
 
     private static Stream<String> sentence(String heading, Stream<String> names) {

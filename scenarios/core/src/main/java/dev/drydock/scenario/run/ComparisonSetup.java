@@ -302,7 +302,13 @@ final class ComparisonSetup {
                 : keys.stream().filter(each -> each.endsWith("." + by)).toList();
         if (meant.isEmpty()) {
             throw new InputException("--by: this scenario does not have several values for '" + by + "'"
-                    + (keys.isEmpty() ? "" : Nearest.hint(by, keys)));
+                    + (keys.isEmpty()
+                            ? Nearest.question(
+                                    by,
+                                    loaded.scenario().services().stream()
+                                            .map(ServiceSpec::name)
+                                            .toList())
+                            : Nearest.hint(by, keys)));
         } else if (meant.size() > 1) {
             throw new InputException("--by: several keys end in '" + by + "'; choose " + Nearest.oneOf(meant));
         }

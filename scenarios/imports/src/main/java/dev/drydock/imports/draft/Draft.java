@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 
 /** Services as one reader, or all of them together, found them. Readers add to the lists that it returns. */
 public final class Draft {
@@ -40,6 +41,10 @@ public final class Draft {
         return services.values().stream()
                 .flatMap(each -> each.calls().stream())
                 .anyMatch(call -> call.service().equals(service.name()));
+    }
+
+    public void keepOnly(Set<String> names) {
+        services.keySet().retainAll(names);
     }
 
     /** Moves a service to the top, so that a run's answer is about it. */
