@@ -132,6 +132,7 @@ class ProxyRoundTripTest {
         boolean ofLocation = line.startsWith("proxy_");
         return """
                 http {
+                  proxy_next_upstream error timeout http_500;
                   upstream api { %s %s keepalive 9; }
                   server { location / { proxy_pass http://api; proxy_http_version 1.1; proxy_set_header Connection ""; %s } }
                 }

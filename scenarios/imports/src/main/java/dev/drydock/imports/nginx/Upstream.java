@@ -59,15 +59,15 @@ final class Upstream {
             }
         }
         servers();
-        String timeout = main.isStream() ? "timeout" : "read_timeout";
-        long timeoutNanos = nanos(apply("proxy_" + timeout, main.find(timeout)));
-        boolean retriesErrors = retries(timeoutNanos);
+        String setting = main.isStream() ? "timeout" : "read_timeout";
+        String timeout = apply("proxy_" + setting, main.find(setting));
+        boolean retriesErrors = retries(nanos(timeout));
         // The only server is never ejected, but one that is down counts as a second.
         if (block.own("server").size() > 1 && !servers.isEmpty()) {
-            ejection(retriesErrors);
+            ejection(retriesErrors, timeout);
         }
         boolean limited = limit();
-        connections(limited, timeoutNanos);
+        connections(limited, nanos(timeout));
         if (block.find("zone").map(zone -> zone.arguments(1, 2)).isEmpty() && (limited || servers.size() > 1)) {
             workers();
         }
@@ -180,20 +180,27 @@ final class Upstream {
         return on.contains("failed");
     }
 
-    private void ejection(boolean retriesErrors) {
+    private void ejection(boolean retriesErrors, String timeout) {
         Optional<Statement> fails = commonest("max_fails", Unit.COUNT);
         Optional<Statement> time = commonest("fail_timeout", Unit.SECONDS);
         int count = fails.map(Statement::count).orElse(1);
         if (count > 0 && time.filter(each -> nanos(each.value()) == 0).isPresent()) {
             list(time.orElseThrow(), "no ejection, where nginx ejects for the rest of the second");
-        } else if (count > 0) {
+        } else if (count > 0 && retriesErrors) {
             apply("max_fails", fails);
             apply("fail_timeout", time);
-            if (!retriesErrors) {
-                list("max_fails", fails, "error answers eject a server too, which this nginx would keep using");
-            } else if (count > 1) {
-                list("max_fails", fails, "only failures in a row count");
-            }
+            fails.filter(each -> count > 1).ifPresent(each -> list(each, "only failures in a row count"));
+        } else if (count > 0) {
+            // Outliers would eject for error answers, which this nginx passes on. Shallow checks overlook them too.
+            // A server that recovers has, on average, half of its fail_timeout left.
+            long passes = nanos(time.map(Statement::value).orElse(usual("fail_timeout"))) / 2_000_000_000L + 1;
+            Optional<Statement> line = fails.or(() -> Optional.of(where));
+            set("balancer.health.active.deep", "false", line);
+            // Requests leave a queue at their timeout, so a check with all of that time would never find overload.
+            set("balancer.health.active.timeout", Math.ceilDiv(nanos(timeout), 2_000_000) + "ms", line);
+            set("balancer.health.active.unhealthyThreshold", "1", line);
+            set("balancer.health.active.healthyThreshold", Long.toString(passes), line);
+            list("max_fails", fails, "simulated as a check each second, which error answers pass");
         }
     }
 
@@ -213,10 +220,9 @@ final class Upstream {
 
     /** Returns a parameter as most servers have it, and lists the servers that differ. Backups have no say. */
     private Optional<Statement> commonest(String name, Unit unit) {
-        String usual = TABLE.directive(name).orElseThrow().byDefault().orElse("0");
         Map<String, List<Scope>> groups = new LinkedHashMap<>();
         for (Scope server : servers) {
-            String value = server.find(name).map(each -> each.value(unit)).orElse(usual);
+            String value = server.find(name).map(each -> each.value(unit)).orElse(usual(name));
             groups.computeIfAbsent(value, absent -> new ArrayList<>()).add(server);
         }
         if (groups.isEmpty()) {
@@ -246,13 +252,10 @@ final class Upstream {
                             : "no reuse: the location closes its connections");
             idle = 0;
         }
-        String usual = TABLE.directive("proxy_connect_timeout")
-                .flatMap(Directive::byDefault)
-                .orElseThrow();
         if (limited) {
             connect.ifPresent(each -> list(each, ""));
             pool.filter(each -> main.keepsConnections()).ifPresent(each -> list(each, ""));
-        } else if (idle > 0 || connect.isPresent() || timeoutNanos > nanos(usual)) {
+        } else if (idle > 0 || connect.isPresent() || timeoutNanos > nanos(usual("proxy_connect_timeout"))) {
             apply("proxy_connect_timeout", connect);
             set(
                     "balancer.connections.maxIdle",
@@ -330,6 +333,10 @@ final class Upstream {
     /** Lists a directive; a default gets the line of the upstream. */
     private void list(String name, Optional<Statement> given, String instead) {
         listed.add(new Ignored(name, given.orElse(where).place(), instead));
+    }
+
+    private static String usual(String name) {
+        return TABLE.directive(name).orElseThrow().byDefault().orElse("0");
     }
 
     private static long nanos(String time) {

@@ -43,8 +43,8 @@ class NginxReaderTest {
     void readsAUsualFile() throws IOException {
         assertThat(facts(read(USUAL)))
                 .contains("proxy=nginx", "policy=nginx-least-conn", "weight=2", "timeout=2s", "most=1")
-                .contains("on=[rejected, timed-out]", "consecutiveErrors=3", "maxEjectionTime=10s", "threshold=0%")
-                .contains("maxEjectionShare=100%", "keepalive:7", "max_fails:5")
+                .contains("on=[rejected, timed-out]", "deep=false", "timeout=1000ms", "threshold=0%")
+                .contains("healthyThreshold=6", "keepalive:7", "max_fails:5")
                 .noneMatch(fact -> fact.startsWith("maxIdle"));
     }
 
@@ -52,17 +52,17 @@ class NginxReaderTest {
     @Test
     void followsTheRulesOfNginx() throws IOException {
         String rows = """
-                THREE | | policy=weighted-round-robin timeout=60s most=2 consecutiveErrors=1 baseEjectionTime=10s count=3
+                THREE | | policy=weighted-round-robin timeout=60s most=2 deep=false count=3
                 THREE zone z 64k; random two; | | policy=two-choices !count
                 THREE random; | proxy_next_upstream_tries 9; | policy=weighted-random most=2
                 THREE hash $uri; sticky cookie x; | | policy=ring-hash hash:2 sticky:2
-                server a max_fails=2; | | !consecutiveErrors !most count=1?
-                server a; server b down; | | consecutiveErrors=1 !most
-                server a; server b backup; | | consecutiveErrors=1 most=1 backup=true
-                server a max_fails=0; server b max_fails=0; server c; | | !consecutiveErrors max_fails:2
+                server a max_fails=2; | | !deep !most count=1?
+                server a; server b down; | | deep=false !most
+                server a; server b backup; | | deep=false most=1 backup=true
+                server a max_fails=0; server b max_fails=0; server c; | | !deep max_fails:2
                 server a max_conns=4; server b max_conns=4; | proxy_connect_timeout 1; | maxconn=4 queueTimeout=0s !mode
-                THREE | proxy_next_upstream off; | !most consecutiveErrors=1 max_fails:2
-                THREE | proxy_next_upstream http_500; | on=[failed] !max_fails
+                THREE | proxy_next_upstream off; | !most deep=false max_fails:2
+                THREE | proxy_next_upstream http_500; | on=[failed] !max_fails !deep consecutiveErrors=1 maxEjectionTime=10s
                 THREE | proxy_next_upstream_timeout 5s; | on=[rejected] !deadline proxy_next_upstream_timeout:3
                 THREE | proxy_read_timeout "1m 30s"; | timeout=90s connectTimeout=60s maxIdle=0 mode=http-proxy
                 THREE keepalive 7; | proxy_http_version 1.1; | maxIdle=3 maxRequests=1000 idleTimeout=60s
