@@ -295,7 +295,7 @@ class TraceReaderTest {
         for (int depth = 50_000; depth > 0; depth--) {
             int span = spans.add();
             spans.id[span] = depth;
-            spans.parentId[span] = depth - 1;
+            spans.parentId[span] = depth - 1L;
             spans.start[span] = 1;
             spans.end[span] = 2;
             spans.service[span] = spans.named(depth % 2 == 0 ? "a" : "b");
