@@ -18,7 +18,7 @@ final class Request {
     /** How much longer the client's span is than the server's; negative without such a pair. */
     long outside = -1;
 
-    /** False if it failed or its trace has gaps. */
+    /** False if it failed along with any caller, was given up, or its trace has gaps. */
     boolean sound;
 
     /** The requests that it waited for, in the order of their start. */

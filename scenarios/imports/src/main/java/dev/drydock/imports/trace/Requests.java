@@ -128,6 +128,9 @@ final class Requests {
         request.sound = !spans.is(span, Spans.FAILED);
         if (!request.sound) {
             service.count(Flaw.FAILED);
+            Request caller = tree.parent[span] == NONE ? null : owner[tree.parent[span]];
+            // A caller that still succeeded has this time in its latency.
+            request.sound = caller != null && caller.sound;
         }
         service.requests.add(request);
         return request;

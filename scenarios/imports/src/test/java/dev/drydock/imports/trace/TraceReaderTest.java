@@ -213,7 +213,7 @@ class TraceReaderTest {
             switch (n) {
                 case 1 -> span("web", INTERNAL, 9, 1, 5, 4);
                 case 2 -> span("api", SERVER, 3, 2, -489, -451);
-                case 3 -> span("api", SERVER, 3, 2, 11, 12, "error", "true");
+                case 3 -> span("api", SERVER, 3, 2, 11, 49, "error", "true");
                 case 4 -> call("web", "api", 2, 1, 10, 50);
                 case 5 -> span("api", SERVER, 2, 1, 11, 49);
                 default -> span("api", SERVER, 3, 2, 11, 49);
@@ -231,6 +231,17 @@ class TraceReaderTest {
                         Flaw.MISSING.words + ": 1 of api.",
                         Flaw.SKEWED.words + ": 1 of api.",
                         Flaw.FAILED.words + ": 1 of api.");
+    }
+
+    @Test
+    void failuresAreTimedOnlyIfTheCallerSucceeded() throws IOException {
+        traces(2, n -> {
+            span("db", SERVER, 2, 1, 0, 30, "error", "true");
+            span("db", SERVER, 3, 1, 30, 40);
+            span("web", SERVER, 4, 0, 500, 501, "error", "true");
+        });
+        assertService("db", 0, 20, 20);
+        assertService("web", 20, 60, 100);
     }
 
     @Test
