@@ -471,6 +471,15 @@ table_histories() {
   printed program check.CheckerLadder
 }
 
+table_traces() {
+  local count
+  process_heading spans
+  for count in 100,000 1,000,000 3,000,000; do
+    awk -v spans="${count//,/}" -f benchmarks/src/figures/traces.awk >"$work/traces.json"
+    DRYDOCK_OPTS=-Xmx1g process_row "$count" 1 import "$work/traces.json" --sampling 100% --scenario "$work/traces-$count.yaml"
+  done
+}
+
 # transaction_row TITLE LEVEL LOAD...: the times to check 100,000 and a million transactions of a TransactionLoad, whose strongest level is given.
 transaction_row() {
   local count
