@@ -62,7 +62,7 @@ final class Backend {
                 .flatMap(each -> each)
                 .distinct()
                 .sorted(Comparator.comparing((Ignored each) -> each.place().file())
-                        .thenComparing(each -> each.place().line()))
+                        .thenComparingInt(each -> each.place().line()))
                 .toList();
         service.ignored().clear();
         service.ignored().addAll(ignored);
@@ -283,7 +283,7 @@ final class Backend {
             return;
         }
         limits.stream()
-                .min(Comparator.comparing(line -> line.number(0, Integer.MAX_VALUE)))
+                .min(Comparator.comparingInt(line -> line.number(0, Integer.MAX_VALUE)))
                 .ifPresent(line -> {
                     String most = "" + line.number(0, Integer.MAX_VALUE);
                     to.set("caller.limit.requests", most, Optional.of(line));
