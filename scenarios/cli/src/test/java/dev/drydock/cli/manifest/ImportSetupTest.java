@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -120,6 +121,7 @@ class ImportSetupTest {
     }
 
     @Test
+    @Tag("simulation")
     void noSecretOrAddressReachesAnyOutput() throws IOException {
         Path out = Files.createDirectory(folder.resolve("out"));
         Path scenario = out.resolve("shop.yaml");
@@ -177,6 +179,7 @@ class ImportSetupTest {
     }
 
     @Test
+    @Tag("simulation")
     void onlyKeepsAServiceWithThoseThatItCalls() throws IOException {
         assertThat(ScenarioRun.of(imported(
                                 file(HAPROXY), file(JAEGER), "--join=static=pay", "--only=static", "--rate=1/s"))
