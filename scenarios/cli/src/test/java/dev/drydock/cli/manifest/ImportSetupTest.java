@@ -130,18 +130,12 @@ class ImportSetupTest {
             words.add(file(text));
             refused("'drydock import", "validate", words.getLast());
         }
-        words.addAll(List.of("--sampling=1", "--join=web=file6", "--join=edge=file7", "--rate=web=2/s"));
+        words.addAll(List.of(
+                "--sampling=1", "--join=web=file6", "--join=edge=file7", "--rate=web=2/s", "--set=duration=2s"));
         Done done = drydock(words.toArray());
         assertThat(done.out()).as(done.err()).contains("Joined CartService with be_cart.", "file1:8:");
-        Done run = drydock(
-                "run",
-                scenario,
-                "--trials=1",
-                "--set=duration=2s",
-                "--set=measure.warmup=0s",
-                "--no-report",
-                "--out",
-                out.resolve("run"));
+        Done run = drydock("run", scenario, "--trials=1", "--no-report", "--out", out.resolve("run"));
+
         assertThat(run.out() + run.err()).contains("Guessed: ", "Ignored or approximated: ");
         assertThat(done + " " + run).doesNotContain(SECRETS);
         try (Stream<Path> all = Files.walk(out)) {
@@ -182,7 +176,12 @@ class ImportSetupTest {
     @Tag("simulation")
     void onlyKeepsAServiceWithThoseThatItCalls() throws IOException {
         assertThat(ScenarioRun.of(imported(
-                                file(HAPROXY), file(JAEGER), "--join=static=pay", "--only=static", "--rate=1/s"))
+                                file(HAPROXY),
+                                file(JAEGER),
+                                "--join=static=pay",
+                                "--only=static",
+                                "--rate=1/s",
+                                "--set=duration=2s"))
                         .loaded()
                         .scenario()
                         .services())
