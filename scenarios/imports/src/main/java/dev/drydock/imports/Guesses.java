@@ -25,6 +25,8 @@ final class Guesses {
     private static final int LIMIT_MARGIN = 5;
 
     private static final int REQUESTS_PER_TRIAL = 10_000;
+    /** A trial fails if no request arrives at a service with traffic. */
+    private static final int FEWEST_REQUESTS = 15;
 
     private Guesses() {}
 
@@ -74,7 +76,12 @@ final class Guesses {
                             .orElse(spec.work().mean() / 1e9));
         }
         if (!draft.settings().has("duration")) {
-            long warmup = Math.clamp(Math.round(Math.max(REQUESTS_PER_TRIAL / requests / 10, 10 * slowest)), 1, 360);
+            double rarest = draft.services().stream()
+                    .flatMapToDouble(each -> each.rate().stream())
+                    .min()
+                    .orElse(1);
+            double seconds = Math.max(REQUESTS_PER_TRIAL / requests, Math.max(FEWEST_REQUESTS / rarest, 100 * slowest));
+            long warmup = Math.clamp(Math.round(seconds / 10), 1, 360);
             draft.settings()
                     .set("duration", 10 * warmup + "s", Source.MEASURED)
                     .set("measure.warmup", warmup + "s", Source.MEASURED);

@@ -134,8 +134,10 @@ class ImportSetupTest {
                 "--sampling=1", "--join=web=file6", "--join=edge=file7", "--rate=web=2/s", "--set=duration=2s"));
         Done done = drydock(words.toArray());
         assertThat(done.out()).as(done.err()).contains("Joined CartService with be_cart.", "file1:8:");
-        Done run = drydock("run", scenario, "--trials=1", "--no-report", "--out", out.resolve("run"));
+        Done run = drydock(
+                "run", scenario, "--trials=1", "--no-report", "--set=duration=10s", "--out", out.resolve("run"));
 
+        assertThat(run.status()).as(run.toString()).isZero();
         assertThat(run.out() + run.err()).contains("Guessed: ", "Ignored or approximated: ");
         assertThat(done + " " + run).doesNotContain(SECRETS);
         try (Stream<Path> all = Files.walk(out)) {
@@ -147,10 +149,14 @@ class ImportSetupTest {
 
     @Test
     void guessesFitTheTimeoutAndWeightsAndYieldToOptions() throws IOException {
-        assertThat(imported(file(HAPROXY), "--rate=static=120/min", "--set=static.servers={cores: 7}")
+        assertThat(imported(file(HAPROXY), "--rate=static=6/min", "--set=static.servers={cores: 7}")
                         .text())
                 .contains("work: { exponential: 10ms }  # guess:", "{ poisson: 370/s } }  # guess:")
-                .contains("{ poisson: 2/s } }\n", "servers: { count: 2, cores: 7 }\n", "# HAProxy's default")
+                .contains(
+                        "duration: 150s",
+                        "{ poisson: 0.1/s } }\n",
+                        "servers: { count: 2, cores: 7 }\n",
+                        "# HAProxy's default")
                 .doesNotContain("weight: 1", "most: 3");
     }
 
