@@ -12,10 +12,12 @@ import static j2html.TagCreator.text;
 import dev.drydock.record.Circumstance;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.Verdict;
 import dev.drydock.report.answer.Answer;
 import dev.drydock.report.comparison.WinnerLines;
 import dev.drydock.report.cure.CureSection;
 import dev.drydock.report.failure.FailureSection;
+import dev.drydock.report.lead.MainPicture;
 import dev.drydock.report.live.LiveAnswer;
 import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.proxy.ProxyAdvice;
@@ -27,8 +29,9 @@ import dev.drydock.report.wording.Setup;
 import dev.drydock.verdict.RunVerdict;
 import j2html.tags.DomContent;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** First section: the title, the answer in one sentence or what failed, and the outcome. */
+/** First section: the title, the answer in one sentence or what failed, its picture, and the outcome. */
 final class HeadSection {
     /** An answer with more characters is set in smaller type. */
     private static final int LONG_ANSWER = 160;
@@ -45,6 +48,7 @@ final class HeadSection {
             Optional<LiveComparison> beside,
             Optional<FailureSection> failure) {
         String subject = Setup.of(run).subject();
+        DomContent picture = MainPicture.of(run, beside);
         return header(
                         p(live ? "Drydock live run" : run.comparing() == null ? "Drydock run" : "Drydock comparison")
                                 .withClass("eyebrow"),
@@ -53,9 +57,9 @@ final class HeadSection {
                         each(
                                 Circumstance.BUSY.of(run).stream().toList(),
                                 note -> p(note).withClass("banner undecided")),
-                        failure.map(section -> section.html(answer.text()))
-                                .orElseGet(
-                                        () -> answer(Optional.of(answer.text()).filter(text -> !text.isEmpty()))),
+                        failure.map(section -> section.html(answer.text(), picture))
+                                .orElseGet(() -> each(
+                                        answer(Optional.of(answer.text()).filter(text -> !text.isEmpty())), picture)),
                         failure.isPresent()
                                 ? answer(beside.flatMap(found -> LiveAnswer.of(run, found)))
                                 : CureSection.of(run),
@@ -76,9 +80,22 @@ final class HeadSection {
                 .orElse(PageFrame.nothing());
     }
 
+    /** Returns true if a scenario marks variants as failing and as cured, and all behaved as it expects. */
+    private static boolean reproducesIncident(RunRecord run) {
+        return !RunVerdict.isOpen(run)
+                && RunVerdict.status(run) == Verdict.Status.HELD
+                && Stream.of("(failing)", "(cure)")
+                        .allMatch(mark -> run.variants().stream()
+                                .flatMap(variant -> variant.settings().values().stream())
+                                .anyMatch(name -> name.endsWith(mark)));
+    }
+
     private static DomContent outcome(RunRecord run) {
-        return div(strong(RunOutcome.word(run) + " "), text(RunOutcome.sentence(run, false)))
-                .withClass("banner " + state(run));
+        boolean incident = reproducesIncident(run);
+        return div(
+                        strong(incident ? "The failure and its cure were reproduced. " : RunOutcome.word(run) + " "),
+                        text(RunOutcome.sentence(run, false)))
+                .withClass("banner " + (incident ? "open" : state(run)));
     }
 
     private static String state(RunRecord run) {

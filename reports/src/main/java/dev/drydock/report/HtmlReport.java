@@ -18,6 +18,7 @@ import dev.drydock.report.curves.LatencySection;
 import dev.drydock.report.curves.TrackSection;
 import dev.drydock.report.failure.FailureSection;
 import dev.drydock.report.history.ConflictFigure;
+import dev.drydock.report.lead.MainPicture;
 import dev.drydock.report.live.LiveData;
 import dev.drydock.report.live.LiveResults;
 import dev.drydock.report.live.LiveSection;
@@ -113,6 +114,7 @@ public final class HtmlReport {
                 run.title(),
                 resource("report.css")
                         + (beside.isPresent() ? resource("live.css") : "")
+                        + MainPicture.styles()
                         + resource("sweep.css")
                         + (failure.isPresent() ? FailureSection.styles() : ""),
                 scripts,

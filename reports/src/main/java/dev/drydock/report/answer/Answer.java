@@ -37,6 +37,12 @@ public record Answer(String text, List<String> notices, List<String> rest) {
         return Selection.of(Questions.of(Variants.begun(whole), Optional.empty()));
     }
 
+    /** Returns the measure that the answer is mainly about; empty if it is only about checks, or no trial has finished. */
+    public static Optional<Measure> subject(RunRecord whole) {
+        return Questions.of(Variants.begun(whole), Optional.empty()).measures().stream()
+                .findFirst();
+    }
+
     /** Returns the measures that a run is about; its variants must all have begun. */
     public static List<Measure> stated(RunRecord run) {
         return Questions.measures(run);

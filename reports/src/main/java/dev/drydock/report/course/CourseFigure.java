@@ -72,20 +72,26 @@ public final class CourseFigure {
             plots.add(figure.rates());
             plots.add(figure.latencies());
         }
-        List<FaultBand> faults =
-                trial.faults().stream().filter(fault -> !fault.isOfOperator()).toList();
-        List<Estimate> spans = faults.stream()
-                .map(fault -> span(fault.fromNanos(), fault.untilNanos()))
-                .toList();
         return figure.labels.figure(
                 name,
                 "Trial " + trial.number() + " over time",
-                figure.labels.with(variant.settings()) + named(faults) + "Seed " + run.seed() + ", Drydock "
+                figure.labels.with(variant.settings()) + faults(trial, "Faults: ") + "Seed " + run.seed() + ", Drydock "
                         + run.version() + ".",
-                new LineChart(figure.time, plots, spans));
+                new LineChart(figure.time, plots, spans(trial)));
     }
 
-    private static String named(List<FaultBand> faults) {
+    /** Returns the stretches of a trial in which there was a fault. */
+    public static List<Estimate> spans(TrialRecord trial) {
+        return trial.faults().stream()
+                .filter(fault -> !fault.isOfOperator())
+                .map(fault -> span(fault.fromNanos(), fault.untilNanos()))
+                .toList();
+    }
+
+    /** Names the faults of a trial after a heading, with a space at the end; empty if there were none. */
+    public static String faults(TrialRecord trial, String heading) {
+        List<FaultBand> faults =
+                trial.faults().stream().filter(fault -> !fault.isOfOperator()).toList();
         return faults.isEmpty()
                 ? ""
                 : faults.stream()
@@ -93,7 +99,7 @@ public final class CourseFigure {
                         .map(fault -> fault.what() + " at " + Quantities.time((double) fault.fromNanos()))
                         .collect(Collectors.joining(
                                 "; ",
-                                "Faults: ",
+                                heading,
                                 faults.size() > MOST_FAULTS ? "; " + (faults.size() - MOST_FAULTS) + " more. " : ". "));
     }
 
@@ -101,7 +107,8 @@ public final class CourseFigure {
         return new Estimate((double) from, (double) from, (double) until, 1, 0);
     }
 
-    private static Plot lanes(List<Lanes.Lane> lanes) {
+    /** Returns the states of nodes, with a row for each node. */
+    public static Plot lanes(List<Lanes.Lane> lanes) {
         List<Line> lines = new ArrayList<>();
         for (Bar bar : BARS) {
             List<Line.Point> points = new ArrayList<>();

@@ -70,6 +70,22 @@ public final class LatencyFigure {
         return Optional.of(curves(name, what, labels.with(variant.settings()), Map.of("", lines)));
     }
 
+    /** Returns a figure of the times that a measure sums up, with a curve for each variant; empty if none has them. */
+    public Optional<PaperFigure> of(Measure measure) {
+        String kind = kind(measure.name());
+        LatencyCurves curves = new LatencyCurves(marks, kind);
+        List<Line> lines = new ArrayList<>();
+        for (int i = 0; i < run.variants().size(); i++) {
+            VariantRecord variant = run.variants().get(i);
+            if (curves.isIn(variant)) {
+                lines.addAll(curves.overPercentile(variant, labels.of(variant.settings()), Look.of(i)));
+            }
+        }
+        return lines.isEmpty()
+                ? Optional.empty()
+                : Optional.of(curves("latency", Titles.ofTime(kind), "", Map.of("", lines)));
+    }
+
     /** Returns a figure of the compared variants; empty if the comparison is not about a latency. */
     public Optional<PaperFigure> of(String name, Contest contest) {
         Comparing terms = contest.terms();

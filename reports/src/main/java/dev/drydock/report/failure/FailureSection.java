@@ -95,12 +95,15 @@ public final class FailureSection {
                 + AnomalyFigure.styles();
     }
 
-    /** Returns the section, headed by the answer of the run. */
-    public DomContent html(String answer) {
+    /** Returns the section, headed by the answer of the run and by its picture, unless the failure has a drawing of its own. */
+    public DomContent html(String answer, DomContent picture) {
+        boolean own = run.comparing() == null
+                && (!drawn.isEmpty() || shown.getFirst().anomaly().isPresent());
         return div(
                         p(LineBreaks.unbroken(answer)).withClass("answer"),
-                        CureSection.of(run),
+                        own ? PageFrame.nothing() : picture,
                         conflicts().map(this::history).orElse(PageFrame.nothing()),
+                        CureSection.of(run),
                         each(
                                 shown.stream()
                                         .filter(each -> !drawn.contains(each))

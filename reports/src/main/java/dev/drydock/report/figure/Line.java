@@ -35,7 +35,7 @@ public record Line(String name, Style style, Look look, List<Point> points, List
         CURVE,
         /** The interval of each x, as a bar as thick as the line. */
         BARS,
-        /** A bar up to each x, which is a median, and a whisker to the upper end of its interval, which is the p99. */
+        /** A bar up to each x, with its interval as whiskers. That of a median ends at the p99. */
         PERCENTILES;
 
         public boolean hasCurve() {

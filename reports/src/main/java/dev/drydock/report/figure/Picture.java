@@ -12,7 +12,7 @@ public final class Picture {
     /** The unit of all lengths, in points. */
     public static final double UNIT = 0.6;
 
-    // In a dark page, sweep.css replaces these three colours.
+    // In a dark page, lead.css replaces these three colours.
     public static final String INK = "#1b2430";
     public static final String GRID = "#e3e7eb";
     static final String PAPER = "#ffffff";

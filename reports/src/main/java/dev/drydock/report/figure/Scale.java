@@ -137,6 +137,25 @@ public record Scale(
         return new Scale("", 1, Math.max(1, names.size()) - 0.4, -0.6, Kind.LINEAR, List.of(), names);
     }
 
+    /** Returns an axis that also holds the values of another one of the same quantity. Rows stay as they are. */
+    public Scale including(Scale other) {
+        if (!rows.isEmpty()) {
+            return this;
+        }
+        // Only a linear axis can hold any value, and the longer one has the better unit.
+        Scale base = (kind == other.kind ? other.high * other.divisor > high * divisor : other.kind == Kind.LINEAR)
+                ? other
+                : this;
+        return new Scale(
+                base.title,
+                base.divisor,
+                Math.min(low * divisor, other.low * other.divisor) / base.divisor,
+                Math.max(high * divisor, other.high * other.divisor) / base.divisor,
+                base.kind,
+                base.swept,
+                rows);
+    }
+
     /** Where the ends that are set leave no range, the other end gives way. */
     private static Scale between(
             Axis axis, Quantities.Scale unit, double first, double last, Kind kind, List<Double> swept) {

@@ -1,0 +1,146 @@
+package dev.drydock.report.lead;
+
+import dev.drydock.record.Estimate;
+import dev.drydock.record.FigureOptions;
+import dev.drydock.record.Measure;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.VariantRecord;
+import dev.drydock.report.comparison.Contest;
+import dev.drydock.report.figure.Chart;
+import dev.drydock.report.figure.Labels;
+import dev.drydock.report.figure.Line;
+import dev.drydock.report.figure.LineChart;
+import dev.drydock.report.figure.LineChart.Plot;
+import dev.drydock.report.figure.Look;
+import dev.drydock.report.figure.Scale;
+import dev.drydock.report.figure.Value;
+import dev.drydock.report.matrix.Matrix;
+import dev.drydock.report.sweep.Marks;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The means of a measure as bars with their intervals, one for each variant. */
+final class MeanBars {
+    /** Rows, and bars in groups, that fit on one screen. */
+    private static final int MOST_ROWS = 16;
+
+    private static final int MOST_BARS = 30;
+    private static final Look REFERENCE = new Look(Look.GREY, "", Look.of(1).marker(), 1, "");
+
+    private final RunRecord run;
+    private final Measure measure;
+    private final Labels labels;
+    private final Marks marks;
+
+    MeanBars(RunRecord run, Measure measure) {
+        this.run = run;
+        this.measure = measure;
+        this.labels = new Labels(run);
+        this.marks = new Marks(run);
+    }
+
+    /** Returns the rankings of a comparison; empty if no variant has the measure. */
+    Optional<Panels> ranked() {
+        List<Plot> plots = new ArrayList<>();
+        for (Contest contest : Contest.of(run)) {
+            List<Contest.Row> rows = contest.rows().stream().limit(MOST_ROWS).toList();
+            List<Line.Point> ranked = new ArrayList<>();
+            List<Line.Point> references = new ArrayList<>();
+            for (int i = 0; i < rows.size(); i++) {
+                add(
+                        rows.get(i).rank() == 0 ? references : ranked,
+                        contest.records().get(rows.get(i).at()),
+                        i);
+            }
+            if (!rows.isEmpty() && plots.size() < Panels.MOST) {
+                plots.add(new Plot(
+                        contest.label(),
+                        Scale.rows(rows.stream().map(Contest.Row::name).toList()),
+                        List.of(
+                                bars(ranked),
+                                new Line(
+                                        references.isEmpty() ? "" : "Reference, not ranked",
+                                        Line.Style.POINTS,
+                                        REFERENCE,
+                                        references))));
+            }
+        }
+        return panels(", the best first", plots);
+    }
+
+    /** Returns the variants in their own order, and in groups if two settings are swept; empty if none has the measure. */
+    Optional<Panels> inOrder() {
+        return panels(
+                " of each variant",
+                List.of(Matrix.of(run)
+                        .filter(matrix -> matrix.rows().size() <= MOST_ROWS)
+                        .map(this::grouped)
+                        .orElseGet(this::listed)));
+    }
+
+    private Plot listed() {
+        List<String> names = new ArrayList<>();
+        List<Line.Point> points = new ArrayList<>();
+        run.variants().stream().limit(MOST_ROWS).forEach(variant -> {
+            add(points, variant, names.size());
+            names.add(labels.of(variant.settings()));
+        });
+        return new Plot("", Scale.rows(names), List.of(bars(points)));
+    }
+
+    private Plot grouped(Matrix matrix) {
+        int columns = matrix.columns().size();
+        boolean fits = matrix.rows().size() * (columns + 1) <= MOST_BARS;
+        List<Line> lines = new ArrayList<>();
+        for (int i = 0; i < columns; i++) {
+            List<Line.Point> points = new ArrayList<>();
+            for (int row = 0; row < matrix.rows().size(); row++) {
+                add(
+                        points,
+                        run.variants().get(matrix.cells().get(row).get(i)),
+                        fits ? row + (i + 1.0) / (columns + 1) - 0.5 : row);
+            }
+            lines.add(new Line(
+                    matrix.columnKey() + ": " + matrix.columns().get(i),
+                    fits ? Line.Style.PERCENTILES : Line.Style.POINTS,
+                    Look.of(i),
+                    points));
+        }
+        return new Plot("By " + matrix.rowKey(), Scale.rows(matrix.rows()), lines);
+    }
+
+    private static Line bars(List<Line.Point> points) {
+        return new Line("", Line.Style.PERCENTILES, Look.of(0), points);
+    }
+
+    private void add(List<Line.Point> points, VariantRecord variant, double row) {
+        Value value = marks.value(variant, measure);
+        if (value.mean().isPresent()) {
+            points.add(new Line.Point(value.mean(), new Value(Optional.of(Value.exact(row)), value.marks())));
+        }
+    }
+
+    private Optional<Panels> panels(String order, List<Plot> plots) {
+        List<Estimate> means = Line.places(
+                plots.stream().flatMap(plot -> plot.lines().stream()).toList());
+        FigureOptions.Axis axis = labels.axis(measure);
+        Scale tight = Scale.measured(axis, measure.unit(), means);
+        // On a linear axis, bars begin at 0.
+        Scale x = tight.kind() == Scale.Kind.LOG
+                ? tight
+                : Scale.measured(
+                        axis,
+                        measure.unit(),
+                        Stream.concat(means.stream(), Stream.of(Value.exact(0))).toList());
+        Map<String, Chart> charts = new LinkedHashMap<>();
+        plots.forEach(plot -> charts.put(plot.label(), new LineChart(x, plot)));
+        int all = run.variants().size();
+        String part = means.size() < all ? means.size() + " of " + all + " variants are shown. " : "";
+        return Optional.of(new Panels(axis.label().orElseThrow() + order, part + marks.caption(true), charts))
+                .filter(any -> !means.isEmpty());
+    }
+}

@@ -1,0 +1,95 @@
+package dev.drydock.report.lead;
+
+import dev.drydock.record.RunRecord;
+import dev.drydock.report.figure.Chart;
+import dev.drydock.report.figure.Line;
+import dev.drydock.report.figure.LineChart;
+import dev.drydock.report.figure.LineChart.Plot;
+import dev.drydock.report.figure.Look;
+import dev.drydock.report.figure.PaperFigure;
+import dev.drydock.report.figure.Picture;
+import dev.drydock.report.figure.Value;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Charts that are shown side by side.
+ *
+ * @param title what they show; panels with the same title have the same quantities on their axes
+ * @param details the rest of the caption
+ * @param charts each by the variant or ranking that it shows
+ */
+record Panels(String title, String details, Map<String, Chart> charts) {
+    /** Number of charts that fit side by side. */
+    static final int MOST = 3;
+
+    /** Added to a colour, this makes it faint. */
+    private static final String FAINT = "55";
+
+    /** Returns a figure for paper with its plots side by side, and without the run's title. */
+    static Panels of(RunRecord run, PaperFigure figure) {
+        Map<String, Chart> charts = new LinkedHashMap<>();
+        if (figure.chart() instanceof LineChart chart) {
+            chart.plots().forEach(plot -> charts.put("" + charts.size(), new LineChart(chart.x(), plot)));
+        } else {
+            charts.put("", figure.chart());
+        }
+        return new Panels(figure.title().substring(run.title().length() + 1).strip(), figure.details(), charts);
+    }
+
+    /** Returns these charts with the lines of earlier ones faintly below theirs, on axes that hold both. */
+    Panels over(Panels before) {
+        Map<String, Chart> both = new LinkedHashMap<>(charts);
+        charts.forEach((name, chart) -> {
+            if (title.equals(before.title)
+                    && chart instanceof LineChart now
+                    && before.charts.get(name) instanceof LineChart old
+                    && now.plots().size() == old.plots().size()) {
+                List<Plot> plots = IntStream.range(0, now.plots().size())
+                        .mapToObj(i -> over(now.plots().get(i), old.plots().get(i)))
+                        .toList();
+                both.put(name, new LineChart(now.x().including(old.x()), plots, now.spans()));
+            }
+        });
+        return new Panels(title, details, both);
+    }
+
+    private static Plot over(Plot now, Plot old) {
+        Stream<Line> faint = old.lines().stream()
+                .filter(line ->
+                        line.style() != Line.Style.BARS && line.look().legend().isEmpty())
+                .map(line -> new Line(
+                        "",
+                        line.style() == Line.Style.PERCENTILES ? Line.Style.POINTS : line.style(),
+                        faint(line.look()),
+                        line.points().stream()
+                                .filter(Line.Point::isDrawn)
+                                .flatMap(point ->
+                                        moved(point, old.y().rows(), now.y().rows()))
+                                .toList()));
+        return new Plot(
+                now.label(),
+                now.y().including(old.y()),
+                Stream.concat(faint, now.lines().stream()).toList(),
+                now.levels());
+    }
+
+    private static Look faint(Look look) {
+        String colour = look.colour().equals(Picture.INK) ? Look.GREY : look.colour();
+        return new Look(colour + FAINT, look.dashes(), look.marker(), look.width(), "Previous run");
+    }
+
+    /** Returns a point without its marks, in the row that now has its name; nothing if that row is gone. */
+    private static Stream<Line.Point> moved(Line.Point point, List<String> from, List<String> to) {
+        double y = point.y().mean().orElseThrow().value();
+        int row = from.isEmpty() ? 0 : (int) Math.rint(y);
+        int now = from.isEmpty() ? 0 : to.indexOf(from.get(row));
+        return now < 0
+                ? Stream.empty()
+                : Stream.of(new Line.Point(point.x(), new Value(Optional.of(Value.exact(y - row + now)), List.of())));
+    }
+}

@@ -1,0 +1,240 @@
+package dev.drydock.report.lead;
+
+import dev.drydock.record.Estimate;
+import dev.drydock.record.FigureOptions;
+import dev.drydock.record.Measure;
+import dev.drydock.record.Measures;
+import dev.drydock.record.ReplicaPoint;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.SeriesPoint;
+import dev.drydock.record.Traits;
+import dev.drydock.record.TrialRecord;
+import dev.drydock.record.VariantRecord;
+import dev.drydock.record.course.MachineLoads;
+import dev.drydock.report.chart.Lanes;
+import dev.drydock.report.chart.Refusals;
+import dev.drydock.report.course.CourseFigure;
+import dev.drydock.report.figure.Chart;
+import dev.drydock.report.figure.Labels;
+import dev.drydock.report.figure.Line;
+import dev.drydock.report.figure.LineChart;
+import dev.drydock.report.figure.LineChart.Plot;
+import dev.drydock.report.figure.Look;
+import dev.drydock.report.figure.Scale;
+import dev.drydock.report.figure.Value;
+import dev.drydock.report.wording.RunOutcome;
+import dev.drydock.verdict.RunVerdict;
+import dev.drydock.verdict.Variants;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.Collectors;
+
+/** What a measure counts, over the time of one trial of each variant, with the faults and on common axes. */
+final class Timelines {
+    /** Neighbouring intervals are averaged if there are more. */
+    private static final int MOST_STEPS = 200;
+
+    private static final int MOST_LANES = 7;
+
+    /** First words of the measures, other than losses and periods, that show in the clients' results or the nodes' roles. */
+    private static final List<String> OF_RESULTS =
+            List.of("outage", "recovered", "recovery", "goodput", "throughput", "leaderless", "elections");
+
+    private static final List<String> OF_REPLICAS = List.of("replicas", "serving", "available", "degraded", "rollout");
+
+    /** The lines of one plot, before its axis is known. */
+    private record Quantity(String title, Measure.Unit unit, List<Line> lines) {}
+
+    private record Shown(VariantRecord variant, TrialRecord trial, List<Quantity> quantities) {}
+
+    private Timelines() {}
+
+    /**
+     * Returns the timelines of the first few variants; empty if their trials do not record the measure over time.
+     *
+     * @param measure empty for the clients' results
+     */
+    static Optional<Panels> of(RunRecord run, Optional<Measure> measure) {
+        Labels labels = new Labels(run);
+        List<Shown> all = run.variants().stream()
+                .limit(Panels.MOST)
+                .flatMap(variant ->
+                        trial(variant, measure)
+                                .map(trial -> new Shown(variant, trial, quantities(run, trial, measure)))
+                                .stream())
+                .toList();
+        long end = all.stream().map(each -> each.trial.simulatedNanos()).reduce(1L, Math::max);
+        Scale time = Scale.upTo(labels.axis(FigureOptions.TIME, "Time"), Measure.Unit.NANOSECONDS, (double) end);
+        Map<String, Chart> charts = new LinkedHashMap<>();
+        for (Shown shown : all) {
+            List<Plot> plots = new ArrayList<>();
+            List<Lanes.Lane> lanes = Lanes.of(shown.trial).stream()
+                    .filter(lane -> lane.segments().stream().anyMatch(segment -> segment.term() > 0))
+                    .toList();
+            if (measure.map(Timelines::isOfResults).orElse(true) && !lanes.isEmpty() && lanes.size() <= MOST_LANES) {
+                plots.add(CourseFigure.lanes(lanes));
+            }
+            shown.quantities.forEach(each -> plots.add(new Plot("", axis(each, all, time), each.lines)));
+            if (plots.isEmpty()) {
+                return Optional.empty();
+            }
+            String name = labels.of(shown.variant.settings());
+            plots.set(0, new Plot(name, plots.getFirst().y(), plots.getFirst().lines()));
+            charts.put(name, new LineChart(time, plots, CourseFigure.spans(shown.trial)));
+        }
+        return all.stream()
+                .findFirst()
+                .map(first -> new Panels(
+                        first.quantities.stream()
+                                        .findFirst()
+                                        .map(Quantity::title)
+                                        .orElse("Roles") + " over time",
+                        "Trial "
+                                + all.stream()
+                                        .map(each -> "" + each.trial.number())
+                                        .distinct()
+                                        .collect(Collectors.joining(" and trial "))
+                                + ". "
+                                + CourseFigure.faults(
+                                        first.trial, all.size() > 1 ? "Faults in the first chart: " : "Faults: "),
+                        charts));
+    }
+
+    /** Returns the first trial that failed a check, or else the first in which the measure is not 0, or else the first. */
+    private static Optional<TrialRecord> trial(VariantRecord variant, Optional<Measure> measure) {
+        String name = measure.map(Measure::name).orElse("");
+        return variant.trials().stream()
+                .sorted(Comparator.comparingInt(trial ->
+                        RunVerdict.isBroken(trial) ? 0 : trial.measures().getOrDefault(name, 0.0) > 0 ? 1 : 2))
+                .findFirst();
+    }
+
+    private static Scale axis(Quantity quantity, List<Shown> all, Scale time) {
+        List<Estimate> values = new ArrayList<>(List.of(Value.exact(0)));
+        all.stream()
+                .flatMap(shown -> shown.quantities.stream())
+                .filter(each -> each.title.equals(quantity.title))
+                .forEach(each -> values.addAll(Line.heights(each.lines, time)));
+        return Scale.measured(FigureOptions.Axis.FREE.orLabelled(quantity.title), quantity.unit, values);
+    }
+
+    private static boolean isLoss(Measure measure) {
+        return measure.owner().isEmpty()
+                && (measure.is(Traits.Kind.LOSS) || measure.name().equals(Measures.ERRORS));
+    }
+
+    private static boolean isOfResults(Measure measure) {
+        return measure.owner().isEmpty()
+                && (measure.is(Traits.Kind.PERIOD) || OF_RESULTS.stream().anyMatch(name -> isOf(measure, name)));
+    }
+
+    /** Returns true if a measure is a quantity or a statistic of it, as {@code lag.max} is of {@code lag}. */
+    private static boolean isOf(Measure measure, String quantity) {
+        return (measure.plainName() + ".").startsWith(quantity + ".");
+    }
+
+    private static List<Quantity> quantities(RunRecord run, TrialRecord trial, Optional<Measure> measure) {
+        Optional<Quantity> own = measure.flatMap(some -> track(trial, some).or(() -> replicas(trial, some)));
+        boolean loss = measure.filter(Timelines::isLoss).isPresent();
+        List<SeriesPoint> series = trial.series();
+        if (own.isPresent()
+                || series.size() < 2
+                || !(loss || measure.map(Timelines::isOfResults).orElse(true))) {
+            return own.stream().toList();
+        }
+        List<Long> refused = Refusals.of(trial);
+        long interval = series.get(1).fromNanos() - series.get(0).fromNanos();
+        Line ok = line(
+                loss ? "" : "Successful",
+                Look.BLUE,
+                "",
+                steps(trial, interval, series.size(), i -> (series.get(i).ok() + refused.get(i)) * 1e9 / interval));
+        Line failed = line(
+                loss ? "" : "Failed or timed out",
+                Look.VERMILION,
+                loss ? "" : "5 2",
+                steps(
+                        trial,
+                        interval,
+                        series.size(),
+                        i -> (series.get(i).failed() + series.get(i).unknown() - refused.get(i)) * 1e9 / interval));
+        String things = Variants.noun(run) + "s";
+        // A few errors would not show on the axis of the successes.
+        return loss
+                ? List.of(
+                        new Quantity("Failed " + things, Measure.Unit.PER_SECOND, List.of(failed)),
+                        new Quantity("Successful " + things, Measure.Unit.PER_SECOND, List.of(ok)))
+                : List.of(new Quantity(RunOutcome.capital(things), Measure.Unit.PER_SECOND, List.of(ok, failed)));
+    }
+
+    private static Optional<Quantity> track(TrialRecord trial, Measure measure) {
+        return trial.tracks().stream()
+                .filter(track -> isOf(measure, track.name()) && !MachineLoads.owns(track))
+                .filter(track -> measure.owner().isEmpty() || measure.owner().equals(track.owner()))
+                .findFirst()
+                .map(track -> new Quantity(
+                        track.title(),
+                        track.unit(),
+                        List.of(line(
+                                track.owner(),
+                                Look.BLUE,
+                                "",
+                                steps(
+                                        trial,
+                                        track.intervalNanos(),
+                                        track.values().size(),
+                                        track.values()::get)))));
+    }
+
+    private static Optional<Quantity> replicas(TrialRecord trial, Measure measure) {
+        List<ReplicaPoint> points = trial.replicas().stream()
+                .filter(point -> point.workload().equals(measure.owner()))
+                .toList();
+        List<Line.Point> wanted = new ArrayList<>();
+        List<Line.Point> serving = new ArrayList<>();
+        for (int i = 0; i < points.size(); i++) {
+            long until = i + 1 < points.size() ? points.get(i + 1).timeNanos() : trial.simulatedNanos();
+            step(wanted, points.get(i).timeNanos(), until, points.get(i).wanted());
+            step(serving, points.get(i).timeNanos(), until, points.get(i).serving());
+        }
+        return Optional.of(new Quantity(
+                        "Replicas of " + measure.owner(),
+                        Measure.Unit.COUNT,
+                        List.of(line("Wanted", Look.GREY, "5 2", wanted), line("Serving", Look.BLUE, "", serving))))
+                .filter(any -> !points.isEmpty() && OF_REPLICAS.stream().anyMatch(name -> isOf(measure, name)));
+    }
+
+    private static Line line(String name, String colour, String dashes, List<Line.Point> points) {
+        return new Line(name, Line.Style.CURVE, Look.plain(colour, dashes, 1.6), points);
+    }
+
+    private static List<Line.Point> steps(TrialRecord trial, long interval, int count, IntToDoubleFunction value) {
+        int together = (count + MOST_STEPS - 1) / MOST_STEPS;
+        List<Line.Point> points = new ArrayList<>();
+        for (int from = 0; from < count && from * interval < trial.simulatedNanos(); from += together) {
+            int until = Math.min(count, from + together);
+            double sum = 0;
+            for (int i = from; i < until; i++) {
+                sum += value.applyAsDouble(i);
+            }
+            step(points, from * interval, Math.min(trial.simulatedNanos(), until * interval), sum / (until - from));
+        }
+        return points;
+    }
+
+    /** Adds a level stretch; one at the height of the last only lengthens that. */
+    private static void step(List<Line.Point> points, long from, long until, double value) {
+        Line.Point start = Line.Point.at((double) from, value);
+        if (!points.isEmpty() && points.getLast().equals(start)) {
+            points.removeLast();
+        } else {
+            points.add(start);
+        }
+        points.add(Line.Point.at((double) until, value));
+    }
+}
