@@ -64,6 +64,7 @@ final class GroupPicture<S, M extends Message, O extends Record> {
                 "protocol", play.protocol().provider().name(),
                 "mistake", play.mistake().map(StoryJson::of).orElse(null),
                 "nanos", frame.nanos(),
+                "loss", play.lossAt(number),
                 "event", frame.event(),
                 "steps",
                         IntStream.range(frame.firstStep(), frame.position())

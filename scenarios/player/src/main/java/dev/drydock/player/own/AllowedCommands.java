@@ -51,7 +51,7 @@ final class AllowedCommands {
     /** Commands that do the same are forbidden together. */
     private static String kind(String verb) {
         return switch (verb) {
-            case "lose-one" -> "drop";
+            case "lose-one", "loss" -> "drop";
             case "deliver-one" -> "deliver";
             case "next-timer" -> "timeout";
             case "isolate", "disconnect", "partition" -> "cut";

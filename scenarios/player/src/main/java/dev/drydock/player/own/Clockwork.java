@@ -5,12 +5,14 @@ import dev.drydock.check.schedule.Group;
 import dev.drydock.player.own.Outlook.Flight;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.TimerName;
+import dev.drydock.sim.random.RandomStream;
+import dev.drydock.sim.random.RandomStreams;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lets time run in a group: messages arrive after a fixed delay, timers fire when they are due, and writes finish at once.
- * Running for two times in a row gives the same steps as running for their sum.
+ * Lets time run in a group: messages arrive after a fixed delay or are lost, timers fire when they are due, and writes finish
+ * at once. Running for two times in a row gives the same steps as running for their sum.
  */
 final class Clockwork {
     private static final long DELAY = 15_000_000;
@@ -22,12 +24,22 @@ final class Clockwork {
     private static final long GAP = 1_000;
 
     private final Group<?, ?> group;
+    private final RandomStream losses = new RandomStreams(0).stream("play/loss");
+    private double loss;
     private List<Flight> flights = List.of();
     private int sent;
     private long lastEvent = -GAP;
 
     Clockwork(Group<?, ?> group) {
         this.group = group;
+    }
+
+    /** Sets the share of the messages that are lost from now on, such as {@code 10%}. */
+    void lose(String percent) {
+        if (!percent.matches("(100|[0-9]{1,2}(\\.[0-9]{1,6})?)%")) {
+            throw new InputException("loss must be a percentage from 0% to 100%, not " + percent);
+        }
+        loss = Double.parseDouble(percent.replace("%", "")) / 100;
     }
 
     /** Returns the messages in flight; those that are new since the last call were sent now. */
@@ -101,6 +113,10 @@ final class Clockwork {
     private void deliver(int place) {
         flights = new ArrayList<>(flights);
         flights.remove(place);
-        group.deliver(place);
+        if (loss > 0 && !group.channels().lossless() && losses.nextBoolean(loss)) {
+            group.lose(place);
+        } else {
+            group.deliver(place);
+        }
     }
 }

@@ -26,6 +26,7 @@ final class CommandUse {
                     "Before the first start: the entries of a node's log; for Raft, their terms."),
             new ScriptCommand("term NODE NUMBER", "Before the first start: the term that a node has seen."),
             new ScriptCommand("run DURATION", "Lets time run: messages arrive after 15 to 19 ms, and timers fire."),
+            new ScriptCommand("loss PERCENT", "From now on, run loses this share of the messages, such as 10%."),
             new ScriptCommand("disconnect NODE NODE", "Cuts the link between two nodes, in both directions."),
             new ScriptCommand("connect NODE [NODE]", "Restores all links of a node, or the one between two."),
             new ScriptCommand("partition NODE ...", "Cuts these nodes off from all others, but not from each other."),

@@ -14,6 +14,9 @@ final class EventText {
 
     /** Returns a sentence without its full stop; empty if links, messages and the time are as before. */
     static String of(List<String> command, Outlook before, Outlook now) {
+        if (command.getFirst().equals("loss")) {
+            return "The network now loses " + command.get(1) + " of the messages";
+        }
         if (!now.cuts().equals(before.cuts())) {
             return links(command);
         }

@@ -15,6 +15,7 @@ public final class MeantCommand {
             case "heal", "repair" -> "mend";
             case "reconnect" -> "connect";
             case "kill" -> "crash";
+            case "lose" -> "lose-one";
             case "wait", "sleep" -> "run";
             default -> "";
         };

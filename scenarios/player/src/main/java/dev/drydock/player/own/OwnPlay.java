@@ -368,6 +368,14 @@ public final class OwnPlay {
         return stage.frames().get(number);
     }
 
+    /** Returns the share of the messages that are lost while time runs at a frame, such as {@code 10%}. */
+    public String lossAt(int frame) {
+        return played.stream()
+                .filter(each -> each.until() <= frame && each.passage().verb().equals("loss"))
+                .map(each -> each.passage().command().split(" +", -1)[1])
+                .reduce("0%", (earlier, later) -> later);
+    }
+
     /** The requests of clients, with their answers. */
     public ClientCalls calls() {
         return stage.calls();

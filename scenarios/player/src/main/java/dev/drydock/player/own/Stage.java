@@ -237,6 +237,7 @@ final class Stage {
     private List<String> interpret(List<String> command) {
         switch (command.getFirst()) {
             case "run" -> run(Times.ofRun(command.get(1)));
+            case "loss" -> lose(command.get(1));
             case "disconnect", "connect", "partition" -> Wiring.perform(group(), command);
             case "expect" -> expect(String.join(" ", command.subList(1, command.size())));
             case "pass", "jump-clock" -> {
@@ -249,6 +250,13 @@ final class Stage {
             }
         }
         return List.of();
+    }
+
+    private void lose(String percent) {
+        if (!isOpen()) {
+            throw new InputException("loss must follow the command that opens the group, such as $ group 3");
+        }
+        clockwork.lose(percent);
     }
 
     private void run(long nanos) {

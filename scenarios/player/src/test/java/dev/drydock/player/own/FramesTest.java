@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.check.schedule.Dice;
+import dev.drydock.player.tape.Tape;
+import dev.drydock.protocol.Input;
 import dev.drydock.protocol.StateView;
 import dev.drydock.scenario.Protocols;
 import java.util.List;
@@ -66,14 +68,14 @@ class FramesTest {
         OwnPlay play = OwnPlay.open(PROTOCOLS, "$ protocol " + protocol + "\n$ group 3\n$ start\n");
         Dice dice = new Dice(1);
         for (String command :
-                List.of("write n1 x=1", "write n2 x=2", "write n3 x=3", "isolate n1", "crash n2", "start n2")) {
+                List.of("write n1 x=1", "write n2 x=2", "write n3 x=3", "loss 30%", "isolate n1", "crash n2", "start n2")) {
             for (int i = 0; i < 30; i++) {
                 play.perform("run " + (1 + dice.below(40_000)) + "us");
             }
             play.perform(command);
         }
         assertThat(play.script().lines().filter(line -> line.startsWith("$ run")))
-                .hasSize(6);
+                .hasSize(7);
         assertThat(play.calls().all()).anyMatch(call -> call.result().isPresent());
         assertThat(play.group().violations()).isEmpty();
         List<Outlook> all = frames(play);
@@ -86,6 +88,31 @@ class FramesTest {
             assertThat(play.frame(play.lastFrame()).nodes())
                     .isEqualTo(all.get(frame).nodes());
         }
+    }
+
+    @Test
+    void lossTakesItsShareOfTheMessagesUntilItIsEnded() {
+        OwnPlay play = OwnPlay.open(PROTOCOLS, "$ group 3\n$ start\n$ loss 100%\n$ run 2s\n");
+        assertThat(play.group().leader()).isEmpty();
+        play.perform("expect progress");
+        play.perform("loss 0%");
+        assertThat(List.of(play.lossAt(0), play.lossAt(play.lastFrame() - 1), play.lossAt(play.lastFrame())))
+                .containsExactly("0%", "100%", "0%");
+        play.perform("run 2s");
+        assertThat(play.group().leader()).isPresent();
+
+        Tape tape = OwnPlay.open(PROTOCOLS, "$ group 3\n$ start\n$ loss 20%\n$ run 20s\n").tape();
+        double received = (double) IntStream.range(0, tape.count())
+                .filter(step -> tape.content(step) instanceof Input.Receive<?>)
+                .count();
+        assertThat(received / tape.messages().count()).isBetween(0.76, 0.84);
+
+        for (String wrong : List.of("101%", "-1%", "10", "%")) {
+            assertThatThrownBy(() -> play.perform("loss " + wrong)).hasMessageEndingWith("to 100%, not " + wrong);
+        }
+        assertThatThrownBy(() -> OwnPlay.open(PROTOCOLS, "$ loss 1%\n")).hasMessageContaining("must follow");
+        play.perform("channels lossless");
+        assertThatThrownBy(() -> play.perform("loss 1%")).hasMessageContaining("lose nothing");
     }
 
     @Test

@@ -70,7 +70,7 @@ public record Channels(boolean ordered, boolean lossless, boolean duplicating, b
             why = Script.message(group, command)
                     .map(place -> own.objection(group, fate, place))
                     .orElse("");
-        } else if (own.lossless && verb.matches("drop|cut|isolate|disconnect|partition")) {
+        } else if (own.lossless && verb.matches("drop|loss|cut|isolate|disconnect|partition")) {
             why = "lose nothing";
         }
         return why.isEmpty() ? "" : "the channels of this group " + why + "; to allow this, write 'channels any' first";
