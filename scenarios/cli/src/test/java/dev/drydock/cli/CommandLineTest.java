@@ -212,7 +212,7 @@ class CommandLineTest {
 
         assertThat(done.status()).isZero();
         assertThat(done.out().lines().filter(line -> line.contains(" n2 "))).hasSizeGreaterThan(5);
-        assertThat(done.out()).doesNotContain("    1.9");
+        assertThat(done.out()).doesNotContain("    1.9", "[term=").contains("AppendEntries #");
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Prints events of a trace as text. */
 final class TracePrinter implements Consumer<TraceEvent> {
@@ -22,6 +23,11 @@ final class TracePrinter implements Consumer<TraceEvent> {
 
     @Override
     public void accept(TraceEvent event) {
+        print(event, event::detail);
+    }
+
+    /** Prints an event with these words for its detail, if the filter selects it. */
+    void print(TraceEvent event, Supplier<String> words) {
         if (filter.test(event) && ++printed <= MOST) {
             boolean isLog = event.peer().equals(TraceEvent.STDERR);
             String peer = isLog || event.peer().equals("-")
@@ -37,7 +43,7 @@ final class TracePrinter implements Consumer<TraceEvent> {
                             event.node(),
                             isLog ? TraceEvent.STDERR : event.what().name().toLowerCase(Locale.ROOT),
                             peer,
-                            LogLine.shown(event.detail()))
+                            LogLine.shown(words.get()))
                     .stripTrailing());
         }
     }

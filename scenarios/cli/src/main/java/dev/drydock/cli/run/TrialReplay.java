@@ -7,10 +7,10 @@ import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Exit;
 import dev.drydock.cli.terminal.Interruption;
 import dev.drydock.player.ShownShard;
+import dev.drydock.player.scene.TraceText;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.Checks;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.TraceEvent;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
@@ -40,7 +40,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import picocli.CommandLine;
 
 /**
@@ -126,9 +125,12 @@ record TrialReplay(
         try (PendingFolder pending = PendingFolder.in(folder, warning -> Console.warn(command, warning));
                 TraceWriter writer = pending.files().trace()) {
             TracePrinter printer = new TracePrinter(command.getOut(), filter);
-            Consumer<TraceEvent> both = writer.andThen(printer);
             long seed = TrialSeeds.of(chosen.scenario().seed(), trial);
             TrialSpec spec = chosen.scenario().trial(protocols);
+            TraceText both = new TraceText(spec, (event, words) -> {
+                writer.accept(event);
+                printer.print(event, words);
+            });
             TrialRun created = Trials.of(spec, seed, both, null, null, traced);
             ShownShard.of(created, traced)
                     .ifPresent(one -> command.getOut()

@@ -83,6 +83,18 @@ class ClientStoriesTest {
     }
 
     @Test
+    void replayWordsMessagesThatHaveNoDisplay() throws IOException {
+        Path file = Files.writeString(folder.resolve("s.yaml"), "scenario: A\n" + trial("none", "8B"));
+        Path out = folder.resolve("out");
+        assertThat(Done.drydock("replay", file, "--plugin", plugin, "--all", "--out", out)
+                        .out())
+                .containsPattern("send +-> n\\d +Receipt id=\\(client \\d+ #\\d+\\) write=\\(write k\\d=")
+                .containsPattern("reply +<- n\\d +k\\d=\\S+ is written")
+                .doesNotContainPattern("\\w\\[");
+        assertThat(out.resolve("trace.jsonl")).content().contains("Receipt[id=RequestId[", "Answered[result=");
+    }
+
+    @Test
     void saysWhyAGroupThatIsNotStuckHasNone() {
         String scenario = TRIAL.formatted("", "none", WRITES, "8B").replace("1ms..20ms", "400ms");
         Answered run = Answered.by(folder, "run", scenario, "--plugin", plugin);

@@ -5,6 +5,7 @@ import dev.drydock.check.schedule.Envelope;
 import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.GroupMoment;
 import dev.drydock.check.schedule.Words;
+import dev.drydock.player.scene.RecordText;
 import dev.drydock.player.tape.Halting;
 import dev.drydock.player.tape.Tape;
 import dev.drydock.protocol.Command;
@@ -216,7 +217,7 @@ final class OwnWords<S, M extends Message, O extends Record> implements Words<S,
     /** Returns the text of a message of this protocol. */
     @SuppressWarnings("unchecked") // Only nodes of this protocol send messages.
     String text(Envelope<?> envelope) {
-        return message((M) envelope.message());
+        return RecordText.of(message((M) envelope.message()));
     }
 
     @Override

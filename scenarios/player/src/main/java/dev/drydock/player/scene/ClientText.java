@@ -22,7 +22,7 @@ public final class ClientText {
 
     /** Returns a request, such as {@code read x} or {@code write x=1}. */
     public static String request(ClientRequest request) {
-        return CommandText.request(request.command());
+        return RecordText.of(CommandText.request(request.command()));
     }
 
     /**
@@ -72,7 +72,7 @@ public final class ClientText {
         return (command instanceof Word || command instanceof KeyValueCommand.Put)
                         && !(result instanceof UnknownOutcome)
                 ? CommandText.of(command) + " is written"
-                : Transcript.of(result);
+                : RecordText.of(Transcript.of(result));
     }
 
     private static String found(String key, Optional<String> value) {

@@ -161,7 +161,8 @@ final class StepText<S, M extends Message> {
 
     @SuppressWarnings("unchecked") // Only messages of this protocol are sent between its nodes.
     private String message(Object message) {
-        String text = message instanceof Message between ? display.message((M) between) : message.toString();
+        String text =
+                RecordText.of(message instanceof Message between ? display.message((M) between) : message.toString());
         return tape.isOfGuests() ? ShortText.start(text, LONGEST_OF_GUEST) : text;
     }
 
@@ -264,9 +265,8 @@ final class StepText<S, M extends Message> {
 
     private String action(Effect<M> effect) {
         return switch (effect) {
-            case Effect.Persist<M> write -> "writes " + display.record(write.record());
-            case Effect.Checkpoint<M> write ->
-                "replaces its journal with " + write.records().size() + " records";
+            case Effect.Persist<M> write -> "writes " + RecordText.of(display.record(write.record()));
+            case Effect.Checkpoint<M> write -> replacesJournal(write.records());
             case Effect.SetTimer<M> set -> "sets its " + words(set.timer().name()) + " timer";
             case Effect.CancelTimer<M> cancel ->
                 "stops its " + words(cancel.timer().name()) + " timer";
@@ -283,6 +283,10 @@ final class StepText<S, M extends Message> {
             case Effect.NotifyPersisted<M> notify -> "";
             case Effect.ReadClock<M> read -> "";
         };
+    }
+
+    static String replacesJournal(List<?> records) {
+        return "replaces its journal with " + records.size() + " records";
     }
 
     private static String applies(long index, ClientRequest request) {

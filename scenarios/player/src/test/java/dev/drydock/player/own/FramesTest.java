@@ -67,8 +67,8 @@ class FramesTest {
     void timeRunsAlikeInPiecesAndAtOnce(String protocol) {
         OwnPlay play = OwnPlay.open(PROTOCOLS, "$ protocol " + protocol + "\n$ group 3\n$ start\n");
         Dice dice = new Dice(1);
-        for (String command :
-                List.of("write n1 x=1", "write n2 x=2", "write n3 x=3", "loss 30%", "isolate n1", "crash n2", "start n2")) {
+        for (String command : List.of(
+                "write n1 x=1", "write n2 x=2", "write n3 x=3", "loss 30%", "isolate n1", "crash n2", "start n2")) {
             for (int i = 0; i < 30; i++) {
                 play.perform("run " + (1 + dice.below(40_000)) + "us");
             }
@@ -101,7 +101,8 @@ class FramesTest {
         play.perform("run 2s");
         assertThat(play.group().leader()).isPresent();
 
-        Tape tape = OwnPlay.open(PROTOCOLS, "$ group 3\n$ start\n$ loss 20%\n$ run 20s\n").tape();
+        Tape tape = OwnPlay.open(PROTOCOLS, "$ group 3\n$ start\n$ loss 20%\n$ run 20s\n")
+                .tape();
         double received = (double) IntStream.range(0, tape.count())
                 .filter(step -> tape.content(step) instanceof Input.Receive<?>)
                 .count();

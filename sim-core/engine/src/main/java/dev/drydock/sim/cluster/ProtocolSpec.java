@@ -86,7 +86,7 @@ public record ProtocolSpec<S, M extends Message, O extends Record>(ProtocolProvi
     }
 
     /** Returns true if the nodes are programs. */
-    boolean runsPrograms() {
+    public boolean runsPrograms() {
         return options instanceof ProgramSettings;
     }
 }

@@ -19,6 +19,7 @@ import dev.drydock.sim.disk.CheckpointRecord;
 import dev.drydock.sim.disk.Disk;
 import dev.drydock.sim.network.Bandwidth;
 import dev.drydock.sim.network.Network;
+import dev.drydock.sim.trace.DetailListener;
 import dev.drydock.sim.trace.Tracing;
 import java.util.List;
 import java.util.Optional;
@@ -172,7 +173,7 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
     @Override
     public void applying(long index, ClientRequest request) {
         if (tracing.on()) {
-            tracing.tell(What.APPLY, node.name(), "-", "#" + index + " " + request);
+            tracing.tell(What.APPLY, node.name(), "-", new DetailListener.Applied(index, request));
         }
         node.events().applying(index, request);
         replicas.applies(this.index, index);

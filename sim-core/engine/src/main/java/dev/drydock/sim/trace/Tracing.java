@@ -138,8 +138,13 @@ public final class Tracing {
      */
     public void tell(What what, String node, String peer, Object detail) {
         if (sink != null) {
-            sink.accept(
-                    new TraceEvent(simulation.now(), naming.of(node), what, naming.of(peer), wording.apply(detail)));
+            TraceEvent event =
+                    new TraceEvent(simulation.now(), naming.of(node), what, naming.of(peer), wording.apply(detail));
+            if (sink instanceof DetailListener listener) {
+                listener.accept(event, detail);
+            } else {
+                sink.accept(event);
+            }
         }
     }
 }
