@@ -19,4 +19,4 @@ services:
         - ring-hash: { minimumRingSize: 1024 }
         - grpc-java: { name: ring_hash_experimental, version: 1.76.0 }
 measure: { warmup: 15s, trials: 10 }
-answer: sojourn.p99
+answer: latency.p99

@@ -12,4 +12,4 @@ services:
         - weighted-round-robin-by-load
         - grpc-java: { name: weighted_round_robin, version: 1.76.0 }
 measure: { warmup: 25s, trials: 10 }
-answer: sojourn.p99
+answer: latency.p99

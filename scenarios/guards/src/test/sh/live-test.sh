@@ -124,7 +124,7 @@ answers 'up{component="balancer"}' '[.[].metric.settings] | unique == ["policy=l
 monitoring_works policies
 [ "$fleet" = docker ] || ends 0 "$top/.ci/javascript" dashboards {group,policies}/monitor/dashboard.json
 mv ranking.txt "$work/out"
-prints '^Sojourn time, mean +simulated +measured' '^random( +[0-9.]+ m?s){2} ' '^least-outstanding( +[0-9.]+ m?s){2} '
+prints '^Latency, mean +simulated +measured' '^random( +[0-9.]+ m?s){2} ' '^least-outstanding( +[0-9.]+ m?s){2} '
 
 cat >whole.yaml <<'YAML'
 scenario: Requests pass two services and end at the group, and a server is killed with operations in flight

@@ -56,6 +56,7 @@ test('a lesson is recognized with other text and answers, but not with another g
   const other = lesson().replace('n1 down', 'n1 up');
   assert.notEqual(notebookName(other, course), 'two');
   assert.equal(notebookName(`${other}$ a\n`, course), notebookName(other, course));
+  assert.equal(notebookName(`$ mend\n${lesson()}`, [{ name: 'heals', text: `$ heal\n${lesson()}` }]), 'heals');
 });
 
 test('ticks of earlier versions are shown, and damaged entries break nothing', () => {

@@ -78,6 +78,8 @@ export function piecesOf(script) {
  */
 function essenceOf(script) {
   return piecesOf(script).flatMap(({ text, key }) => (key ? withCommands(text, '') : text).split('\n')).map(line => line.trim())
+    // Answers were stored under a hash of the command's older name.
+    .map(line => line.replace(/^(\$\s*)heal$/, '$1mend'))
     .filter(line => /^(# title:|[*|]|\$(?!\s*expect)|! *(goal|forbid|allow):)/.test(line)).join('\n');
 }
 

@@ -1,7 +1,7 @@
 /* Moves through the steps: one by one, by itself, from one kind of event to the next, or to a place that was typed. */
 const JUMPS = {
   election: 'election', leader: 'new leader', commit: 'commit', lost: 'lost message', crash: 'crash', fault: 'fault',
-  broken: 'broken law', why: 'explained step',
+  broken: 'broken invariant', why: 'explained step',
 };
 const SPEEDS = { slow: 2500, normal: 1200, fast: 300, 'very fast': 40 };
 

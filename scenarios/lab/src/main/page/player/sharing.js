@@ -28,7 +28,7 @@ class PlayerShare {
     const count = overview?.story ? 0 : overview?.broken.length ?? 0;
     this.laws.hidden = count === 0;
     this.lecture.hidden = overview?.kind !== 'own';
-    this.laws.textContent = `✗ ${count} ${count === 1 ? 'broken law' : 'broken laws'}`;
+    this.laws.textContent = `✗ ${count} ${count === 1 ? 'broken invariant' : 'broken invariants'}`;
     this.laws.title = 'Go to the next one';
     this.shards.hidden = !(overview?.shards > 1);
     if (!this.shards.hidden) {

@@ -34,7 +34,7 @@ public final class Mistaken {
     /** Returns the law that guided schedules find broken by a protocol that takes the place of the provider's. */
     public static <S, M extends Message, O extends Record> Optional<String> searched(
             ProtocolProvider<S, M, O> provider, Protocol<S, M> protocol, int members, int schedules) {
-        var mistake = new SeededMistake<S, M, O>("unnamed", "a law", "A mistake.", "A rule.", any -> protocol);
+        var mistake = new SeededMistake<S, M, O>("unnamed", "an invariant", "A mistake.", "A rule.", any -> protocol);
         Limits limits = Limits.of(members).without(Fault.CORRUPTION);
         return new GuidedSearch<>(mistake.in(provider), provider.defaults(), limits, 1)
                 .run(schedules)

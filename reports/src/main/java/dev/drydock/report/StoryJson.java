@@ -7,12 +7,12 @@ import java.util.Optional;
 
 /** The short story of a failed trial as JSON. */
 public record StoryJson(
-        @Json("What the story shows and how it was found, or why there is none.")
+        @Json("What the counterexample shows and how it was found, or why there is none.")
         String summary,
 
-        @Json("Empty if there is no story.") List<Step> steps,
+        @Json("Empty if there is no counterexample.") List<Step> steps,
 
-        @Json(value = "The law that the last step breaks, and how.", omitEmpty = true)
+        @Json(value = "The invariant that the last step breaks, and how.", omitEmpty = true)
         String violation,
 
         @Json("Whether it was shown that no step can be left out.")

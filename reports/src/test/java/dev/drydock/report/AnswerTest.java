@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class AnswerTest {
     private static final String ANSWERS = """
-        compared: jsq has the lowest p99 sojourn time: 49.4 ms (95 % interval 47.1 to 51.7 \
+        compared: jsq has the lowest p99 latency: 49.4 ms (95 % interval 47.1 to 51.7 \
         ms).
         elections: The time until the first leader was 272 ms with electionTimeout = 150ms..300ms, 291 ms with \
         150ms..450ms and 373 ms with 150ms..155ms.
@@ -25,7 +25,7 @@ class AnswerTest {
         leader-crash: The p99 write latency was 245 ms (expected: less than 200 ms).
         nothing-done: none
         one-trial: The p99 write latency was 248 ms (expected: less than 200 ms).
-        services: The p99 sojourn time was 89.4 ms (95 % interval 85.6 to 93.4 ms).
+        services: The p99 latency was 89.4 ms (95 % interval 85.6 to 93.4 ms).
         swept: With heartbeat = 50ms, preVote = false, the history is not linearizable in 1 of 20 trials.
         two-leaders: The history is not linearizable in 1 of 20 trials.
         """;

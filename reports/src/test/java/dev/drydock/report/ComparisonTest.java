@@ -22,7 +22,7 @@ class ComparisonTest {
     private static final String POLICY = "services.api.balancer.policy";
 
     private static final String GOLDEN = """
-                                      Sojourn time, p99     vs. the best                         vs. random   gap closed
+                                      Latency, p99     vs. the best                         vs. random   gap closed
               –   clairvoyant              45.7 ±1.9 ms   −3.62 ±0.87 ms   −7.3 %   p < 0.001   −382 ±28 ms        100 %
               1 ★ jsq                      49.4 ±2.3 ms                –                        −378 ±27 ms         99 %
               2   power-of-d {d: 3}        89.2 ±3.4 ms    +39.8 ±2.4 ms    +81 %   p < 0.001   −338 ±24 ms         89 %
@@ -100,7 +100,7 @@ class ComparisonTest {
 
         assertThat(text(twins, 100))
                 .contains(
-                        "jsq and jsq {itself: true} have the same p99 sojourn time: 49.4 ms",
+                        "jsq and jsq {itself: true} have the same p99 latency: 49.4 ms",
                         "≈ jsq and jsq {itself: true}: no difference was observed")
                 .doesNotContain("more trials");
     }
@@ -141,7 +141,7 @@ class ComparisonTest {
                         "Without a significant difference",
                         "<h2 id=\"server-load\">Server load</h2>")
                 .contains("<title>s10: 80.0 %, 1,370 requests")
-                .contains("Sojourn time of all variants")
+                .contains("Latency of all variants")
                 .doesNotContain("leader", "Elections");
     }
 
@@ -150,7 +150,7 @@ class ComparisonTest {
         String page = HtmlReport.render(SampleServices.single());
 
         assertThat(page.substring(0, page.indexOf("<script")))
-                .contains("Sojourn time, p99", "Goodput", "Server load", "measured from arrival to answer")
+                .contains("Latency, p99", "Goodput", "Server load", "measured from arrival to answer")
                 .doesNotContain("Ranking", "term.", "elections", "Unavailability", "intended start");
     }
 

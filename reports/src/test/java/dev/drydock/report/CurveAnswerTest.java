@@ -25,7 +25,7 @@ class CurveAnswerTest {
     void aCurveIsStatedFromEndToEnd() {
         assertThat(answer(SampleSweep.overLoad(10, 11, 12, 13, 40)))
                 .isEqualTo(
-                        "The p99 sojourn time rose from 10.0 ms at load = 10% to 40.0 ms at 50%, mostly between 40% and 50%.");
+                        "The p99 latency rose from 10.0 ms at load = 10% to 40.0 ms at 50%, mostly between 40% and 50%.");
         assertThat(answer(SampleSweep.overLoad(90, 30, 10, 10, 10)))
                 .contains("fell from 90.0 ms")
                 .endsWith("to 10.0 ms at 30%, then levelled off.");
@@ -70,7 +70,7 @@ class CurveAnswerTest {
     void aFlatCurveComesAfterOneThatRises() {
         assertThat(answer(new SampleSweep().curve("a", 4, 5, 6).curve("b", 4, 60, 1600)))
                 .containsSubsequence(
-                        "the p99 sojourn time rose from 4.00 ms to 1.60 s with b, and from 4.00 ms to 6.00 ms with a.");
+                        "the p99 latency rose from 4.00 ms to 1.60 s with b, and from 4.00 ms to 6.00 ms with a.");
         assertThat(answer(new SampleSweep().curve("a", 5, 5, 5.02).curve("b", 10, 20, 30)))
                 .containsSubsequence("With b, the p99", "with a, it went");
     }
@@ -84,7 +84,7 @@ class CurveAnswerTest {
     @Test
     void singleTrialsHaveNeitherDirectionNorIntervalNorCrossing() {
         assertThat(answer(new SampleSweep().trials(1).curve("a", 10, 50, 30).curve("b", 30, 20, 10)))
-                .startsWith("In single trials, with a, the p99 sojourn time went from 10.0 ms at load = 10% to 50.0 ms")
+                .startsWith("In single trials, with a, the p99 latency went from 10.0 ms at load = 10% to 50.0 ms")
                 .doesNotContain("rose", "fell", "interval", "cross");
     }
 

@@ -101,7 +101,7 @@ class HtmlReportBrowserTest {
         RunRecord run = SampleSweep.overLoad(10, 20, 30).run();
         open(run);
         select("sweep-view", "over throughput as load changes");
-        select("sweep-measure", "Sojourn time, mean");
+        select("sweep-measure", "Latency, mean");
         String saved = browser.evaluate("""
             new Promise(done => {
               URL.createObjectURL = blob => { blob.text().then(done); return 'blob:none'; };
@@ -113,10 +113,10 @@ class HtmlReportBrowserTest {
         assertThat(saved).isEqualTo(SweepFiguresTest.files(run).get("sweep-sojourn.mean-over-throughput-by-load.svg"));
         assertThat(browser.evaluate("document.querySelector('#sweep svg').textContent")
                         .asString())
-                .contains("Mean sojourn time (ms)", "Goodput (1/s)");
+                .contains("Mean latency (ms)", "Goodput (1/s)");
         assertThat(browser.evaluate("document.getElementById('sweep-caption').textContent")
                         .asString())
-                .contains("Mean sojourn time by goodput");
+                .contains("Mean latency by goodput");
         assertThat(browser.problems()).isEmpty();
     }
 

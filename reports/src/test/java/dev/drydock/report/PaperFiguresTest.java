@@ -136,7 +136,7 @@ class PaperFiguresTest {
         assertThat(figure.caption()).contains("M/M/1, for random only", "markers with error bars are the simulation");
         assertThat(FigureData.of(figure.chart()).lines())
                 .hasSize(10)
-                .contains(",random,theory,20,,,75,,,,Traffic load (%),\"Sojourn time, p99 (ms)\"")
+                .contains(",random,theory,20,,,75,,,,Traffic load (%),\"Latency, p99 (ms)\"")
                 .anyMatch(row -> row.startsWith(",'=jsq,mean,30,,,7,"));
     }
 
@@ -188,7 +188,7 @@ class PaperFiguresTest {
                 .title("How slow?")
                 .build();
 
-        assertThat(figure(run).caption()).startsWith("How slow? Sojourn time, p99 by traffic load.");
+        assertThat(figure(run).caption()).startsWith("How slow? Latency, p99 by traffic load.");
         assertThat(new Labels(run)
                         .of(Map.of(
                                 "nodes.raft.electionTimeout",

@@ -92,7 +92,7 @@ class SweepFiguresTest {
         String svg = files.get(OVER_LOAD);
 
         assertThat(files).containsKeys("sweep-sojourn.mean-over-load.svg", "sweep-goodput-over-load.svg");
-        assertThat(texts(svg)).contains("Traffic load (%)", "Sojourn time, p99 (ms)", "a<& b", "jsq");
+        assertThat(texts(svg)).contains("Traffic load (%)", "Latency, p99 (ms)", "a<& b", "jsq");
         assertThat(found("(" + BAND + ")", svg)).hasSize(2);
         assertThat(found("d='M[\\d. ]*'[^>]*" + CURVE + "([^>]*)>", svg))
                 .hasSize(2)

@@ -146,7 +146,7 @@ class SeededMistakesTest {
 
     private static void assertFound(int within, String mistake) {
         if (seedsUntilFound(within, mistaken(mistake, OPTIONS), MultiPaxosWords.ODDS) == within) {
-            fail("none of " + within + " schedules broke a law");
+            fail("none of " + within + " schedules broke an invariant");
         }
     }
 

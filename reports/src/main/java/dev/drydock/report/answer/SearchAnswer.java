@@ -64,7 +64,7 @@ final class SearchAnswer {
     /** Returns the boundaries, and then the points at which a time would never end. */
     List<String> sentences() {
         String idle = search.series().stream().allMatch(this::isUnmoved)
-                ? " The key has no effect: all its values gave the same trials."
+                ? " The setting has no effect: all its values gave the same trials."
                 : "";
         List<String> sentences = new ArrayList<>(List.of(results() + "." + idle));
         for (Measure measure : words.measures()) {

@@ -77,7 +77,7 @@ public final class LatencySection {
 
     private static String counted(RunRecord run) {
         return Variants.isOfServices(run)
-                ? "Sojourn time is measured from arrival to answer; waiting time is the part spent in the queues of"
+                ? "Latency is measured from arrival to answer; waiting time is the part spent in the queues of"
                         + " servers. Each further nine of the percentile has the same width, to show the tail."
                 : "Measured from the intended start of each operation, so that a stalled client does not hide"
                         + " delays.";

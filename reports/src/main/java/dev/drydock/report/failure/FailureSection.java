@@ -177,8 +177,8 @@ public final class FailureSection {
                                 p(
                                         text(
                                                 plugin
-                                                        ? "Play the story, with the folder of this run in place of FOLDER: "
-                                                        : "Play the story, in the folder of this run: "),
+                                                        ? "Play the counterexample, with the folder of this run in place of FOLDER: "
+                                                        : "Play the counterexample, in the folder of this run: "),
                                         PageFrame.command(command)),
                                 details(
                                         summary(

@@ -25,7 +25,7 @@ public final class StoryText {
     public static String of(ShortStory story, Optional<String> command, TextStyle style) {
         return BlockText.of(blocks(story, MOST), "", style)
                 + command.filter(any -> story.isTold())
-                        .map(play -> style.command("Play the story:", play))
+                        .map(play -> style.command("Play the counterexample:", play))
                         .orElse("");
     }
 

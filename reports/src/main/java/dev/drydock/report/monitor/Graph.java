@@ -40,7 +40,7 @@ record Graph(String row, String title, String unit, List<Query> queries) {
                     new Query(
                             Metric.ELECTIONS, "sum by (" + TRIAL + ") (" + rate(Metric.ELECTIONS.queried()) + ")", "")),
             of("Services", "Requests that end", "reqps", rate(Metric.REQUESTS, "{{service}} {{outcome}}")),
-            latency("Services", "Sojourn time of successful requests", Metric.REQUEST_DURATION, "{{service}} "),
+            latency("Services", "Latency of successful requests", Metric.REQUEST_DURATION, "{{service}} "),
             of("Services", "Requests in flight", "short", gauge(Metric.IN_FLIGHT, "{{service}}")),
             of(
                     "Services",

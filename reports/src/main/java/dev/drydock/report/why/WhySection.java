@@ -82,7 +82,7 @@ public final class WhySection implements SectionProvider {
                             DomContent bars = new TimeBars(run, each).html();
                             DomContent table = html.of(List.of(TimeTable.of(run, each)));
                             return each.equals(times.getFirst())
-                                    ? each(h3(heading), bars, details(summary("Each part, and its key"), table))
+                                    ? each(h3(heading), bars, details(summary("Each part, and its setting"), table))
                                     : details(summary(heading), bars, table);
                         }))
                 .withClass("why"));

@@ -257,10 +257,12 @@ final class ListCommand implements Callable<Integer> {
                     Stream.concat(
                             scenario.protocols().measures().all().stream()
                                     .map(each -> new Item(each.name(), each.about())),
-                            Stream.of(new Item(
-                                    PlaceMeasures.name("PLACE", "NAME"),
-                                    "If clients are at several places, a measure of those at one: "
-                                            + String.join(", ", PlaceMeasures.plainNames()) + "."))));
+                            Stream.of(
+                                    new Item("latency.FIGURE", "The same as sojourn.FIGURE, such as latency.p99."),
+                                    new Item(
+                                            PlaceMeasures.name("PLACE", "NAME"),
+                                            "If clients are at several places, a measure of those at one: "
+                                                    + String.join(", ", PlaceMeasures.plainNames()) + "."))));
         }
         if (all) {
             screen.say(Need.ESSENTIAL, "Measures: `drydock list measures`").last();

@@ -53,7 +53,8 @@ public final class EntryMeasures {
     }
 
     /** Returns the name under which a measure is recorded. A workload with the same name keeps its own measures. */
-    public String plain(String name) {
+    public String plain(String written) {
+        String name = measures.meant(written).map(Measure::name).orElse(written);
         return measures.named(name)
                 .filter(measure -> entry.equals(Optional.of(measure.owner())))
                 .map(measure -> name.substring(measure.owner().length() + 1))

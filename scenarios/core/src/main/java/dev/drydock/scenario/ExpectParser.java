@@ -125,15 +125,15 @@ public final class ExpectParser {
         Matcher call = CALL.matcher(text);
         String name = text;
         if (call.matches()) {
+            String time = call.group(2).substring(call.group(2).lastIndexOf('.') + 1);
             if (!call.group(2).startsWith("from.")
-                    && !Measures.SERVICE_TIMES.contains(
-                            call.group(2).substring(call.group(2).lastIndexOf('.') + 1))) {
+                    && !Measures.SERVICE_TIMES.contains(Measures.recorded(time, Measures.SERVICE_TIMES::contains))) {
                 require("figure", call.group(1), Measures.LATENCY_FIGURES);
                 require("kind of operation", call.group(2), Measures.OPERATION_KINDS);
             }
             name = call.group(2) + "." + call.group(1);
         }
-        Optional<Measure> measure = measures.named(name);
+        Optional<Measure> measure = measures.meant(name);
         if (measure.isPresent()) {
             return measure.get();
         }

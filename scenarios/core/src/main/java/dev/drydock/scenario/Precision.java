@@ -32,7 +32,7 @@ public record Precision(Map<String, Double> bounds, int maxTrials) {
      */
     public Precision checked(MeasureCatalogue measures) {
         for (String name : bounds.keySet()) {
-            if (measures.named(name).isEmpty()) {
+            if (measures.meant(name).isEmpty()) {
                 throw new IllegalArgumentException(
                         "unknown measure '" + name + "'; `drydock list measures` lists them");
             }

@@ -77,7 +77,7 @@ class ProtocolModelTest {
         ScenarioRun run = read("network: { ordered: true }");
         assertThat(run.loaded().remarks())
                 .extracting(Remark::what)
-                .containsExactly("has a law over all nodes, Whole, which trials do not check");
+                .containsExactly("has an invariant over all nodes, Whole, which trials do not check");
         RunRecord record = run.run();
         assertThat(record.variants().getFirst().verdicts())
                 .extracting(Verdict::name)

@@ -27,12 +27,12 @@ final class MistakesPage {
         page.paragraph("""
             Here n1 and n3 both win term 1, which breaks Election Safety. Whenever the mistake changes what a node does, the
             player says "by mistake", and gives the rule and its place in the paper. The player's other explanations say what
-            a node believes, which may be false once a law is broken. A node halts if the mistake leads to a state that the
+            a node believes, which may be false once an invariant is broken. A node halts if the mistake leads to a state that the
             protocol's code cannot handle.""");
         page.heading(2, "The mistakes");
         page.paragraph("""
-            The last column names one [law](first-protocol.md#the-laws-that-are-checked) that the mistake can break; others often
-            follow. A mistake that breaks only *progress* violates no law, but can keep the group from serving its clients.
+            The last column names one [invariant](first-protocol.md#the-laws-that-are-checked) that the mistake can break; others often
+            follow. A mistake that breaks only *progress* violates no invariant, but can keep the group from serving its clients.
             In the repository, each name links to a script that shows the damage; open it with `drydock play FILE`.""");
         List<List<String>> rows = new ArrayList<>();
         protocols

@@ -89,7 +89,7 @@ final class RaftView<S> {
     }
 
     private static InputException lacks(String what) {
-        return new InputException("Raft's laws need a Display that shows " + what);
+        return new InputException("Raft's invariants need a Display that shows " + what);
     }
 
     /** Returns the entries from an index to another, as far as the node has them. */

@@ -101,6 +101,11 @@ public final class MeasureCatalogue {
                 .map(wording);
     }
 
+    /** Returns the measure that a person means by a name; see {@link Measures#recorded}. */
+    public Optional<Measure> meant(String written) {
+        return named(Measures.recorded(written, name -> named(name).isPresent()));
+    }
+
     /** Returns true if it has this measure, and not only another one of the same name. */
     public boolean declares(Measure measure) {
         return named(measure.name())

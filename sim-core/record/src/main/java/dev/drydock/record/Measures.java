@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.function.Predicate;
 
 /**
  * The names of Drydock's own measures, and their declarations by name. Unless its description says otherwise, a measure
@@ -143,6 +144,16 @@ public final class Measures {
     /** Returns the measure with this name. */
     public static Optional<Measure> named(String name) {
         return catalogue().named(name);
+    }
+
+    /**
+     * Returns the name under which a measure is recorded: people may write {@code latency.p99} for {@code sojourn.p99}.
+     *
+     * @param exists accepts the recorded names; one that it accepts, such as that of a plug-in's measure, keeps its meaning
+     */
+    public static String recorded(String written, Predicate<String> exists) {
+        String other = written.replaceFirst("(^|\\.)latency(\\.\\w+|)$", "$1" + SOJOURN + "$2");
+        return !exists.test(written) && exists.test(other) ? other : written;
     }
 
     /** Returns the traits that are declared for a name; only a title if there are none. */

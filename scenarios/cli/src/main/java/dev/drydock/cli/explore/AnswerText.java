@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 /** Lays out an {@link Answer} for a terminal. With a violation, all of it is a script: the rest is comments. */
 record AnswerText(TextStyle style) {
-    private static final int LABEL = 10;
+    private static final int LABEL = 12;
     private static final int MAX_WIDTH = 80;
 
     /** @param advice what to do next; only a short screen has it here */

@@ -146,7 +146,7 @@ final class BoundOptions {
     @Option(
             names = "--law-memory",
             negatable = true,
-            description = "Make what laws remember part of a state; they cannot pass without it. Default: on.")
+            description = "Make what invariants remember part of a state; they cannot pass without it. Default: on.")
     private Boolean lawMemory;
 
     private String given(Bound bound) {

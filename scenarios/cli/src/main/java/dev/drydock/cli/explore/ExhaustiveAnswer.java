@@ -122,7 +122,7 @@ final class ExhaustiveAnswer {
             return "It happened while the search ran on without faults, so it may exceed the bounds, and a shorter way may exist.";
         }
         return result.isShortest(found)
-                ? "No shorter schedule within these bounds breaks a law."
+                ? "No shorter schedule within these bounds breaks an invariant."
                 : "The search was stopped before it knew the shortest way.";
     }
 
@@ -151,7 +151,8 @@ final class ExhaustiveAnswer {
         } else {
             result.laws().stream()
                     .filter(law -> law.detail().startsWith("it cannot be searched"))
-                    .forEach(law -> rows.add(new Answer.Row("laws", law.status(), law.name() + ": " + law.detail())));
+                    .forEach(law ->
+                            rows.add(new Answer.Row("invariants", law.status(), law.name() + ": " + law.detail())));
         }
         result.goals().forEach(goal -> rows.add(LawsText.row(goal, result.end() == Exploration.End.COMPLETE)));
         rows.add(new Answer.Row(
@@ -188,7 +189,7 @@ final class ExhaustiveAnswer {
         }
         unused.forEach((why, names) -> parts.add("not by " + String.join(", ", names) + ", since " + why));
         if (!result.bounds().has(SearchBounds.Switch.LAW_MEMORY)) {
-            parts.add("what laws remember is not part of a state");
+            parts.add("what invariants remember is not part of a state");
         }
         return String.join("; ", parts);
     }

@@ -44,10 +44,10 @@ import picocli.CommandLine.Spec;
 /** Searches the schedules of a protocol for one that breaks a law. */
 @Command(
         name = "explore",
-        header = "Search every schedule of a small group for a broken law.",
+        header = "Search every schedule of a small group for a broken invariant.",
         description = {
             "",
-            "Tries all orders of deliveries, losses, duplicates, timeouts, crashes, writes and reads within bounds. Laws"
+            "Tries all orders of deliveries, losses, duplicates, timeouts, crashes, writes and reads within bounds. Invariants"
                     + " must always hold, goals must be reachable, and from every state a new write must be possible (not checked with --writes 0)."
                     + " Bounds count the events of one schedule.",
             "",
@@ -64,8 +64,8 @@ import picocli.CommandLine.Spec;
         },
         exitCodeList = {
             "0:no violation in the worlds that are complete, or in the random schedules tried",
-            "1:a law is broken, the protocol throws an exception or gets stuck, or a goal cannot be reached",
-            "3:undecided: the search is not complete, had nothing to check, or broke a law while clocks stood still",
+            "1:an invariant is broken, the protocol throws an exception or gets stuck, or a goal cannot be reached",
+            "3:undecided: the search is not complete, had nothing to check, or broke an invariant while clocks stood still",
             "130:stopped by Ctrl-C (143: by SIGTERM); what was found is printed"
         },
         footer = {

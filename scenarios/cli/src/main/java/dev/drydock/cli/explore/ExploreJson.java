@@ -17,11 +17,11 @@ public record ExploreJson(
         @Json("The random schedules, if there were any.") Optional<Random> random,
 
         @Json(
-                "If the search chose its bounds: all worlds. The keys of a single search are then those of the world that failed, or else of the protocol's own bounds if they are complete, or else of the largest complete world; laws and goals are those of all worlds.")
+                "If the search chose its bounds: all worlds. The keys of a single search are then those of the world that failed, or else of the protocol's own bounds if they are complete, or else of the largest complete world; invariants and goals are those of all worlds.")
         Optional<Widening> widening,
 
         @Json("What the search did not try or check.") List<String> leftOut,
-        @Json("The broken law, if there is one.") Optional<Violation> violation) {
+        @Json("The broken invariant, if there is one.") Optional<Violation> violation) {
 
     record Exhaustive(
             @Json("Whether all states within the bounds were searched.")
@@ -52,7 +52,7 @@ public record ExploreJson(
             @Json("Upper bound on the probability that a state was missed because its fingerprint was another's.")
             double collisionChance,
 
-            @Json("The verdict on each law, and on progress.")
+            @Json("The verdict on each invariant, and on progress.")
             List<Law> laws,
 
             @Json("The goals of the protocol, and those of --goal.")
@@ -64,7 +64,7 @@ public record ExploreJson(
             @Json(value = "Whether only a crash could lose messages.", required = false)
             boolean lossless,
 
-            @Json(value = "Whether what the laws remember was part of a state.", required = false)
+            @Json(value = "Whether what the invariants remember was part of a state.", required = false)
             boolean lawMemory,
 
             @Json(value = "The ways to save states.", required = false)
@@ -107,7 +107,7 @@ public record ExploreJson(
             boolean slowDisks,
 
             @Json(
-                    value = "What ended its search; undecided if a law is broken while clocks stand still.",
+                    value = "What ended its search; undecided if an invariant is broken while clocks stand still.",
                     oneOf = {"complete", "cut-off", "violation", "undecided"})
             String end,
 
@@ -163,7 +163,7 @@ public record ExploreJson(
             String command) {}
 
     record Violation(
-            @Json("The law, Progress, or the exception that the protocol threw.")
+            @Json("The invariant, Progress, or the exception that the protocol threw.")
             String law,
 
             @Json("How it was broken.") String detail,
@@ -175,7 +175,7 @@ public record ExploreJson(
                     oneOf = {"writes", "reads", "retries"})
             Optional<String> stuck,
 
-            @Json("For a law of clients: whether the replies alone show it, without the laws of a log.")
+            @Json("For an invariant of clients: whether the replies alone show it, without the invariants of a log.")
             Optional<Boolean> seenByClients,
 
             @Json("For a random schedule: the command of the complete search that has its events.")

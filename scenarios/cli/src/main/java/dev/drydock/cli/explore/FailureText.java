@@ -28,7 +28,7 @@ record FailureText(Subject<?, ?, ?> subject, Failure failure, int steps) {
     String deed() {
         String when = steps == 0 ? " at the start" : " after " + CountText.grouped(steps, "step");
         if (failure.isException()) {
-            return (isThrownByLaw() ? "a law of " : "") + subject.name() + " throws " + failure.law() + when;
+            return (isThrownByLaw() ? "an invariant of " : "") + subject.name() + " throws " + failure.law() + when;
         } else if (failure.law().equals(FairEnding.LAW)) {
             return subject.name() + " gets stuck"
                     + stuck().map(what -> " on " + what).orElse("") + when;
@@ -49,7 +49,7 @@ record FailureText(Subject<?, ?, ?> subject, Failure failure, int steps) {
                 .filter(seen -> !seen || isOfLog)
                 .map(seen -> seen
                         ? "their replies show the fault: they are not linearizable"
-                        : "no reply in this story shows the fault, but reads can" + otherwise)
+                        : "no reply in this counterexample shows the fault, but reads can" + otherwise)
                 .map(text -> List.of(new Answer.Row("clients", text)))
                 .orElse(List.of());
     }

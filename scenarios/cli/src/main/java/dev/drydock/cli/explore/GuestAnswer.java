@@ -153,8 +153,8 @@ final class GuestAnswer {
                         + world.kind().word() + ", seed " + seed + ": " + tried() + ", "
                         + CountText.grouped(writes + reads, "answered request")));
         story.ifPresent(found -> {
-            rows.add(new Answer.Row("story", found.summary()));
-            found.steps().forEach(step -> rows.add(new Answer.Row("story", step.text())));
+            rows.add(new Answer.Row("steps", found.summary()));
+            found.steps().forEach(step -> rows.add(new Answer.Row("steps", step.text())));
         });
         if (broken.isPresent()) {
             rows.add(new Answer.Row("check", Verdict.Status.BROKEN, violation()));

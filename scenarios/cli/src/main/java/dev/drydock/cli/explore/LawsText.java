@@ -50,7 +50,7 @@ record LawsText(Subject<?, ?, ?> subject, List<Verdict> laws) {
         }
         boolean isOne = parts.isEmpty() && others.size() == 1;
         if (!others.isEmpty()) {
-            parts.add(others.size() == 1 ? "the law " + others.getFirst() : others.size() + " laws");
+            parts.add(others.size() == 1 ? "the invariant " + others.getFirst() : others.size() + " invariants");
         }
         String last = parts.removeLast();
         return IN_PART + (parts.isEmpty() ? "" : String.join(", ", parts) + " and ") + last
@@ -60,7 +60,9 @@ record LawsText(Subject<?, ?, ?> subject, List<Verdict> laws) {
 
     /** Returns a sentence on the number of laws that had nothing to check, after a blank; empty if all had. */
     String count() {
-        return idle().isEmpty() ? "" : " " + idle().size() + " of " + relevant().size() + " laws had nothing to check.";
+        return idle().isEmpty()
+                ? ""
+                : " " + idle().size() + " of " + relevant().size() + " invariants had nothing to check.";
     }
 
     /** The laws of clients count if the protocol has any. */
@@ -91,7 +93,7 @@ record LawsText(Subject<?, ?, ?> subject, List<Verdict> laws) {
         byReason.values().removeIf(List::isEmpty);
         List<Answer.Row> rows = new ArrayList<>();
         byReason.forEach((reason, names) -> rows.add(new Answer.Row(
-                "laws",
+                "invariants",
                 reason.isEmpty() ? Verdict.Status.HELD : Verdict.Status.UNDECIDED,
                 String.join(", ", names) + reason)));
         Verdict progress = laws.getLast();

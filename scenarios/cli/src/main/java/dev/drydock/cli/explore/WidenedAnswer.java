@@ -78,13 +78,14 @@ record WidenedAnswer(Subject<?, ?, ?> subject, Widened result, Duration time, Wa
                 .flatMap(failure -> StoryBounds.of(failure, subject.bounds()))
                 .filter(story -> story.get(Bound.RETRIES) > 0)
                 .ifPresent(story -> advice.addAll(List.of(
-                        "In this story a client repeats a request. To search on without that:",
+                        "In this counterexample a client repeats a request. To search on without that:",
                         "  " + commands().group("--widen", "--retries", "0"))));
         int members = subject.bounds().get(Bound.MEMBERS);
         result.failure()
                 .filter(story -> story.members() > members)
                 .ifPresent(story -> advice.addAll(List.of(
-                        "This story has " + story.members() + " members. To search only groups of " + members + ":",
+                        "This counterexample has " + story.members() + " members. To search only groups of " + members
+                                + ":",
                         "  " + commands().group("--members", "" + members))));
         return new Answer(
                 answer.status(),

@@ -34,7 +34,7 @@ public final class ScenarioOptions {
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description = "Override a key of the scenario, such as nodes.raft.preVote=false; may be repeated.")
+            description = "Override a setting of the scenario, such as nodes.raft.preVote=false; may be repeated.")
     private List<String> settings = new ArrayList<>();
 
     @Option(

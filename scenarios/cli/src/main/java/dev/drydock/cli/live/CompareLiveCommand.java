@@ -151,7 +151,7 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
         known.addAll(here);
         Tolerances all = Tolerances.DEFAULT;
         for (Map.Entry<String, String> each : tolerances.entrySet()) {
-            String name = each.getKey();
+            String name = Measures.recorded(each.getKey(), known::contains);
             if (!known.contains(name)) {
                 throw new InputException("--tolerance: unknown measure '" + name + "'"
                         + (Nearest.question(name, known).isEmpty()

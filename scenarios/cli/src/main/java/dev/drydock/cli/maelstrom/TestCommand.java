@@ -71,7 +71,8 @@ final class TestCommand implements Callable<Integer>, OwnStatuses {
     @Option(
             names = "--story-time",
             paramLabel = "TIME",
-            description = "Time limit for reducing a failure to a short story; 0s for no story. Default: 30s.")
+            description =
+                    "Time limit for reducing a failure to a counterexample; 0s for no counterexample. Default: 30s.")
     private String storyTime = "30s";
 
     @Spec

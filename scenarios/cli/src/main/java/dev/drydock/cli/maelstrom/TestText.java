@@ -251,7 +251,7 @@ record TestText(TestOptions test, RunRecord run, TextStyle style) {
                 PlayerCommand.ofStory(run, folder.map(RunFolder::path).orElse(null));
         List<String> forms = List.of(
                 play.filter(any -> story.isTold())
-                        .map(command -> style.command("Play the same failure as a short story:", command))
+                        .map(command -> style.command("Play the same failure as a counterexample:", command))
                         .orElse(""),
                 StoryText.of(story, play, style));
         screen.add(Need.ESSENTIAL, forms.getLast()).shortly(0, 1, forms::get);

@@ -60,7 +60,7 @@ import picocli.CommandLine.Spec;
                     + " container, have defaults; override them with --with and --now.",
             "",
             "Given the files before and after a change, shows how deploying the new ones affects each"
-                    + " workload, which keys cause that, and the resulting updates."
+                    + " workload, which settings cause that, and the resulting updates."
         },
         customSynopsis = {
             "drydock rollout [OPTIONS] --update=WORKLOAD FILE...",
@@ -162,7 +162,7 @@ public final class RolloutCommand implements Callable<Integer> {
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description = "Override a key of the scenario, as cures do; may be repeated.")
+            description = "Override a setting of the scenario, as cures do; may be repeated.")
     private List<String> settings = new ArrayList<>();
 
     @Option(names = "--scenario", paramLabel = "OUT", description = "Write the scenario to OUT instead of running it.")

@@ -52,9 +52,9 @@ import picocli.CommandLine.Spec;
             "  # chosen policies",
             "  drydock compare my.yaml --policies 'random,two-choices,power-of-d{d: 3}'",
             "  # ranked by another measure, with differences from one policy",
-            "  drydock compare my.yaml --measure sojourn.mean --baseline round-robin",
+            "  drydock compare my.yaml --measure latency.mean --baseline round-robin",
             "  # before and after a change to a plug-in",
-            "  drydock compare runs/before runs/after --measure sojourn.p99",
+            "  drydock compare runs/before runs/after --measure latency.p99",
             "  # in a script",
             "  drydock compare my.yaml --json | jq '.comparisons[0].ranking[].name'"
         })
@@ -91,7 +91,7 @@ public final class CompareCommand implements Callable<Integer> {
             names = "--measure",
             completionCandidates = Names.Ranked.class,
             paramLabel = "NAME",
-            description = "Measure to rank by. Default: sojourn.p99 of the compared service, all.p99 for groups with"
+            description = "Measure to rank by. Default: latency.p99 of the compared service, all.p99 for groups with"
                     + " clients. For two runs: the measures to compare, with commas between them; default: all.")
     private String measure;
 
@@ -106,7 +106,7 @@ public final class CompareCommand implements Callable<Integer> {
             names = "--by",
             paramLabel = "KEY",
             description =
-                    "Key whose values are compared, or the service whose policy is. Default: the policy, otherwise the protocol.")
+                    "Setting whose values are compared, or the service whose policy is. Default: the policy, otherwise the protocol.")
     private String key;
 
     @Option(

@@ -39,7 +39,7 @@ public final class MonitorOutput {
     static Monitoring stored(RunRecord record, RunFolder folder, List<Setting> settings) {
         for (Setting setting : settings) {
             if (!(setting.path() + ".").startsWith(MonitorKeys.KEY + ".")) {
-                throw new InputException("--set of a stored run must be a key under monitor or figures, not "
+                throw new InputException("--set of a stored run must be a setting under monitor or figures, not "
                         + setting.path() + "; to change others, use drydock run");
             }
         }

@@ -74,7 +74,7 @@ public final class ReportCommand implements Callable<Integer> {
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description = "Change a key under figures, or under monitor, which implies --monitor; may be repeated.")
+            description = "Change a setting under figures, or under monitor, which implies --monitor; may be repeated.")
     private List<String> settings = new ArrayList<>();
 
     @Option(names = "--json", description = "Print the results as JSON instead of a table.")

@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
             "  drydock run my.yaml --trials 100 --seed 7",
             "  # again whenever you save it",
             "  drydock run my.yaml --watch",
-            "  # with some keys changed",
+            "  # with some settings changed",
             "  drydock run my.yaml --set nodes.raft.preVote=false --set faults=[]",
             "  # the highest load that meets a bound, with an interval",
             "  drydock run my.yaml --find 'p99(write) < 1s' --over workload.arrivals.poisson",

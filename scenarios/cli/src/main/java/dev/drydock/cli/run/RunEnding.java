@@ -179,7 +179,7 @@ record RunEnding(
                 saved.missing().addAll(Records.page(record, files, results::warn));
             }
             if (!more.commitTo(place.fingerprint())) {
-                results.warn("the " + (record.cures() == null ? "story" : "cures")
+                results.warn("the " + (record.cures() == null ? "counterexample" : "cures")
                         + " and the report were not saved, because something else has changed "
                         + saved.folder().path() + " meanwhile; repeat the command with another --out");
             }

@@ -64,7 +64,8 @@ final class RunOptions {
             paramLabel = "TIME",
             defaultValue = "3m",
             converter = DurationConverter.class,
-            description = "Time limit for reducing a failed trial to a short story; 0s for no story. Default: 3m.")
+            description =
+                    "Time limit for reducing a failed trial to a counterexample; 0s for no counterexample. Default: 3m.")
     Duration storyTime;
 
     @Option(

@@ -54,10 +54,10 @@ record RunStories(ScenarioRun run, RunResults results, Duration limit, Interrupt
         if (search instanceof GuestStory guests && guests.isInRealTime()) {
             return guests.until(() -> true);
         }
-        results.note("Reducing the failure to a short story, for at most " + StoryWatch.words(limit)
+        results.note("Reducing the failure to a counterexample, for at most " + StoryWatch.words(limit)
                 + (interruption.hearsSignals() ? ". Ctrl-C skips that." : ". A save ends that."));
         StoryWatch watch = new StoryWatch(limit, results::note, System::nanoTime);
-        interruption.stopping("Stopping the search for a story ...", watch::interrupt);
+        interruption.stopping("Stopping the search for a counterexample ...", watch::interrupt);
         Optional<ShortStory> story = watch.run(search);
         interruption.stopping(Interruption.WRITING, () -> {});
         return story;

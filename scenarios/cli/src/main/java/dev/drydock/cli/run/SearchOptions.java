@@ -17,15 +17,16 @@ final class SearchOptions {
     @Option(
             names = "--find",
             paramLabel = "CONDITION",
-            description = "Search for the value of a key at which this stops holding, such as 'p99(write) < 100ms'; may"
-                    + " be repeated.")
+            description =
+                    "Search for the value of a setting at which this stops holding, such as 'p99(write) < 100ms'; may"
+                            + " be repeated.")
     private List<String> conditions = new ArrayList<>();
 
     @Option(
             names = "--over",
             paramLabel = "KEY[=FROM..TO]",
             description =
-                    "The key for --find. Default range: the key's sweep, or else up to a factor of 32 around its value.")
+                    "The setting for --find. Default range: the setting's sweep, or else up to a factor of 32 around its value.")
     private String over;
 
     /** Returns the search that the options ask for, or else the one whose folder is repeated; empty for a plain run. */
@@ -33,7 +34,7 @@ final class SearchOptions {
         if (conditions.isEmpty() != (over == null)) {
             throw new InputException(
                     over == null
-                            ? "--find needs --over, the key to search, such as --over workload.arrivals.poisson"
+                            ? "--find needs --over, the setting to search, such as --over workload.arrivals.poisson"
                             : "--over needs --find, the condition, such as --find 'p99(write) < 100ms'");
         }
         Optional<SearchRecord> recorded = given.run().map(GivenRun::record).map(RunRecord::search);

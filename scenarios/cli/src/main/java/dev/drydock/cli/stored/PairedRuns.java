@@ -52,13 +52,13 @@ public final class PairedRuns {
     /**
      * Compares two runs.
      *
-     * @param measures names of those to compare; empty for all
+     * @param written names of the measures to compare; empty for all
      * @param margin share of the first run's mean within which a difference does not matter
      */
-    public PairedRuns(GivenRun a, GivenRun b, List<String> measures, double margin) {
+    public PairedRuns(GivenRun a, GivenRun b, List<String> written, double margin) {
         ScenarioPair scenarios = new ScenarioPair(a.record(), b.record());
-        scenarios.check(
-                measures, a.folder().path().toString(), b.folder().path().toString());
+        List<String> measures = scenarios.check(
+                written, a.folder().path().toString(), b.folder().path().toString());
         this.pair = RunPair.of(
                 TrialsCsv.read(a.record(), a.folder()),
                 TrialsCsv.read(b.record(), b.folder()),

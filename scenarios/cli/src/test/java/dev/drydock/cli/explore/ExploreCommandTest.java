@@ -75,7 +75,7 @@ class ExploreCommandTest {
             delimiter = '|',
             value = {
                 "raft --timeouts 0 | Not checked: no write is acknowledged within these bounds",
-                "raft --timeouts 0 --writes 0 | Not checked: no law has anything to check",
+                "raft --timeouts 0 --writes 0 | Not checked: no invariant has anything to check",
                 "raft --time 0ms | Stopped at depth 0, not complete: the time is up",
                 "raft --depth 3 | Stopped at depth 3, not complete: that is the limit of --depth",
                 "raft --timeouts any --time 1ms | not complete: the time is up",
@@ -100,7 +100,7 @@ class ExploreCommandTest {
     void aPassSaysWhatItLeftUnchecked() {
         assertThat(words(explore("raft --timeouts 1 --writes 0").out()))
                 .containsPattern(
-                        "^Passed in part: writes, reads and .* bounds. Nothing was written. \\d+ of 13 laws had nothing to check");
+                        "^Passed in part: writes, reads and .* bounds. Nothing was written. \\d+ of 13 invariants had nothing to check");
         assertThat(words(explore("raft --timeouts 1 --no-progress").out())).containsPattern("left out .*durability");
         assertThat(explore("two-phase-commit").out()).doesNotContain("nothing to check", "durability");
     }
@@ -123,7 +123,7 @@ class ExploreCommandTest {
     void withoutBoundsItFindsWhatNeedsARetryAndTheCommandRepeatsThat() {
         Done done = explore("raft mistake=applies-duplicates --members 1");
         assertThat(done.status()).isEqualTo(Exit.FAILED);
-        assertThat(offered(done, "In this story")).endsWith("--widen --retries 0");
+        assertThat(offered(done, "In this counterexample")).endsWith("--widen --retries 0");
         assertThat(explore(offered(done, "To repeat the search")).out()).isEqualTo(done.out());
         assertThat(explore("raft mistake=applies-duplicates --members 1 --no-widen")
                         .status())
@@ -133,7 +133,8 @@ class ExploreCommandTest {
     @Test
     void aRandomStoryOffersTheCompleteSearchThatFindsItToo() {
         Done done = explore("raft preVote=false mistake=votes-twice --random");
-        assertThat(explore(offered(done, "For the shortest story")).out()).startsWith("# Failed: raft breaks");
+        assertThat(explore(offered(done, "For the shortest counterexample")).out())
+                .startsWith("# Failed: raft breaks");
     }
 
     @Test

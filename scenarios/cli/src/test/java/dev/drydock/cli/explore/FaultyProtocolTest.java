@@ -138,7 +138,8 @@ class FaultyProtocolTest {
     @Test
     void anExceptionIsBlamedOnWhoeverThrowsIt() {
         assertThat(headline(new Writer(2, -1))).startsWith("Failed: writer throws IllegalStateException after 2 steps");
-        assertThat(headline(new Writer(-1, 2))).startsWith("Failed: a law of writer throws IllegalStateException");
+        assertThat(headline(new Writer(-1, 2)))
+                .startsWith("Failed: an invariant of writer throws IllegalStateException");
     }
 
     @Test
@@ -173,13 +174,14 @@ class FaultyProtocolTest {
         assertThat(answer.json().violation().orElseThrow().law()).isIn(Group.LOG_LAWS);
         assertThat(answer.rows().getLast().text())
                 .as("it loses an acknowledged write, which no protocol may")
-                .isEqualTo("no reply in this story shows the fault, but reads can");
+                .isEqualTo("no reply in this counterexample shows the fault, but reads can");
     }
 
     @Test
     void onlyAProtocolWithoutALeaderIsAskedWhetherItIsALog() {
         assertThat(clientsRow(Manner.SILENT)).endsWith("return false from replicatesLog()");
-        assertThat(clientsRow(Manner.SILENT_LEADER)).isEqualTo("no reply in this story shows the fault, but reads can");
+        assertThat(clientsRow(Manner.SILENT_LEADER))
+                .isEqualTo("no reply in this counterexample shows the fault, but reads can");
     }
 
     private static String clientsRow(Manner manner) {

@@ -110,7 +110,7 @@ final class ChecksTest {
         assertThat(row.get(1)).isEqualTo("unfinished");
         assertThat(row.get(8))
                 .startsWith("1.2: The file of points does not fit")
-                .contains("no law 'Absent'");
+                .contains("no invariant 'Absent'");
     }
 
     @Test

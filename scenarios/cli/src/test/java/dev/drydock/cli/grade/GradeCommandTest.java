@@ -187,7 +187,7 @@ final class GradeCommandTest {
                         "n0: ZeroDivisionError",
                         "File \"node.py\"",
                         "Reduced from trial 1",
-                        "This story fails")
+                        "This counterexample fails")
                 .doesNotContain(folder.toString());
     }
 }

@@ -56,6 +56,23 @@ class CompareCommandTest {
     }
 
     @Test
+    void latencyMeansTheMeasuresThatAreRecordedAsSojourn() throws IOException {
+        Files.writeString(scenario, SCENARIO + """
+                answer: latency.p50
+                expect: [ p99(latency) < 9s, api.latency.mean < 9s ]
+                figures: { axes: { latency.p90: { label: Slow } } }
+                """);
+        Done done = compare("--measure=latency.p90", "--set=measure.precision={latency.mean: 90%}", "--no-report");
+
+        assertThat(done.status()).as(done.toString()).isZero();
+        assertThat(done.out()).contains("Ranked by latency, p90");
+        assertThat(drydock("report", record, "--set=figures.axes={latency.p50: {to: 5%}}")
+                        .err())
+                .contains("must be a time");
+        assertThat(compare("--measure=db.latency.p90").err()).contains("unknown service 'db'");
+    }
+
+    @Test
     void theEndOfASweptKeyIsEnoughIfItIsUnique() {
         String counts = "--set=sweep.services.api.servers.count=[4, 5]";
         Done twice = compare(
@@ -79,7 +96,7 @@ class CompareCommandTest {
                 .anyMatch(line -> line.startsWith("  1 ★ two-choices"))
                 .anyMatch(line -> line.startsWith("  2 "))
                 .contains("Report: " + record.resolve("report.html"));
-        assertThat(done.out()).contains("gap closed", "Ranked by sojourn time, p99; lower is better.");
+        assertThat(done.out()).contains("gap closed", "Ranked by latency, p99; lower is better.");
         assertThat(record.resolve("report.html")).content().contains(">Ranking</h2>");
     }
 

@@ -172,7 +172,7 @@ class FindTest {
         assertThat(always.answer())
                 .contains(
                         "holds at each of the 2 values tried",
-                        "4 to 5, so no boundary was found. The key has no effect");
+                        "4 to 5, so no boundary was found. The setting has no effect");
         assertThat(missing.answer())
                 .contains("could not be checked at any of the 3 values tried", "none of 5 trials had a value");
         assertThat(window.answer())

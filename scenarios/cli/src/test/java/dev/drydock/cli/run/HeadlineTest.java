@@ -64,7 +64,7 @@ class HeadlineTest {
                     consumers: { work: 1ms, faults: [ { at: 10s, for: 1s, crash: s1 } ] }
                 """);
 
-        assertThat(run.answer()).startsWith("The p99 sojourn time in jobs was");
+        assertThat(run.answer()).startsWith("The p99 latency in jobs was");
         assertThat(run.text()).contains("jobs: Lag, max");
         assertThat(run.text()).contains("handled again", "jobs: Duplicates", "jobs: Dead letters");
     }
@@ -367,7 +367,7 @@ class HeadlineTest {
             """);
 
         assertThat(run.status()).isZero();
-        assertThat(run.answer()).startsWith("The p99 sojourn time in messages was 1.");
+        assertThat(run.answer()).startsWith("The p99 latency in messages was 1.");
     }
 
     @Test

@@ -290,7 +290,7 @@ class MonitorTest {
                         .status())
                 .isZero();
         assertThat(series("up", "api-s1").keySet()).containsExactly("100", "105", "110", "110.25");
-        assertThat(drydock("report", out(), "--set", "duration=1s").err()).contains("must be a key under monitor");
+        assertThat(drydock("report", out(), "--set", "duration=1s").err()).contains("must be a setting under monitor");
         assertThat(drydock("report", out(), "--set", "monitor.trial=1").err()).contains("did you mean 'trials'");
     }
 

@@ -144,7 +144,7 @@ class RankingHeadlineTest {
                                         + " servers: { count: 4 }"));
 
         assertThat(run.answer())
-                .startsWith("Best by p99 sojourn time: jsq with faults = none; round-robin with faults ="
+                .startsWith("Best by p99 latency: jsq with faults = none; round-robin with faults ="
                         + " sinkhole. Variants that lose more requests are ranked last: with faults = sinkhole,"
                         + " jsq loses 45.0 % and round-robin loses 25.0 %.");
     }

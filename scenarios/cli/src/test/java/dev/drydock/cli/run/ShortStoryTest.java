@@ -196,7 +196,7 @@ class ShortStoryTest {
                         "This breaks " + story.violation(),
                         story.claim());
         assertThat(run.page()).contains(story.summary(), story.steps().getLast().command());
-        assertThat(Done.drydock("report", saved).out()).contains(story.summary(), "Play the story:");
+        assertThat(Done.drydock("report", saved).out()).contains(story.summary(), "Play the counterexample:");
         assertIsRegressionTest(story, plugin);
         assertThat(story.claim()).isEqualTo("Leave out any one step, and it passes.");
         List<String> lines = story.script().lines().toList();
@@ -250,7 +250,8 @@ class ShortStoryTest {
 
         ShortStory story = story(ROUGH.formatted(", initialLog: [1, 1, 1]", "disk: { sync: 2ms }"), plugin);
 
-        assertThat(story.summary()).contains("begin with entries in their logs", "A random search found this story");
+        assertThat(story.summary())
+                .contains("begin with entries in their logs", "A random search found this counterexample");
         assertIsRegressionTest(story, plugin);
     }
 
@@ -263,7 +264,7 @@ class ShortStoryTest {
 
         assertThat(done.status()).isEqualTo(70);
         assertThat(done.err())
-                .contains("The protocol throws IllegalStateException: cannot recover.", "Play the story:");
+                .contains("The protocol throws IllegalStateException: cannot recover.", "Play the counterexample:");
         assertThat(done.err()).doesNotContain("TrialException");
         String script = Files.readString(folder.resolve("out/exception.txt"));
         assertThat(check(script, plugin).status()).isEqualTo(1);
@@ -288,7 +289,7 @@ class ShortStoryTest {
         Answered run = Answered.by(folder, "run", SLOW_DISKS, "--plugin", PlugIns.folder(folder, OnlyInTrials.class));
 
         assertThat(run.text())
-                .contains("There is no short story, because the steps of trial 1 break no law in a script")
+                .contains("There is no counterexample, because the steps of trial 1 break no invariant in a script")
                 .doesNotContain("Leave out");
         assertThat(run.json().at("/story/minimal").booleanValue()).isFalse();
         assertThat(run.json().path("story").has("command")).isFalse();

@@ -157,7 +157,7 @@ class StoryLimitsTest {
         assertThat(watch.run(untilStopped(ShortStory.none("no law breaks")))
                         .orElseThrow()
                         .summary())
-                .startsWith("There is no short story, because the search for it was interrupted.");
+                .startsWith("There is no counterexample, because the search for it was interrupted.");
     }
 
     private static ShortStories.Search untilStopped(ShortStory story) {

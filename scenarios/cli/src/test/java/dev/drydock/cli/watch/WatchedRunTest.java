@@ -233,7 +233,7 @@ class WatchedRunTest {
                     .containsPattern("gap closed.*Since the last answer.* round-robin sojourn.p99 ");
             after(saves, two + "sweep: { services.api.traffic.load: [50%, 90%] }");
             assertThat(after(saves, two + "sweep: { services.api.traffic.load: [60%, 70%] }"))
-                    .contains("Sojourn time, p99", "New, and not compared: ");
+                    .contains("Latency, p99", "New, and not compared: ");
         } finally {
             System.setProperties(before);
         }

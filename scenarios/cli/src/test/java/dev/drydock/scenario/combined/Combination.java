@@ -73,7 +73,7 @@ record Combination(String template) {
         VariantRecord usual = run(USUAL);
         assertThat(usual.trials()).hasSize(TRIALS);
         assertThat(usual.verdicts())
-                .as("broken laws")
+                .as("broken invariants")
                 .filteredOn(verdict -> verdict.status() == Verdict.Status.BROKEN && !mayBreak(verdict.name()))
                 .isEmpty();
 

@@ -55,7 +55,8 @@ class ProgramStoryTest {
 
     @Test
     void inRealTimeThereIsNone() throws IOException {
-        assertThat(story("real").summary()).startsWith("There is no short story, because the nodes ran in real time");
+        assertThat(story("real").summary())
+                .startsWith("There is no counterexample, because the nodes ran in real time");
     }
 
     @Test

@@ -141,7 +141,7 @@ public record GuestStory(Scenario scenario, Protocols protocols, TrialRecord tri
         return ofTrial().stream()
                 .flatMap(verdict -> Moment.of(trial, verdict).stream()
                         .mapToObj(wrong -> new ShortStory(
-                                "This story is " + name
+                                "This counterexample is " + name
                                         + " as it was recorded, with only its faults and what the check points to."
                                         + naming(asked),
                                 StoryWords.steps(trial, wrong),
@@ -199,19 +199,19 @@ public record GuestStory(Scenario scenario, Protocols protocols, TrialRecord tri
                 .filter(key -> !plot.plain().contains(key))
                 .toList();
         NodeNaming names = RunPrograms.naming(scenario, plot.nodes());
-        String summary =
-                "Reduced from " + name + " in " + CountText.grouped(shortening.runs(), "run") + ", this story has "
-                        + CountText.of(plot.nodes(), "node") + ", "
-                        + CountText.grouped(plot.requests().size(), "request") + " and "
-                        + CountText.grouped(plot.faults().size(), "fault") + "."
-                        + (kept.isEmpty() ? "" : " It keeps the scenario's " + Words.listed(kept, "and") + ".")
-                        + (plot.nodes() == count()
-                                ? ""
-                                : " Its nodes are numbered anew, and do not match those of " + name + ".")
-                        + (StoryWords.isAbridged(best)
-                                ? " Only the requests that the check points to are shown; the story's file has all."
-                                : "")
-                        + otherSymptom(best.verdict()) + naming(asked);
+        String summary = "Reduced from " + name + " in " + CountText.grouped(shortening.runs(), "run")
+                + ", this counterexample has "
+                + CountText.of(plot.nodes(), "node") + ", "
+                + CountText.grouped(plot.requests().size(), "request") + " and "
+                + CountText.grouped(plot.faults().size(), "fault") + "."
+                + (kept.isEmpty() ? "" : " It keeps the scenario's " + Words.listed(kept, "and") + ".")
+                + (plot.nodes() == count()
+                        ? ""
+                        : " Its nodes are numbered anew, and do not match those of " + name + ".")
+                + (StoryWords.isAbridged(best)
+                        ? " Only the requests that the check points to are shown; the counterexample's file has all."
+                        : "")
+                + otherSymptom(best.verdict()) + naming(asked);
         boolean minimal = shortening.isMinimal();
         return new ShortStory(
                 summary,

@@ -176,7 +176,7 @@ final class TrialStory {
                                 .reduce(failure.members(), failure.spares(), failure.events()),
                         groups,
                         RunOutcome.capital(reason)
-                                + ". A random search found this story of %s, which may have another cause.")));
+                                + ". A random search found this counterexample of %s, which may have another cause.")));
     }
 
     private Optional<Found> shortest() {
@@ -202,14 +202,15 @@ final class TrialStory {
         }
         if (rehearsal.hasLeftCourse()) {
             return "the nodes of " + name + " act differently" + IN_A_SCRIPT + ": after " + steps(rehearsal.steps())
-                    + " they had sent " + CountText.grouped(Rehearsal.SURPLUS, "more message") + ", and broken no law";
+                    + " they had sent " + CountText.grouped(Rehearsal.SURPLUS, "more message")
+                    + ", and broken no invariant";
         }
         String all = (trial.isCutOff() ? "the first " + steps(RecordedTrial.MOST_EVENTS) : "the steps") + " of " + name;
         if (isOfProgress()) {
             return "the group is not stuck after " + all + ": it serves a new client once all nodes run and no message"
                     + " is lost. Look for a fault that lasts, too much load, or timeouts that are too short";
         }
-        return all + " break no law" + (trial.isCutOff() ? "" : IN_A_SCRIPT);
+        return all + " break no invariant" + (trial.isCutOff() ? "" : IN_A_SCRIPT);
     }
 
     private static String steps(int count) {

@@ -71,7 +71,7 @@ public final class FigureKeys {
     private FigureKeys() {}
 
     /** Returns options whose axes have the names that the run gives its measures. */
-    static FigureOptions renamed(FigureOptions options, UnaryOperator<String> name) {
+    public static FigureOptions renamed(FigureOptions options, UnaryOperator<String> name) {
         Map<String, Axis> axes = new LinkedHashMap<>();
         options.axes().forEach((written, axis) -> axes.put(name.apply(written), axis));
         return new FigureOptions(options.millimetres(), axes, options.names(), options.declared());

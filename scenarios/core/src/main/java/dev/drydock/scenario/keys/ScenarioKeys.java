@@ -128,7 +128,7 @@ public final class ScenarioKeys {
                         new MapForm<>("names of measures", SHARE),
                         Map.of(),
                         "Runs more trials until half the confidence interval of each of these measures is at most this"
-                                + " share of its mean, such as { sojourn.p99: 2% }. Each variant stops by itself, except in a ranking.",
+                                + " share of its mean, such as { latency.p99: 2% }. Each variant stops by itself, except in a ranking.",
                         measuring -> measuring.precision().bounds())
                 .key(
                         "maxTrials",

@@ -35,8 +35,8 @@ public final class RunComparison {
             throw new InputException("the margin must be a share from 0 to 1, such as 0.05, not " + margin);
         }
         ScenarioPair scenarios = new ScenarioPair(a, b);
-        scenarios.check(measures, "A", "B");
-        RunPair pair = RunPair.of(new RunTrials("", a), new RunTrials("", b), SettingsMatch::same, measures, margin);
+        List<String> recorded = scenarios.check(measures, "A", "B");
+        RunPair pair = RunPair.of(new RunTrials("", a), new RunTrials("", b), SettingsMatch::same, recorded, margin);
         return new RunComparison(PairJson.of(pair, scenarios.changes()));
     }
 

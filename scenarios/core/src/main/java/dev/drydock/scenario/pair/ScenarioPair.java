@@ -2,6 +2,7 @@ package dev.drydock.scenario.pair;
 
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.Measure;
+import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.pair.Change;
 import dev.drydock.report.wording.Setup;
@@ -24,12 +25,16 @@ public record ScenarioPair(RunRecord a, RunRecord b) {
     /**
      * Checks that the runs can be compared in these measures.
      *
+     * @return the names under which they are recorded
      * @throws InputException if neither has one of them, or another service comes first
      */
-    public void check(List<String> measures, String nameOfA, String nameOfB) {
+    public List<String> check(List<String> written, String nameOfA, String nameOfB) {
         List<String> known = Stream.concat(Variants.measures(a).stream(), Variants.measures(b).stream())
                 .map(Measure::name)
                 .distinct()
+                .toList();
+        List<String> measures = written.stream()
+                .map(name -> Measures.recorded(name, known::contains))
                 .toList();
         for (String name : measures) {
             if (!known.contains(name)) {
@@ -39,12 +44,13 @@ public record ScenarioPair(RunRecord a, RunRecord b) {
         }
         if (isReordered()) {
             throw new InputException(
-                    "both runs must list the same service first, because measures such as sojourn.p99 are that"
+                    "both runs must list the same service first, because measures such as latency.p99 are that"
                             + " one's, but " + nameOfA + " begins with "
                             + Setup.of(a).services().getFirst() + " and " + nameOfB + " with "
                             + Setup.of(b).services().getFirst()
                             + ": change the order in one scenario, and run it again");
         }
+        return measures;
     }
 
     /** Returns true if the measures without a prefix, which are those of the first service, belong to different services. */

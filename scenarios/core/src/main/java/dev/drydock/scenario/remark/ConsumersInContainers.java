@@ -73,7 +73,7 @@ final class ConsumersInContainers {
                     service.serversKey() + ".containers",
                     "take about " + seconds + " s to start consuming, which is measured too and can dominate "
                             + (broker.partitions() > 0 ? "rebalances, pause.max, the lag" : "the length")
-                            + " and the sojourn times",
+                            + " and the latencies",
                     "to leave that out, set measure.warmup to " + 2 * seconds + "s or more"));
         }
     }

@@ -25,7 +25,7 @@ final class ProtocolModel {
                 .filter(law -> law instanceof GroupInvariant)
                 .forEach(law -> remarks.add(new Remark(
                         "nodes.group.protocol",
-                        "has a law over all nodes, " + law.name() + ", which trials do not check",
+                        "has an invariant over all nodes, " + law.name() + ", which trials do not check",
                         "check it with drydock explore " + name)));
     }
 

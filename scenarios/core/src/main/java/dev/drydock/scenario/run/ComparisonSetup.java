@@ -185,7 +185,7 @@ final class ComparisonSetup {
                 protocols.measures().all().stream().map(Measure::name).toList();
         Measure known = protocols
                 .measures()
-                .named(wanted)
+                .meant(wanted)
                 .orElseThrow(() -> new InputException("--measure: unknown measure '" + wanted + "'"
                         + Nearest.to(wanted, names)
                                 .map(near -> "; did you mean '" + near + "'?")
@@ -197,7 +197,7 @@ final class ComparisonSetup {
         MeasuredPlaces.of(loaded.variants(), protocols).problem(wanted).ifPresent(problem -> {
             throw new InputException("--measure: " + problem);
         });
-        Measures.serviceOf(wanted).ifPresent(service -> {
+        Measures.serviceOf(known.name()).ifPresent(service -> {
             List<String> services =
                     scenario.services().stream().map(ServiceSpec::name).toList();
             if (!services.contains(service)) {

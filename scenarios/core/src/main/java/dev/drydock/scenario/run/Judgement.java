@@ -128,6 +128,6 @@ final class Judgement {
                 .orElseGet(() -> Verdict.held(
                         text,
                         any.evidence() == null ? new Evidence(1, "trial") : any.evidence(),
-                        meant.size() > 1 ? "all " + meant.size() + " laws held, over %s" : any.detail()));
+                        meant.size() > 1 ? "all " + meant.size() + " invariants held, over %s" : any.detail()));
     }
 }

@@ -2,6 +2,7 @@ package dev.drydock.scenario.run;
 
 import dev.drydock.record.FigureOptions;
 import dev.drydock.record.Measure;
+import dev.drydock.record.Measures;
 import dev.drydock.record.NumericKey;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.RunRecordBuilder;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /** Puts into a record how its figures are labelled and scaled, because reports read nothing else. */
 public final class RunFigures {
@@ -100,14 +102,16 @@ public final class RunFigures {
         Optional<FigureOptions> read = document.root().under(FigureKeys.KEY).flatMap(FigureKeys.FORM::read);
         document.complain();
         List<Measure> measures = Variants.measures(run);
+        List<String> names = measures.stream().map(Measure::name).toList();
+        UnaryOperator<String> recorded = name -> Measures.recorded(name, names::contains);
         new FigureCheck(
-                        measures.stream().map(Measure::name).toList(),
+                        names,
                         name -> measures.stream()
-                                .filter(measure -> measure.name().equals(name))
+                                .filter(measure -> measure.name().equals(recorded.apply(name)))
                                 .findFirst(),
                         run.variants().stream().map(VariantRecord::settings).toList())
                 .check(read.orElseThrow(), document, before.axes()::containsKey, before.names()::containsKey);
         document.complain();
-        return with(run, read.orElseThrow().declaring(before.declared()));
+        return with(run, FigureKeys.renamed(read.orElseThrow(), recorded).declaring(before.declared()));
     }
 }

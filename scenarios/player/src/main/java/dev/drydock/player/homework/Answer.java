@@ -114,7 +114,7 @@ record Answer(List<Passage> commands, List<String> differences, List<Remark> rem
     }
 
     private static String words(Passage passage) {
-        return passage.command().replaceAll(" +", " ");
+        return passage.command().equals("mend") ? "heal" : passage.command().replaceAll(" +", " ");
     }
 
     private static String setUpDifference(List<Passage> wanted, List<Passage> given, int place) {

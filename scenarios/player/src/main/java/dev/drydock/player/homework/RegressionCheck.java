@@ -34,7 +34,7 @@ public final class RegressionCheck {
     public static Regression of(Protocols protocols, Lesson script, Function<String, ScenarioText> scenarios) {
         if (!script.isRegression()) {
             return Regression.notChecked(
-                    "", "A regression script must have the line '# regression: LAW' before its first command.");
+                    "", "A regression script must have the line '# regression: INVARIANT' before its first command.");
         }
         try {
             return OwnPlay.open(protocols, script, script.chapter(1), scenarios)

@@ -55,7 +55,7 @@ final class AllowedCommands {
             case "deliver-one" -> "deliver";
             case "next-timer" -> "timeout";
             case "isolate", "disconnect", "partition" -> "cut";
-            case "connect" -> "mend";
+            case "connect", "mend" -> "heal";
             default -> verb;
         };
     }

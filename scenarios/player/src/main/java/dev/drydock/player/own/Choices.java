@@ -116,7 +116,7 @@ final class Choices {
             }
         }
         if (!outlook.cuts().isEmpty()) {
-            add("all links work again", "mend", 0);
+            add("all links work again", "heal", 0);
         }
     }
 

@@ -135,14 +135,14 @@ final class Conditions {
                 : laws.stream()
                         .filter(given::equalsIgnoreCase)
                         .findFirst()
-                        .orElseThrow(() ->
-                                new InputException("there is no law '" + given + "'" + Nearest.hint(given, laws)));
+                        .orElseThrow(() -> new InputException(
+                                "there is no invariant '" + given + "'" + Nearest.hint(given, laws)));
         Supplier<List<String>> broken =
                 () -> group.breaches().stream().map(Breach::law).distinct().toList();
         return new Condition(
-                (law.isEmpty() ? "a law" : law) + " is broken",
-                law.isEmpty() ? "no law is broken" : law + " is not broken",
+                (law.isEmpty() ? "an invariant" : law) + " is broken",
+                law.isEmpty() ? "no invariant is broken" : law + " is not broken",
                 () -> law.isEmpty() ? !group.isSound() : broken.get().contains(law),
-                () -> group.isSound() ? "no law is broken" : "broken: " + String.join(", ", broken.get()));
+                () -> group.isSound() ? "no invariant is broken" : "broken: " + String.join(", ", broken.get()));
     }
 }

@@ -59,7 +59,7 @@ final class EventText {
                 nodes.size() == 1
                         ? "All links of " + named + " work again"
                         : "The link between " + named + " works again";
-            case "mend" -> "All links work again";
+            case "heal", "mend" -> "All links work again";
             default -> named + " " + CountText.form(nodes.size(), "is", "are") + " cut off from all others";
         };
     }

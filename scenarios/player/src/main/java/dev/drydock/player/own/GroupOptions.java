@@ -50,7 +50,7 @@ public final class GroupOptions {
             ProtocolProvider<S, M, O> provider, O options, int members, String word) {
         if (!word.equals(RaftLaws.OPTION)) {
             throw new InputException(
-                    "the only laws that can be added are Raft's; write " + RaftLaws.OPTION + ", not " + word);
+                    "the only invariants that can be added are Raft's; write " + RaftLaws.OPTION + ", not " + word);
         }
         RaftLaws.checkDisplay(provider, options, members);
         return RaftLaws.addedTo(provider);

@@ -12,7 +12,7 @@ public final class MeantCommand {
     /** Returns the command for which the word is a usual name elsewhere, or else the one with the nearest spelling. */
     public static Optional<String> of(String word, List<String> commands) {
         String meant = switch (word.toLowerCase(Locale.ROOT)) {
-            case "heal", "repair" -> "mend";
+            case "repair" -> "heal";
             case "reconnect" -> "connect";
             case "kill" -> "crash";
             case "lose" -> "lose-one";

@@ -20,7 +20,7 @@ final class RegressionRun {
 
     /** Commands that are no evidence, because they are possible whatever the protocol does. */
     private static final String FRAMING =
-            "(protocol|group|open|spare|channels|slow-disks|slow-writes|log|term|expect|show)( .*)?|start|drop|mend";
+            "(protocol|group|open|spare|channels|slow-disks|slow-writes|log|term|expect|show)( .*)?|start|drop|heal|mend";
 
     private static final String WEAK =
             " The last command, which should have shown the bug, is among them. So this order of"
@@ -117,8 +117,8 @@ final class RegressionRun {
             return verdict(Outcome.FAILED, skipped > 0 ? reason + " " + played : reason);
         }
         String held = madeProgress
-                ? "A new write is acknowledged, and no law is broken. "
-                : isException() ? "No exception is thrown, and no law is broken. " : "No law is broken. ";
+                ? "A new write is acknowledged, and no invariant is broken. "
+                : isException() ? "No exception is thrown, and no invariant is broken. " : "No invariant is broken. ";
         return missingEvidence(played)
                 .map(reason -> verdict(Outcome.NOT_CHECKED, reason))
                 .orElseGet(() -> verdict(Outcome.PASSED, held + played + (isEndSkipped() ? WEAK : "")));
@@ -152,7 +152,7 @@ final class RegressionRun {
             return Optional.of("A script about Progress must end with '$ expect progress'.");
         }
         if (!law.equalsIgnoreCase(PROGRESS) && !isException() && laws.stream().noneMatch(law::equalsIgnoreCase)) {
-            return Optional.of("The protocol has no law '" + law + "'" + Nearest.hint(law, laws));
+            return Optional.of("The protocol has no invariant '" + law + "'" + Nearest.hint(law, laws));
         }
         if ((commands - skips.size()) * LEAST_SHARE < commands) {
             return Optional.of(played + " Too little is left to show that the bug is gone; search again.");
@@ -160,7 +160,7 @@ final class RegressionRun {
         // A start alone can throw an exception, and a group can be stuck from the beginning.
         boolean startSuffices = madeProgress || (isException() && stage.position() > 0);
         return commands == 0 && !startSuffices
-                ? Optional.of("The script has no command that could break a law.")
+                ? Optional.of("The script has no command that could break an invariant.")
                 : Optional.empty();
     }
 

@@ -172,7 +172,7 @@ final class ScriptText {
             place = Integer.parseInt(given);
         } else if (words.startsWith(REGRESSION) && heading && regression.isEmpty()) {
             regression = words.substring(REGRESSION.length()).strip();
-            require(!regression.isEmpty(), "a law must follow 'regression:', such as Log Matching");
+            require(!regression.isEmpty(), "an invariant must follow 'regression:', such as Log Matching");
             inAbout = false;
         } else if (words.startsWith(ABOUT) && heading && about.isEmpty()) {
             about = words.substring(ABOUT.length()).strip();

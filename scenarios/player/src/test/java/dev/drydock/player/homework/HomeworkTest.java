@@ -116,6 +116,22 @@ class HomeworkTest {
     }
 
     @Test
+    void healAndMendAreOneCommand() {
+        String heals = FIRST.replace("$ start\n", "$ start\n$ isolate n2\n$ heal\n");
+
+        assertThat(homework(heals).grade(heals.replace("heal", "mend") + ELECT_N2))
+                .containsExactly(new Grade(1, Outcome.REACHED, 2, 0, "", List.of(), List.of()));
+        for (String forbidden : List.of("heal", "mend")) {
+            String lesson = FIRST.replace("forbid: crash", "forbid: " + forbidden);
+            for (String given : List.of("$ heal\n", "$ mend\n")) {
+                assertThat(homework(lesson).grade(lesson + given + ELECT_N2))
+                        .extracting(Grade::outcome)
+                        .containsExactly(Outcome.REFUSED);
+            }
+        }
+    }
+
+    @Test
     void aSolutionInTheTeachersFileDoesNotCount() {
         assertThat(homework(FIRST + ELECT_N2).grade(FIRST + "$ mend\n"))
                 .extracting(Grade::outcome)

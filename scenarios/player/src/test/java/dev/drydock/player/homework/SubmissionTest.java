@@ -172,7 +172,7 @@ class SubmissionTest {
                 I was ill.
 
                 1. isolate n1
-                2. heal
+                2. repair
                 3. wibble it
                 4. run 5ms
 
@@ -183,7 +183,7 @@ class SubmissionTest {
         assertThat(grade(mail).remarks())
                 .extracting(Grade.Remark::text)
                 .contains(
-                        "line 7 was taken for a note: '2. heal'; did you mean 'mend'?",
+                        "line 7 was taken for a note: '2. repair'; did you mean 'heal'?",
                         "line 8 was taken for a note: '3. wibble it'",
                         "line 11 was taken for a note: '5. crsh n2'; did you mean 'crash'?",
                         "5 lines were taken for notes (the first is line 1)");

@@ -56,7 +56,7 @@ class GoalTest {
             acknowledged x=1                  | not acknowledged x=1       | the write of x=1 was done
             not read x=1                      | read x=1                   | no answer to a read
             client 1 answered                 | client 2 answered          | no answer to client 2
-            not broken                        | broken Election Safety     | no law is broken
+            not broken                        | broken Election Safety     | no invariant is broken
             n1 up and n2 up                   | n1 up and n3 up            | but n3 is down
             """)
     void aConditionThatFailsSaysHowThingsAre(String holds, String fails, String actual) {
@@ -179,7 +179,8 @@ class GoalTest {
     @Test
     void aGoalNeedsTheStudent() {
         assertThatThrownBy(() -> open("! Do nothing.\n! goal: not broken\n"))
-                .hasMessage("line 11: a goal must not hold before the student does anything, but no law is broken");
+                .hasMessage(
+                        "line 11: a goal must not hold before the student does anything, but no invariant is broken");
         assertThatThrownBy(() -> open("! Do something.\n")).hasMessageContaining("line 10: a goal needs a task");
         assertThatThrownBy(open("! Elect n2.\n! goal: n2 leader\n")::undo).hasMessageContaining("no command");
     }

@@ -29,7 +29,7 @@ class OwnPlayTest {
         play.perform("deliver-one n1 n2");
         play.perform("isolate n3");
         play.perform("crash n3");
-        assertThat(commands()).contains("deliver-one n1 n3", "sync n2", "start n3", "mend", "read n1", "write n1 b");
+        assertThat(commands()).contains("deliver-one n1 n3", "sync n2", "start n3", "heal", "read n1", "write n1 b");
         assertThat(play.choices())
                 .filteredOn(
                         choice -> choice.node().equals("n3") && choice.command().startsWith("deliver"))
@@ -179,7 +179,7 @@ class OwnPlayTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "heal | there is no command 'heal'; did you mean 'mend'?",
+                "repair | there is no command 'repair'; did you mean 'heal'?",
                 "crsh n1 | there is no command 'crsh'; did you mean 'crash'?",
                 "crash n7 | there is no n7; the nodes are n1 to n3",
                 "crash | 'crash' has too few words; the form is crash NODE",

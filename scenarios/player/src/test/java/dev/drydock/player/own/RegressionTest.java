@@ -86,11 +86,11 @@ class RegressionTest {
     void passesOnceTheBugIsGoneAndCountsWhatItSkips() {
         String mended = TWO_LEADERS.replace(" mistake=forgets-vote", "");
         assertThat(verdict(CORRECT, mended).text())
-                .isEqualTo("Passed. No law is broken. 8 commands played, none skipped.");
+                .isEqualTo("Passed. No invariant is broken. 8 commands played, none skipped.");
         String impossible = "$ deliver-one n2 n3 2\n$ timeout n2 heartbeat\n$ sync n1\n$ expect";
         String counted = "commands were not possible and skipped: lines 12 to 14.";
         Regression early = verdict(CORRECT, mended.replace("$ expect", impossible.replace("$ e", "$ crash n1\n$ e")));
-        assertThat(early.text()).isEqualTo("Passed. No law is broken. 3 of 12 " + counted);
+        assertThat(early.text()).isEqualTo("Passed. No invariant is broken. 3 of 12 " + counted);
         assertThat(early.skips())
                 .extracting(Regression.Skip::text)
                 .containsExactly(
@@ -98,7 +98,8 @@ class RegressionTest {
                         "Line 13, timeout n2 heartbeat: n2 has not set this timer.",
                         "Line 14, sync n1: n1 has no unfinished write.");
         assertThat(verdict(CORRECT, mended.replace("$ expect", impossible)).text())
-                .startsWith("Passed. No law is broken. 3 of 11 " + counted + " The last command, which should have");
+                .startsWith(
+                        "Passed. No invariant is broken. 3 of 11 " + counted + " The last command, which should have");
     }
 
     @Test

@@ -102,7 +102,7 @@ final class InvariantChecks<S> {
                 continue;
             } else if (abandoned && each.violation == null) {
                 verdicts.add(Verdict.notChecked(
-                        name, "the laws could not judge the nodes after a disk lost confirmed writes"));
+                        name, "the invariants could not judge the nodes after a disk lost confirmed writes"));
                 continue;
             }
             verdicts.add(

@@ -174,7 +174,7 @@ public final class ConnectionStats {
                                 WAIT,
                                 "Wait for a connection",
                                 "Mean time that an attempt waited for a connection to open or become free; part of the"
-                                        + " sojourn time.")
+                                        + " latency.")
                         .ranked(144),
                 Measure.period(AGE, "Age of connections", "Mean age of the connection on which an attempt was sent.")
                         .preferring(Measure.Better.NEITHER));

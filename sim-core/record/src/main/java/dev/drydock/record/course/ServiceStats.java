@@ -428,8 +428,8 @@ public final class ServiceStats {
                         LatencyFigures.measures(
                                 Measures.SOJOURN,
                                 Measures.SERVICE_FIGURES,
-                                "Sojourn time",
-                                "sojourn time of successful requests, from arrival to answer.",
+                                "Latency",
+                                "latency of successful requests, from arrival to answer.",
                                 Measures.LOST),
                         LatencyFigures.measures(
                                 Measures.WAIT,

@@ -16,7 +16,7 @@ public enum Metric {
     OPERATIONS_REFUSED("drydock_operations_refused", Type.COUNTER, "Compare-and-sets that found another value"),
 
     REQUESTS("drydock_service_requests", Type.COUNTER, "Requests of a service's clients that have ended"),
-    REQUEST_DURATION("drydock_service_request_duration_seconds", Type.SUMMARY, "Sojourn time of successful requests"),
+    REQUEST_DURATION("drydock_service_request_duration_seconds", Type.SUMMARY, "Latency of successful requests"),
     IN_FLIGHT("drydock_service_requests_in_flight", Type.GAUGE, "Requests that have arrived and not ended"),
     CONNECTIONS("drydock_service_connections_open", Type.GAUGE, "Open connections from balancers to servers"),
     CONNECTION_WAITS("drydock_service_requests_without_connection", Type.GAUGE, "Requests that wait for a connection"),

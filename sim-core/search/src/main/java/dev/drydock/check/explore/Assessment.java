@@ -139,14 +139,14 @@ final class Assessment {
             gaps.add("no compare-and-set succeeds within these bounds");
         }
         if (laws.stream().anyMatch(law -> isForgotten(law.name(), findings))) {
-            gaps.add("what the laws remember was not part of the states");
+            gaps.add("what the invariants remember was not part of the states");
         }
         if (bounds.get(Bound.CORRUPTIONS) == 0 && did(findings, NodeStep.HALTS)) {
             gaps.add("a node halts although its journal is intact");
         }
         if (gaps.isEmpty()
                 && laws.stream().noneMatch(law -> lack(law.name(), findings).isEmpty())) {
-            gaps.add("no law has anything to check within these bounds");
+            gaps.add("no invariant has anything to check within these bounds");
         }
         return List.copyOf(gaps);
     }

@@ -78,8 +78,8 @@ final class Replay<S, M extends Message> {
                 .filter(each -> each.law().equals(law))
                 .findFirst()
                 .orElseThrow(() -> new InputException("this protocol cannot be searched: a schedule broke " + law
-                        + ", but not when it was repeated; the protocol and its laws must be deterministic, states must"
-                        + " be immutable, and a law must keep its memory in fields that are not transient"));
+                        + ", but not when it was repeated; the protocol and its invariants must be deterministic, states must"
+                        + " be immutable, and an invariant must keep its memory in fields that are not transient"));
         return violation(breach, way, events);
     }
 

@@ -135,7 +135,7 @@ public record Widened(
             return List.of(
                     smallest.violations().isEmpty()
                             ? "no world in which clients are served was searched completely"
-                            : "the smallest world breaks a law while clocks stand still");
+                            : "the smallest world breaks an invariant while clocks stand still");
         }
         // Too few timeouts to serve a client are a gap of a world, not of the protocol.
         List<String> gaps = new ArrayList<>();
@@ -144,7 +144,7 @@ public record Widened(
             gaps.addAll(smallest.gaps());
         }
         if (own.filter(undecided()::contains).isPresent()) {
-            gaps.add("the protocol's own bounds break a law while clocks stand still");
+            gaps.add("the protocol's own bounds break an invariant while clocks stand still");
         }
         goals().stream()
                 .filter(goal -> goal.way().isEmpty())

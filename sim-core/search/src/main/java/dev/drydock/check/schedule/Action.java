@@ -166,7 +166,7 @@ public sealed interface Action extends Event {
 
         @Override
         public String toString() {
-            return "mend";
+            return "heal";
         }
     }
 

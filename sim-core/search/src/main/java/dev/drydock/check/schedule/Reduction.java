@@ -18,7 +18,7 @@ public record Reduction(Failure failure, boolean minimal, boolean nearOtherLaws,
         if (!minimal) {
             return String.format(
                     Locale.ROOT,
-                    "The story is shortened but not minimal: reducing stopped after trying %,d steps.",
+                    "The counterexample is shortened but not minimal: reducing stopped after trying %,d steps.",
                     work);
         }
         if (failure.law().equals(FairEnding.LAW) && failure.steps() == 0) {
@@ -27,7 +27,7 @@ public record Reduction(Failure failure, boolean minimal, boolean nearOtherLaws,
         return (timed
                         ? "The clocks keep the readings that they had. Leave out any other step"
                         : "Leave out any one step")
-                + (nearOtherLaws ? ", and it passes or breaks another law first." : ", and it passes.")
+                + (nearOtherLaws ? ", and it passes or breaks another invariant first." : ", and it passes.")
                 + (timed ? " A clock that errs beyond the protocol's bound can break a correct lease too." : "");
     }
 }

@@ -177,7 +177,7 @@ public final class Script<S, M extends Message> {
     private void perform(List<String> command) {
         switch (command.get(0)) {
             case "write", "read", "cas", "again", "administer" -> ask(command);
-            case "deliver", "drop", "deliver-one", "lose-one", "duplicate-one", "cut", "isolate", "mend" ->
+            case "deliver", "drop", "deliver-one", "lose-one", "duplicate-one", "cut", "isolate", "heal", "mend" ->
                 move(command);
             case "start" -> start(command);
             case "spare" -> group().addSpare();

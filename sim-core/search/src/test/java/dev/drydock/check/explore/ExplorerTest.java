@@ -129,7 +129,7 @@ class ExplorerTest {
         assertThat(Explorer.of(SAFE).with(BOUNDS.with(Bound.TIMEOUTS, 0)).run().status())
                 .isEqualTo(Status.UNDECIDED);
         assertThat(Explorer.of(Counters.with(List::of)).run().gaps())
-                .containsExactly("no law has anything to check within these bounds");
+                .containsExactly("no invariant has anything to check within these bounds");
         SearchBounds clients = BOUNDS.with(Bound.WRITES, 1).with(Bound.READS, 1).with(Switch.PROGRESS, false);
         assertThat(Explorer.of(SAFE).with(clients).run().gaps())
                 .containsExactly(

@@ -75,7 +75,7 @@ class LawMemoryTest {
                 .asString()
                 .startsWith("Order cannot be searched")
                 .contains(why);
-        assertThat(result.laws().get(1).status()).as("the other law").isEqualTo(Status.HELD);
+        assertThat(result.laws().get(1).status()).as("the other invariant").isEqualTo(Status.HELD);
     }
 
     @Test

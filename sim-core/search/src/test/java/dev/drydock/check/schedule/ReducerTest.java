@@ -110,7 +110,7 @@ class ReducerTest {
                 reduce(found, Mistake.TRUSTING, 3L * found.events().size());
 
         assertThat(reduction.minimal()).isFalse();
-        assertThat(reduction.claim()).startsWith("The story is shortened but not minimal");
+        assertThat(reduction.claim()).startsWith("The counterexample is shortened but not minimal");
         assertThat(reduction.work()).isLessThanOrEqualTo(5L * found.events().size());
         assertThat(firstViolation(script(reduction.failure(), Mistake.TRUSTING)))
                 .contains(reduction.failure().violation());

@@ -26,7 +26,7 @@ public record RegressionsJson(
 
             @Json("Those that were not possible.") List<SkippedCommand> skippedCommands,
 
-            @Json("Whether the last command, which once broke the law, is among them; a pass then says little.")
+            @Json("Whether the last command, which once broke the invariant, is among them; a pass then says little.")
             boolean endSkipped) {}
 
     record SkippedCommand(

@@ -31,7 +31,7 @@ class MyNameTest {
     @Scenario(value = "scenario.yaml", set = "services.api.balancer.policy=my-name")
     void answersQuickly(ScenarioResult result) {
         assertTrue(
-                result.time("sojourn.p99").compareTo(Duration.ofMillis(200)) < 0,
-                () -> "99 % were answered within " + result.time("sojourn.p99"));
+                result.time("latency.p99").compareTo(Duration.ofMillis(200)) < 0,
+                () -> "99 % were answered within " + result.time("latency.p99"));
     }
 }

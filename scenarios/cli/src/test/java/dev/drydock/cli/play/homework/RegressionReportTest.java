@@ -39,7 +39,7 @@ class RegressionReportTest {
         Path mended = save("a.txt", MENDED);
         Path bug = save("b.txt", MENDED.replace("checkQuorum=false", "mistake=forgets-vote"));
         assertThat(drydock("play", mended, "--check"))
-                .isEqualTo(new Done(Exit.OK, "Passed. No law is broken. 8 commands played, none skipped.\n", ""));
+                .isEqualTo(new Done(Exit.OK, "Passed. No invariant is broken. 8 commands played, none skipped.\n", ""));
         Done both = drydock("play", mended, bug, "--check");
         assertThat(both.status()).isEqualTo(Exit.FAILED);
         assertThat(both.out())

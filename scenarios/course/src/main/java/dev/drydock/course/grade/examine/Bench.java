@@ -116,7 +116,7 @@ final class Bench {
         known.add(FairEnding.LAW);
         return known.contains(law)
                 ? Optional.empty()
-                : Optional.of(provider.name() + " has no law '" + law + "'" + Nearest.hint(law, known));
+                : Optional.of(provider.name() + " has no invariant '" + law + "'" + Nearest.hint(law, known));
     }
 
     /** Returns the protocol of the file of points, with the options and laws of the check, for groups of these sizes. */

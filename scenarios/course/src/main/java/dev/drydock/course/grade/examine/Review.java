@@ -139,7 +139,7 @@ public final class Review {
         try {
             Lesson script = Lesson.read(TextFile.read(points.beside(file), Scripts.LARGEST));
             if (!script.isRegression()) {
-                throw new InputException("it must have the line '# regression: LAW' before its first command");
+                throw new InputException("it must have the line '# regression: INVARIANT' before its first command");
             }
             ProtocolProvider<?, ?, ?> provider = null;
             for (Passage command : script.chapter(1).commands()) {
@@ -185,7 +185,7 @@ public final class Review {
             lacking(check, provider, spec.options(), ClientLaws.WRITES)
                     .ifPresent(option -> places.of(check)
                             .mistake(
-                                    "schedules without 'laws' pass only if a write is acknowledged; name the laws, or set "
+                                    "schedules without 'laws' pass only if a write is acknowledged; name the invariants, or set "
                                             + option));
         }
     }

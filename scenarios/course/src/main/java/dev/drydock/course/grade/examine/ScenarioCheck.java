@@ -186,7 +186,7 @@ final class ScenarioCheck {
         List<String> lines = new ArrayList<>();
         lines.add(TextStyle.wrap(story.summary(), COLUMNS, ""));
         story.steps().forEach(step -> lines.add(TextStyle.wrap(step.text(), COLUMNS, "    ")));
-        lines.add(TextStyle.wrap("This story fails " + Scripts.sentence(story.violation()), COLUMNS, ""));
+        lines.add(TextStyle.wrap("This counterexample fails " + Scripts.sentence(story.violation()), COLUMNS, ""));
         return Outcome.failed(how)
                 .withStory(Scripts.text(lines), story.script())
                 .withOptions(story.playOptions());

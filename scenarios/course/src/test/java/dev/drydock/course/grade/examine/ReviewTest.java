@@ -67,7 +67,7 @@ final class ReviewTest {
             clients=refused       | client=refused           | 7  | did you mean 'clients'?
             [Old Votes]           | [Granting Votes]         | 12 | it needs rules=granting-votes
             [Old Votes]           | [Linearizable Reads]     | 12 | it needs clients=served
-            laws: [Old Votes]     | needs: []                | 9  | name the laws, or set clients=served
+            laws: [Old Votes]     | needs: []                | 9  | name the invariants, or set clients=served
             schedules: 5          | schedules: 5, members: 2 | 9  | members, not 2
             Deterministic         | Determinstic             | 15 | did you mean 'Deterministic'?
             LabRaftProvider       | LabRaft                  | 4  | Drydock has no class

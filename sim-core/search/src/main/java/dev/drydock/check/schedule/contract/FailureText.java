@@ -38,7 +38,7 @@ record FailureText(Subject<?, ?, ?> subject, int size) {
         List<String> lines = new ArrayList<>(List.of("in a group of " + size + ": " + sentence));
         Advice.of(failure, subject.given().administrable()).ifPresent(lines::add);
         if (isAdded) {
-            lines.add("This is one of Raft's laws. If the protocol is no Raft, call withoutRaftLaws().");
+            lines.add("This is one of Raft's invariants. If the protocol is no Raft, call withoutRaftLaws().");
         }
         return new Told(String.join("\n", lines), String.join("\n", script) + "\n" + save(script));
     }

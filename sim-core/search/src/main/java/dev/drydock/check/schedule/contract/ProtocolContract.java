@@ -140,10 +140,10 @@ public final class ProtocolContract<S, M extends Message, O extends Record> {
         if (!finding.isKept()) {
             return finding;
         } else if (isRaft) {
-            return finding.and("Raft's laws in all of them");
+            return finding.and("Raft's invariants in all of them");
         }
         return raft == Raft.IF_THE_DISPLAY_FITS && plain.showsTerm()
-                ? finding.and("not Raft's laws: withRaftLaws() says what the display lacks")
+                ? finding.and("not Raft's invariants: withRaftLaws() says what the display lacks")
                 : finding;
     }
 
@@ -250,7 +250,7 @@ public final class ProtocolContract<S, M extends Message, O extends Record> {
                 check(
                         failures,
                         "Halts Safely",
-                        "a node whose journal is corrupt halts and is silent, or rejoins without breaking a law",
+                        "a node whose journal is corrupt halts and is silent, or rejoins without breaking an invariant",
                         subject -> new Promises<>(subject, few()).haltsSafely()));
     }
 

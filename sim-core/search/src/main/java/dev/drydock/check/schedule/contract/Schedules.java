@@ -192,7 +192,8 @@ final class Schedules<S, M extends Message, O extends Record> {
     private Story reduced(int size, int spares, String law, String violation, List<Event> events) {
         Reducer.Groups groups = (members, others) -> {
             if (members == 1 && size > 1) {
-                throw new IllegalArgumentException("a node that is alone often breaks the same law for another reason");
+                throw new IllegalArgumentException(
+                        "a node that is alone often breaks the same invariant for another reason");
             }
             return subject.group(members, others, protocols.get());
         };
