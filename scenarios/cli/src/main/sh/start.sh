@@ -93,8 +93,8 @@ fi
 drydock_kind='-XX:TieredStopAtLevel=4 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9
   -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000'
 case "$* " in
-  'run '* | 'compare '* | 'replay '* | 'view '* | 'import '*--sampling* | 'import '*--rate* | 'check '*--timeout*) ;;
-  'explore '*) drydock_kind="-XX:TieredStopAtLevel=4 $(drydock_huge_pages)" ;;
+  'run '* | 'compare '* | 'replay '* | 'view '* | 'check '*--timeout*) ;;
+  'explore '* | 'import '*--sampling* | 'import '*--rate*) drydock_kind="-XX:TieredStopAtLevel=4 $(drydock_huge_pages)" ;;
   # Here the better compiler costs more processor time than it saves.
   'maelstrom '*) drydock_kind="-XX:TieredStopAtLevel=1 $(drydock_huge_pages)" ;;
   'check '*)

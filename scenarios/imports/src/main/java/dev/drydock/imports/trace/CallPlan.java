@@ -109,10 +109,11 @@ final class CallPlan {
         for (Request request : timed) {
             List<Request> calls = simulatedCalls(request);
             measured += waited(calls, call -> 1);
-            together += calls.stream()
-                    .mapToLong(call -> call.end - call.start)
-                    .max()
-                    .orElse(0);
+            long longest = 0;
+            for (Request call : calls) {
+                longest = Math.max(longest, call.end - call.start);
+            }
+            together += longest;
         }
         double inTurn = edges.values().stream()
                 .filter(edge -> edge.count() > 0)
@@ -140,9 +141,9 @@ final class CallPlan {
     }
 
     private List<Request> simulatedCalls(Request request) {
-        return request.calls.stream()
-                .filter(call -> edges.get(call.service).count() > 0)
-                .toList();
+        List<Request> calls = new ArrayList<>(request.calls);
+        calls.removeIf(call -> edges.get(call.service).count() == 0);
+        return calls;
     }
 
     /** Returns the most calls that followed each other. They may overlap by a tenth, as rounded times do. */
