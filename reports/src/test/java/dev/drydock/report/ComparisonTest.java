@@ -23,12 +23,12 @@ class ComparisonTest {
 
     private static final String GOLDEN = """
                                       Latency, p99     vs. the best                         vs. random   gap closed
-              –   clairvoyant              45.7 ±1.9 ms   −3.62 ±0.87 ms   −7.3 %   p < 0.001   −382 ±28 ms        100 %
-              1 ★ jsq                      49.4 ±2.3 ms                –                        −378 ±27 ms         99 %
-              2   power-of-d {d: 3}        89.2 ±3.4 ms    +39.8 ±2.4 ms    +81 %   p < 0.001   −338 ±24 ms         89 %
-              3   two-choices              89.4 ±3.9 ms    +40.0 ±2.5 ms    +81 %   p < 0.001   −338 ±23 ms         89 %
-              4   round-robin                 214 ±8 ms      +165 ±10 ms   +333 %   p < 0.001   −214 ±14 ms         56 %
-              5   random                     427 ±17 ms      +378 ±27 ms   +766 %   p < 0.001             –          0 %
+              –   clairvoyant         45.7 ±1.9 ms   −3.62 ±0.87 ms   −7.3 %   p < 0.001   −382 ±28 ms        100 %
+              1 ★ jsq                 49.4 ±2.3 ms                –                        −378 ±27 ms         99 %
+              2   power-of-d {d: 3}   89.2 ±3.4 ms    +39.8 ±2.4 ms    +81 %   p < 0.001   −338 ±24 ms         89 %
+              3   two-choices         89.4 ±3.9 ms    +40.0 ±2.5 ms    +81 %   p < 0.001   −338 ±23 ms         89 %
+              4   round-robin            214 ±8 ms      +165 ±10 ms   +333 %   p < 0.001   −214 ±14 ms         56 %
+              5   random                427 ±17 ms      +378 ±27 ms   +766 %   p < 0.001             –          0 %
             ≈ power-of-d {d: 3} and two-choices: −235 ±893 µs; about 160 more trials should separate them
             """;
 

@@ -156,6 +156,11 @@ public final class Measures {
         return !exists.test(written) && exists.test(other) ? other : written;
     }
 
+    /** Returns the name to suggest for a recorded one: {@code latency.p99} for {@code sojourn.p99}. */
+    public static String suggested(String name) {
+        return name.replaceFirst("(^|\\.)" + SOJOURN + "(\\.\\w+)$", "$1latency$2");
+    }
+
     /** Returns the traits that are declared for a name; only a title if there are none. */
     public static Traits traitsOf(String name, String owner) {
         return named(owner.isEmpty() ? name : name.substring(owner.length() + 1))

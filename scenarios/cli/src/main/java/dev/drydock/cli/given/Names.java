@@ -60,7 +60,11 @@ public abstract class Names implements Iterable<String> {
     /** Measures that a ranking can use. */
     public static final class Ranked extends Names {
         Ranked() {
-            super(() -> Measures.all().stream().map(Measure::name).toList());
+            super(() -> Measures.all().stream()
+                    .map(Measure::name)
+                    .flatMap(name -> Stream.of(Measures.suggested(name), name))
+                    .distinct()
+                    .toList());
         }
     }
 

@@ -150,6 +150,13 @@ class PlugInMeasureTest {
     }
 
     @Test
+    void aPlugInMayCallItsMeasureLatency() {
+        Measure own = Measure.count("latency.p99", "Own", "Its own.");
+
+        assertThat(Measures.catalogue().with(List.of(own)).meant("latency.p99")).contains(own);
+    }
+
+    @Test
     void twoPlugInsCannotShareSuchAName() {
         Measure cpu = new PlugIns.Cpu().measure();
 

@@ -47,7 +47,13 @@ final class Expectations {
                         && Measures.OPERATION_KINDS.contains(measure.name().substring(0, dot))
                         && (typed.isEmpty() || !measure.name().startsWith(typed))
                 ? measure.name().substring(dot + 1) + "(" + measure.name().substring(0, dot) + ")"
-                : measure.name();
+                : dotted(measure, typed);
+    }
+
+    /** Writes {@code latency.p99}, unless {@code sojourn.p99} was begun. */
+    static String dotted(Measure measure, String typed) {
+        String suggested = Measures.suggested(measure.name());
+        return measure.name().startsWith(typed) && !suggested.startsWith(typed) ? measure.name() : suggested;
     }
 
     /** Returns all measures, and those of a service or workload whose name was typed. */

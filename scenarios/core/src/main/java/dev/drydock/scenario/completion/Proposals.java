@@ -52,7 +52,8 @@ final class Proposals {
             }
         } else if (path.equals(List.of("measure", "precision"))) {
             for (Measure measure : Expectations.measures(typed, names.owners())) {
-                add(measure.name(), insertion.of(withoutColon(measure.name() + ": ")), "property", "", measure.about());
+                String name = Expectations.dotted(measure, typed);
+                add(name, insertion.of(withoutColon(name + ": ")), "property", "", measure.about());
             }
         }
         List<String> present = new ArrayList<>(map.keys());
@@ -103,9 +104,10 @@ final class Proposals {
         List<String> path = node.path();
         if (path.equals(List.of("answer")) && node.under == null) {
             ExpectParser.CHECKS.forEach(check -> add(check, insertion.of(check), "keyword", "check", ""));
-            Expectations.measures(typed, names.owners())
-                    .forEach(measure ->
-                            add(measure.name(), insertion.of(measure.name()), "variable", "measure", measure.about()));
+            for (Measure measure : Expectations.measures(typed, names.owners())) {
+                String name = Expectations.dotted(measure, typed);
+                add(name, insertion.of(name), "variable", "measure", measure.about());
+            }
             names.owners().stream()
                     .filter(owner -> !typed.startsWith(owner + "."))
                     .forEach(owner -> add(owner + ".", insertion.of(owner + "."), "variable", "measures", ""));

@@ -70,6 +70,7 @@ class ScenarioCompletionTest {
             operator: [ { at: 20s, transfer: ^                             | best
             measure: { precision: { so^                                    | sojourn.p99
             expect: [ linearizable, p99^                                   | p99(write)
+            expect: [ lat^                                                 | latency.p99
             expect: [ sojourn.^                                            | sojourn.p99
             services: { api: { balancer: { policy: ^                       | two-choices
             services: { api: { servers: { count: 4, faults: [ { slow: ^    | s4
