@@ -8,6 +8,7 @@ import dev.drydock.record.PlaceMeasures;
 import dev.drydock.scenario.form.Forms;
 import dev.drydock.scenario.form.Quantity;
 import dev.drydock.scenario.form.ScalarForm;
+import dev.drydock.scenario.text.MeasureSynonyms;
 import dev.drydock.scenario.text.Nearest;
 import dev.drydock.verdict.Bound.Comparison;
 import java.util.ArrayList;
@@ -137,10 +138,6 @@ public final class ExpectParser {
         if (measure.isPresent()) {
             return measure.get();
         }
-        if (Measures.LATENCY_FIGURES.contains(text)) {
-            throw new IllegalArgumentException("'" + text + "' needs a kind of operation: write " + text + "(all), "
-                    + text + "(read), " + text + "(write) or " + text + "(cas)");
-        }
         if (name.startsWith("from.")) {
             throw new IllegalArgumentException("unknown measure '" + text + "'; after from.PLACE must come one of "
                     + String.join(", ", PlaceMeasures.plainNames()));
@@ -150,10 +147,7 @@ public final class ExpectParser {
                     + "'; write outage for the group, or outage.requests for a service that waits for it");
         }
         List<String> names = measures.all().stream().map(Measure::name).toList();
-        throw new IllegalArgumentException("unknown measure '" + text + "'"
-                + Nearest.to(text, names)
-                        .map(near -> "; did you mean '" + near + "'?")
-                        .orElse("; `drydock list measures` lists them"));
+        throw new IllegalArgumentException(MeasureSynonyms.unknown(text, names));
     }
 
     private static void require(String what, String word, List<String> words) {

@@ -1,6 +1,8 @@
 package dev.drydock.scenario;
 
+import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureCatalogue;
+import dev.drydock.scenario.text.MeasureSynonyms;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -33,8 +35,8 @@ public record Precision(Map<String, Double> bounds, int maxTrials) {
     public Precision checked(MeasureCatalogue measures) {
         for (String name : bounds.keySet()) {
             if (measures.meant(name).isEmpty()) {
-                throw new IllegalArgumentException(
-                        "unknown measure '" + name + "'; `drydock list measures` lists them");
+                throw new IllegalArgumentException(MeasureSynonyms.unknown(
+                        name, measures.all().stream().map(Measure::name).toList()));
             }
         }
         return this;

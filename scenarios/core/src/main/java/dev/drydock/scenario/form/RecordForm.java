@@ -150,7 +150,40 @@ public record RecordForm<R>(
         try {
             return Optional.of(build.apply(new MapOf(values, entries.keySet())));
         } catch (IllegalArgumentException e) {
-            return value.mistake(String.valueOf(e.getMessage()));
+            return (preset.isEmpty() ? this : defaulting(preset)).refuse(value, values, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Notes an error of a map; at the written amount, if that only clashes with the default of another key. */
+    private Optional<R> refuse(YamlValue map, Map<String, Object> values, String message) {
+        Map<String, YamlValue> written = map.entries();
+        for (Key<R, ?> own : keys) {
+            for (Key<R, ?> absent : keys) {
+                if (written.containsKey(own.name())
+                        && !written.containsKey(absent.name())
+                        && values.get(own.name()) instanceof Long amount
+                        && values.get(absent.name()) instanceof Long usual
+                        && builds(map, values, own, own.whenAbsent().orElse(null) instanceof Long was ? was : amount)
+                        && builds(map, values, absent, amount > usual ? amount + 1 : amount - 1)) {
+                    String advice = usual(absent) + ", so set it too or change " + own.name();
+                    return map.mistakeIn(written.get(own.name()), message + "; " + advice);
+                }
+            }
+        }
+        return map.mistake(message);
+    }
+
+    private static <T> String usual(Key<?, T> key) {
+        return key.name() + " is " + key.form().print(key.whenAbsent().orElseThrow()) + " by default";
+    }
+
+    private boolean builds(YamlValue map, Map<String, Object> values, Key<R, ?> key, Object value) {
+        Map<String, Object> changed = new LinkedHashMap<>(values);
+        changed.put(key.name(), value);
+        try {
+            return build.apply(new MapOf(changed, map.entries().keySet())) != null;
+        } catch (IllegalArgumentException e) {
+            return false;
         }
     }
 

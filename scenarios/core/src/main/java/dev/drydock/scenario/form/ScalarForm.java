@@ -1,5 +1,6 @@
 package dev.drydock.scenario.form;
 
+import dev.drydock.scenario.text.Minutes;
 import dev.drydock.scenario.text.Unclear;
 import dev.drydock.scenario.text.YamlValue;
 import java.util.LinkedHashMap;
@@ -42,6 +43,12 @@ public record ScalarForm<T>(
         try {
             T parsed = parse.apply(text.get().strip());
             unclear.apply(text.get().strip()).ifPresent(value::note);
+            for (Minutes time : Minutes.in(text.get())) {
+                if (!(parsed instanceof String)
+                        && accepts(time.asMilliseconds(text.get()).strip())) {
+                    value.note(time);
+                }
+            }
             return Optional.of(parsed);
         } catch (IllegalArgumentException e) {
             return value.mistake(String.valueOf(e.getMessage()));

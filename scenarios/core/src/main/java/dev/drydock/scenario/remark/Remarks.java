@@ -3,10 +3,11 @@ package dev.drydock.scenario.remark;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.Variant;
-import dev.drydock.scenario.form.Form;
+import dev.drydock.scenario.form.RecordForm;
 import dev.drydock.scenario.keys.SweepForm;
 import dev.drydock.scenario.text.Document;
 import dev.drydock.scenario.text.Mistakes;
+import dev.drydock.scenario.text.YamlValue;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
  */
 public final class Remarks {
     private final Protocols protocols;
-    private final Form<Scenario> form;
+    private final RecordForm<Scenario> form;
     private final List<RemarkRule> rules;
     private final SomeVariants unclear = new SomeVariants();
     /** All remarks about settings without effect, whose reasons may differ between variants. */
@@ -54,7 +55,7 @@ public final class Remarks {
      *
      * @param form reads a scenario
      */
-    public Remarks(Protocols protocols, Form<Scenario> form) {
+    public Remarks(Protocols protocols, RecordForm<Scenario> form) {
         this.protocols = protocols;
         this.form = form;
         this.rules = List.of(
@@ -93,6 +94,11 @@ public final class Remarks {
         document.unclear()
                 .forEach((key, values) -> values.forEach(
                         value -> unclear.add(new Remark(key, value.meaning(), value.clearer()), earlier.size())));
+        document.minutes().forEach((key, time) -> {
+            if (time.isAbsurd(key, variant.durationNanos())) {
+                unclear.add(new Remark(key, "outlasts the run: " + time.meaning(), time.advice()), earlier.size());
+            }
+        });
         VariantView view = new VariantView(variant, variant.trial(protocols), document);
         List<Remark> ofValues = Stream.of(
                         ScaledProfiles.remarks(variant),
@@ -185,6 +191,12 @@ public final class Remarks {
         GroupNeeds.leaderless(earlier).forEach(remark -> unclear.add(remark, SomeVariants.NAMED));
         all.addAll(GroupNeeds.unaskedFollowers(earlier));
         all.addAll(unclear.remarks(variants));
+        String about = document.root().under("about").flatMap(YamlValue::text).orElse("");
+        for (String key : form.names()) {
+            if (about.contains(key + ": ") && about.matches("(?s).*\\s" + key + ": (\\d\\w*|[{\\[].*[}\\]])\\s*")) {
+                all.add(new Remark("about", "has '" + key + ":' in its text", "if that is a key, remove its indent"));
+            }
+        }
         all.addAll(weights.remarks());
         all.addAll(overloads.remarks());
         return List.copyOf(all);

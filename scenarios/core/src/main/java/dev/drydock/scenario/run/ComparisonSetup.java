@@ -16,6 +16,7 @@ import dev.drydock.scenario.keys.SweepForm;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.text.Document;
+import dev.drydock.scenario.text.MeasureSynonyms;
 import dev.drydock.scenario.text.Nearest;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.Setting;
@@ -186,10 +187,7 @@ final class ComparisonSetup {
         Measure known = protocols
                 .measures()
                 .meant(wanted)
-                .orElseThrow(() -> new InputException("--measure: unknown measure '" + wanted + "'"
-                        + Nearest.to(wanted, names)
-                                .map(near -> "; did you mean '" + near + "'?")
-                                .orElse("; `drydock list measures` shows all")));
+                .orElseThrow(() -> new InputException("--measure: " + MeasureSynonyms.unknown(wanted, names)));
         if (known.better() == Measure.Better.NEITHER) {
             throw new InputException(
                     "--measure: neither higher nor lower " + wanted + " is better, so it cannot rank policies");

@@ -120,12 +120,12 @@ public final class ScenarioRun {
     public static ScenarioRun of(ScenarioText text, List<Setting> settings, Protocols protocols) {
         ScenarioText noting = NotedFiles.noting(text);
         ScenarioLoader loader = new ScenarioLoader(protocols);
-        List<Setting> whole = loader.completed(noting, settings);
+        ScenarioLoader.Loaded loaded = loader.load(noting, settings);
         return new ScenarioRun(
                 noting,
-                whole,
+                loader.completed(noting, settings),
                 protocols,
-                loader.load(noting, whole),
+                loaded,
                 new Labels(text, new Ranking(null, null, AddedReferences.NONE), null, true));
     }
 

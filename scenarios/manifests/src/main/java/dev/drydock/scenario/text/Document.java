@@ -31,6 +31,7 @@ public final class Document {
     private final List<Reference> references = new ArrayList<>();
     private final Map<String, Set<Unclear>> unclear = new TreeMap<>();
     private final List<Mistake> mistakes = new ArrayList<>();
+    final Map<String, Minutes> minutes = new TreeMap<>();
     boolean hasUnknownKey;
     private final Map<String, Node> places = new HashMap<>();
 
@@ -146,6 +147,11 @@ public final class Document {
     /** Valid values that are easily misunderstood, by key. */
     public Map<String, Set<Unclear>> unclear() {
         return Collections.unmodifiableMap(unclear);
+    }
+
+    /** Times that are written in minutes, by key. */
+    public Map<String, Minutes> minutes() {
+        return Collections.unmodifiableMap(minutes);
     }
 
     ScenarioFiles files() {

@@ -34,6 +34,11 @@ public final class YamlValue {
         return Optional.empty();
     }
 
+    /** Like {@link #mistake}, but points to a part of this value. */
+    public <T> Optional<T> mistakeIn(YamlValue part, String message) {
+        return new YamlValue(document, part.node, path).mistake(message);
+    }
+
     /** Returns what to add to an error about a missing value if a comment stands in its place; otherwise nothing. */
     public String commentAdvice() {
         return document.precedesComment(node)
@@ -210,6 +215,11 @@ public final class YamlValue {
     /** Records that this valid value is easily misunderstood. */
     public void note(Unclear unclear) {
         document.note(path, unclear);
+    }
+
+    /** Records that this value has a time in minutes. */
+    public void note(Minutes time) {
+        document.minutes.put(path, time);
     }
 
     /** Resolves the path of a data file that the scenario names, relative to the folder of the scenario. */
