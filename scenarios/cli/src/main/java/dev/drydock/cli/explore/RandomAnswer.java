@@ -95,7 +95,7 @@ record RandomAnswer(Subject<?, ?, ?> subject, Sampling.Result result, long wante
                 String.format(Locale.ROOT, "Tried %s in %.1f s.", schedules(), watch.seconds()),
                 completeSearch()
                         .map(command -> List.of(
-                                "For the shortest counterexample, search all schedules with as many events as this one:",
+                                "For the shortest counterexample, search all schedules with this many events:",
                                 "  " + command))
                         .orElse(List.of()),
                 json);

@@ -57,7 +57,7 @@ final class ReferenceText {
         #
         # A scenario with services needs nodes: only if the services need a consensus group.
         # Measures of the first service with traffic are called sojourn.p99, goodput ...; those of other services begin with
-        # the service's name: db.sojourn.p99. `drydock list measures` and `drydock list policies` explain them.
+        # the service's name: db.latency.p99. `drydock list measures` and `drydock list policies` explain them.
         #
         # Traces      trace: arrivals.csv (one time per line), or columns of a file, in any order, with the work computed from them:
         #               { trace: { file: requests.csv, time: TIMESTAMP, unit: 1s, work: { columns: [tokens], perUnit: [1ms], plus: 0s } } }
@@ -72,7 +72,7 @@ final class ReferenceText {
         # Every key under queues: with its default and an explanation; reference.yaml explains all other keys, and the units.
         # This file is a valid scenario. A # directly before a key marks a key that is absent by default; its value is an example.
         #
-        # Measures of a queue begin with its name: orders.sojourn.p99, events.lag.max. `drydock list measures` explains them.
+        # Measures of a queue begin with its name: orders.latency.p99, events.lag.max. `drydock list measures` explains them.
         """;
 
     /** Optional keys without which a service or a queue makes no sense. */
