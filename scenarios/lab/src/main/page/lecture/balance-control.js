@@ -27,9 +27,14 @@ export class BalanceControl {
     this.root = make('label', { className: 'balance-control' }, make('span', {}, name), slider ? this.#value : null, this.#input);
   }
 
+  /** The option that the reader has chosen. */
+  get chosen() {
+    return Number(this.#input.value);
+  }
+
   /** The command that makes the picture show what the reader has chosen; empty if it does. */
   get command() {
-    const chosen = Number(this.#input.value);
+    const { chosen } = this;
     return chosen === this.shown ? '' : `set ${this.target} ${this.#options[chosen]}`;
   }
 
@@ -45,7 +50,7 @@ export class BalanceControl {
   }
 
   #label() {
-    this.#value.textContent = this.#options[Number(this.#input.value)];
+    this.#value.textContent = this.#options[this.chosen];
     if (this.#input.type === 'range') {
       this.#input.setAttribute('aria-valuetext', this.#value.textContent);
     }

@@ -4,6 +4,7 @@ import { BalanceControl } from './balance-control.js';
 import { BALANCE_LONG_WAIT } from './balance-queues.js';
 import { BalanceSide, balanceText } from './balance-side.js';
 import { BalanceTrial, balanceTime } from './balance-trial.js';
+import { ControlQueue } from './control-queue.js';
 import { isStill } from './svg.js';
 
 /** How long the mean work of a request takes on the screen, in milliseconds. */
@@ -25,9 +26,7 @@ export class BalanceHall {
   #controls = [];
   /** What the controls were made for. */
   #offered = '';
-  /** Controls that the reader has changed, and that are not simulated yet. @type {Set<BalanceControl>} */
-  #changed = new Set();
-  #isSending = false;
+  #changes = new ControlQueue(control => this.#perform(control.command));
   /** True while the reader has paused a frame's stretch, so that the story waits. */
   #isHeld = false;
   #time = 0;
@@ -67,7 +66,7 @@ export class BalanceHall {
     const plays = animate && picture.before < picture.now && !isStill();
     this.#picture = picture;
     this.#speed = speed;
-    this.#time = this.#isSending ? this.#time : plays ? picture.before : picture.now;
+    this.#time = this.#changes.isBusy ? this.#time : plays ? picture.before : picture.now;
     this.#trials = picture.sides.map(side => new BalanceTrial(side.trial));
     this.root.dataset.large = large === 'chart' || (large === 'keys' && this.#trials.every(trial => trial.keys)) ? large : 'queues';
     this.root.dataset.sides = String(picture.sides.length);
@@ -88,7 +87,7 @@ export class BalanceHall {
           return this.#time < picture.now;
         });
       });
-    } else if (picture.sandbox && !this.#isSending && !isStill()) {
+    } else if (picture.sandbox && !this.#changes.isBusy && !isStill()) {
       this.toggle();
     }
   }
@@ -97,7 +96,7 @@ export class BalanceHall {
   stop() {
     if (this.#motion?.end && this.#picture) {
       this.#time = this.#picture.now;
-    } else if (this.#isSending) {
+    } else if (this.#changes.isBusy) {
       return;
     }
     this.#pause();
@@ -179,11 +178,11 @@ export class BalanceHall {
     const offered = JSON.stringify(controls.map(({ name, slider, options, chosen }) => [name, slider, options, chosen.length]));
     if (offered !== this.#offered) {
       this.#offered = offered;
-      this.#changed.clear();
+      this.#changes.waiting.clear();
       [this.#shared, ...this.#sides.map(side => side.head)].forEach(place => place.replaceChildren());
       this.#controls = controls.flatMap(control => control.chosen.map((_, side) => {
         const isCompared = control.chosen.length > 1;
-        const made = new BalanceControl(control, isCompared ? ['left', 'right'][side] : '', changed => this.#send(changed));
+        const made = new BalanceControl(control, isCompared ? ['left', 'right'][side] : '', changed => this.#changes.add(changed));
         (isCompared ? this.#sides[side].head : this.#shared).append(made.root);
         return made;
       }));
@@ -193,34 +192,10 @@ export class BalanceHall {
     this.#controls.forEach((control, place) => {
       control.shown = chosen[place];
       control.lock(locked[place]);
-      if (!this.#changed.has(control)) {
+      if (!this.#changes.waiting.has(control)) {
         control.reset();
       }
     });
-  }
-
-  /**
-   * Simulates one change at a time, and skips the positions that a slider passes meanwhile.
-   *
-   * @param {BalanceControl} changed
-   */
-  async #send(changed) {
-    this.#changed.add(changed);
-    if (this.#isSending) {
-      return;
-    }
-    this.#isSending = true;
-    try {
-      for (const control of this.#changed) {
-        this.#changed.delete(control);
-        if (control.command && !await this.#perform(control.command)) {
-          this.#changed.delete(control);
-          control.reset();
-        }
-      }
-    } finally {
-      this.#isSending = false;
-    }
   }
 
   /** @param {BalancePicture} picture */

@@ -106,7 +106,7 @@ export class Clock {
   }
 
   /**
-   * Performs a command at the time that is shown.
+   * Performs a command at the time that is shown; gives null if it is refused.
    *
    * @param {string} command
    */
@@ -116,7 +116,7 @@ export class Clock {
       if (this.#hall.picture && !command.includes('-one ')) {
         await this.#runUntil(Math.min(Math.floor(this.#nanos / 1000) * 1000, nextEvent(this.#hall.picture) - 1));
       }
-      await this.#show(command);
+      return this.#show(command);
     });
   }
 }

@@ -1,4 +1,5 @@
 /* The bars above and below the lecture view. */
+import { takeCommands } from './command-box.js';
 import { chooseFrom } from './menu.js';
 
 /** @import { Lecture } from './lecture.js' */
@@ -52,12 +53,7 @@ export class Controls {
     };
     const { diagram, more, back, on, run, deliver, write, undo, next } = this.#buttons;
     this.#form = make('form', {}, this.#typed);
-    this.#form.addEventListener('submit', async event => {
-      event.preventDefault();
-      if (this.#typed.value.trim() && await lecture.perform(this.#typed.value)) {
-        this.#typed.value = '';
-      }
-    });
+    takeCommands(this.#form, this.#typed, command => lecture.perform(command));
     this.#chapters.addEventListener('change', () => lecture.openChapter(this.#chapters.selectedIndex + 1));
     this.head = make('header', { className: 'hall-head' }, button('‹ Lessons', () => lecture.leave()), this.title, this.#chapters,
       make('div', { className: 'actions' }, diagram, button('Share', () => lecture.share()), more));

@@ -19,6 +19,8 @@ declare const LONGEST_LINK: number;
 
 // Set by main.js, for page.js.
 declare var Lessons: typeof import('./main.js').Lessons;
+// Set by command-box.js, for the player.
+declare var takeCommands: typeof import('./command-box.js').takeCommands;
 
 // What dev.drydock.player.lecture.LectureDesk answers.
 interface Answer { text: string, right: boolean, why: string }
@@ -47,7 +49,7 @@ interface ClientCall {
 interface NodeStep { node: string, kind: string, from: string | null, title: string, why: string[], does: string[] }
 interface PlayChoice { text: string, command: string, node: string, others: string[], lost: boolean }
 interface GroupPicture extends AnyPicture {
-  protocol: string, nanos: number, event: string, steps: NodeStep[], nodes: NodePicture[], messages: Flight[], cuts: number[][],
+  protocol: string, nanos: number, loss: string, event: string, steps: NodeStep[], nodes: NodePicture[], messages: Flight[], cuts: number[][],
   calls: ClientCall[], earlierCalls: number,
   broken: { law: string, heading: string, text: string, step: number }[], choices: PlayChoice[],
   mistake: { name: string, description: string, rule: string } | null,

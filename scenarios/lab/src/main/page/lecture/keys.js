@@ -11,6 +11,7 @@ const LECTURE_KEYS = {
   '1, 2, 3': 'choose an answer',
   'R': 'let it run, or pause',
   'Ctrl+Z': 'take your last command back',
+  '↑ / ↓': 'in the command box: your earlier commands',
   'F': 'full screen',
 };
 

@@ -2,6 +2,7 @@
 import { Clock } from './clock.js';
 import { Controls } from './controls.js';
 import { showLink } from './dialogs.js';
+import { FreePlay } from './free-play.js';
 import { GroupHall } from './group.js';
 import { printLesson } from './handout.js';
 import { keepInHistory, markOwnWork } from './history.js';
@@ -25,7 +26,8 @@ export class Lecture {
   #desk;
   #lessons;
   #controls = new Controls(this);
-  #telling = new Telling(() => this.#describe());
+  #telling = new Telling(() => this.#describe(), session => this.#handIn(session));
+  #freePlay = new FreePlay(this);
   #stage = make('div', { className: 'hall-stage' });
   /** @type {GroupHall} */
   #group = new GroupHall({
@@ -65,7 +67,7 @@ export class Lecture {
     element('lecture').replaceChildren(this.#controls.head, this.#telling.root, this.#stage, this.#controls.foot);
     startLectureKeys(this);
     document.addEventListener('viewchange', () => (element('lecture').hidden ? this.#halt() : this.#describe()));
-    this.#telling.root.append(this.#warning);
+    this.#telling.root.append(this.#freePlay.root, this.#warning);
   }
 
   /** @param {string} text stays below the story; empty for none */
@@ -184,6 +186,7 @@ export class Lecture {
     element('lecture').classList.toggle('without-story', !session.parts.length && !goal);
     this.#telling.show(session, { isGroup: this.#picture.kind === 'group', isRunning, now: this.#picture.now });
     this.#controls.show(session, { picture: this.#picture, isRunning, isDone, next: this.#onward(session)[0] });
+    this.#freePlay.show(session, /** @type {GroupPicture} */ (this.#picture));
     const { outdated } = session;
     if (outdated) {
       session.outdated = undefined;
@@ -286,8 +289,9 @@ export class Lecture {
    */
   async perform(command) {
     if (this.#clock.isRunning) {
-      await this.#clock.perform(command);
-      return true;
+      const picture = await this.#clock.perform(command);
+      this.#describe();
+      return picture !== null;
     }
     return this.#inTurn(async () => {
       const { session } = this;
@@ -297,6 +301,31 @@ export class Lecture {
       } else if (session) {
         session.place = session.lastPlace;
         await this.#show(true, false);
+      }
+    });
+  }
+
+  /**
+   * Replaces the group of free play, and offers the old one back if the reader had done something in it.
+   *
+   * @param {string} script
+   * @returns {Promise<boolean>}
+   */
+  restart(script) {
+    const { session } = this;
+    const runs = this.#clock.isRunning;
+    return this.#inTurn(async () => {
+      if (!session) {
+        return;
+      }
+      const before = session.played;
+      await session.restart(script);
+      await this.#show(false);
+      if (/^\$ (?!protocol|group|start$|run|loss)/m.test(before)) {
+        say('This started a new group.', () => this.#lessons.open({ script: before }), 'Bring the old one back');
+      }
+      if (runs) {
+        this.#run();
       }
     });
   }

@@ -253,6 +253,11 @@ export class Session {
     this.notebook.keep(script, chapter, this.isReached);
   }
 
+  /** @param {string} script of one chapter, which takes the place of all that was played */
+  async restart(script) {
+    this.#enter(await this.#desk.open(script, 1), 1, true);
+  }
+
   /**
    * @param {ChapterPlay} play
    * @param {number} left

@@ -39,13 +39,18 @@ export class Telling {
   #spoken = make('p', { className: 'unseen', role: 'status' });
   #page = make('div', { className: 'page' });
   #changed;
+  #handIn;
   #shown = '';
   #hints = 0;
   /** @type {Session | null} */
   #session = null;
 
-  /** @param {() => void} changed is called after an answer */
-  constructor(changed) {
+  /**
+   * @param {() => void} changed is called after an answer
+   * @param {(session: Session) => void} handIn saves the answers to the goals
+   */
+  constructor(changed, handIn) {
+    this.#handIn = handIn;
     this.#changed = changed;
     this.root.append(this.#page, this.#spoken);
     new ResizeObserver(() => this.#fit()).observe(this.root);
@@ -137,7 +142,7 @@ export class Telling {
         make('b', { ariaLabel: place < reached ? 'Reached:' : 'Not yet:', role: 'img' }, place < reached ? '✓' : '○'), ' ', stage)),
       ...view.now === undefined ? [] : [make('li', { className: 'without' }, `Judged at ${view.now / 1e9} s`)],
       ...forbidden.length ? [make('li', { className: 'without' }, `${view.isGroup ? 'Not allowed' : 'Do not change'}: ${forbidden.join(', ')}`)] : []),
-      done ? make('p', { className: 'reached' }, make('b', {}, 'Goal reached. '), praise)
+      done ? make('p', { className: 'reached' }, make('b', {}, 'Goal reached. '), praise, ' ', button('Save to hand in', () => this.#handIn(session)))
         : session.isReached ? make('p', { className: 'how' }, 'Your later steps reach the goal; › goes through them. A command here replaces them.')
           : make('div', { className: 'help' }, hints.length && (hints.length > 1 || !this.#hints) ? button(hint, more) : '',
             this.#hints ? make('p', { className: 'hint' }, hints[this.#hints - 1]) : this.#howTo(view)),

@@ -24,17 +24,14 @@ class PlayerNext {
     this.bar = make('div', { className: 'actions' });
     this.list = make('div', { className: 'choices' });
     this.typed = make('input', { type: 'text', ariaLabel: 'Command', placeholder: 'write n1 k:x', autocomplete: 'off', spellcheck: false, autocapitalize: 'off' });
-    this.form = make('form', { className: 'command', onsubmit: event => this.#perform(event) }, make('span', { ariaHidden: 'true' }, '$'), this.typed,
+    this.form = make('form', { className: 'command' }, make('span', { ariaHidden: 'true' }, '$'), this.typed,
       make('button', { type: 'submit' }, 'Do it'));
     this.root = make('section', { className: 'player-next' }, make('header', {}, this.heading, this.bar), this.list, this.form);
-  }
-
-  async #perform(event) {
-    event.preventDefault();
-    if (this.typed.value.trim()) {
-      await this.#player.perform(this.typed.value.trim().replace(/^\$\s*/, ''));
-      this.typed.select();
-    }
+    let last = Promise.resolve();
+    takeCommands(this.form, this.typed, command => {
+      last = last.then(() => player.attempt(() => player.perform(command.replace(/^\$\s*/, ''))));
+      return last;
+    });
   }
 
   show({ next, position }, { story, guests }) {

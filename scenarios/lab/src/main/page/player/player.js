@@ -242,10 +242,7 @@ class PlayerView {
 
   /** Has something happen. A recording is taken over first. */
   async perform(command) {
-    if (!this.isChoosing && !await this.takeOver()) {
-      return;
-    }
-    await this.#change('playPerform', command);
+    return (this.isChoosing || await this.takeOver()) && this.#change('playPerform', command);
   }
 
   /** Makes an own play of the steps up to here. */

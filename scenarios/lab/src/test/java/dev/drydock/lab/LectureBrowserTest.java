@@ -296,6 +296,88 @@ class LectureBrowserTest {
                 .endsWith("$ isolate n1\n$ timeout n2 election\n$ deliver-one n2 n3\n$ deliver-one n3 n2\n");
     }
 
+    /** Presses a real key in the focused element. */
+    private static void strike(String key, int code) throws Exception {
+        for (String type : List.of("rawKeyDown", "keyUp")) {
+            browser.call("Input.dispatchKeyEvent", Map.of("type", type, "key", key, "windowsVirtualKeyCode", code));
+        }
+    }
+
+    private static String typed() throws Exception {
+        return browser.evaluate("one('.hall-foot input').value").asString();
+    }
+
+    @Test
+    void commandsTypedDuringAnAnimationAreKeptAndTheGoalOffersToHandIn() throws Exception {
+        open("#/election/2/99", true);
+        browser.evaluate("""
+                one('.hall-foot select').value = 4;
+                one('.hall-foot select').dispatchEvent(new Event('change'));
+                window.box = one('.hall-foot input');
+                box.focus();
+                for (const text of ['isolate n1', 'crash n1', 'timeout n2 election', 'deliver']) {
+                  box.value += text;
+                  box.form.requestSubmit();
+                }
+                box.value += 'write n2 x=2';
+                idle()""");
+        assertThat(typed()).isEqualTo("write n2 x=2");
+        assertThat(save()).endsWith("$ isolate n1\n$ timeout n2 election\n$ deliver\n");
+        browser.evaluate("box.focus()");
+        strike("ArrowUp", 38);
+        assertThat(typed()).isEqualTo("deliver");
+        strike("ArrowDown", 40);
+        assertThat(typed()).isEqualTo("write n2 x=2");
+        command("crash n1");
+        assertThat(typed()).as("a refused command").isEqualTo("crash n1");
+
+        browser.call(
+                "Emulation.setEmulatedMedia",
+                Map.of("features", List.of(Map.of("name", "prefers-reduced-motion", "value", "reduce"))));
+        choose(MORE, "Start the goal over");
+        solve("election-2");
+        assertThat(reached(
+                        "election",
+                        browser.evaluate("tap('.reached button'); saved.text()").asString()))
+                .containsExactly(true);
+    }
+
+    private static void slide(String name, int steps) throws Exception {
+        browser.evaluate("one('.free-play [aria-label=\"" + name + "\"]').focus()");
+        for (int step = 0; step < steps; step++) {
+            strike("ArrowRight", 39);
+        }
+        browser.evaluate("idle()");
+    }
+
+    private static String settings() throws Exception {
+        return browser.evaluate("one('.free-play').innerText").asString().replaceAll("\\s+", " ");
+    }
+
+    @Test
+    void freePlayHasSlidersThatItsLinkKeeps() throws Exception {
+        open("", false);
+        browser.evaluate("tap('#sandboxes button'); idle()");
+        slide("loss", 3);
+        command("crash n1");
+        slide("nodes", 2);
+        assertThat(words("#notice")).contains("Bring the old one back");
+        slide("election timeout", 1);
+        slide("heartbeat", 1);
+        command("run 290ms");
+        assertThat(List.of(count(".member"), count(".flight"), count(".member.is-leader")))
+                .containsExactly(7, 0, 0);
+        command("run 2s");
+        reload();
+        assertThat(settings()).isEqualTo("nodes 7 election timeout 300–600 ms heartbeat 75 ms loss 20%");
+        command("loss 33%");
+        assertThat(settings()).endsWith("loss 33%");
+        press("ArrowLeft");
+        assertThat(settings()).endsWith("loss 20%");
+        visit("#/election");
+        assertThat(count(".free-play")).isZero();
+    }
+
     @Test
     void anAnswerIsShownAgainAndNotReplacedInSilence() throws Exception {
         open("#/election/2/999", false);
