@@ -5,6 +5,7 @@
 - reason: They are used after or between trials, which RunnerTest and SequentialTest check.
   keys: [expect, measure.trials, measure.confidence, measure.precision]
 - reason: It is named beside the answer, which AssumptionsTest checks.
+  in: [service, service-in-containers, side-by-side, registry]
   keys: [services.api.ignored]
 - reason: It adds lines to winners and cures, which ProxyLinesTest checks.
   in: [service, service-in-containers, side-by-side, registry]

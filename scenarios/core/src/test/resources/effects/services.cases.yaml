@@ -27,6 +27,7 @@
     - { servers.cores: -> 2, servers.speed: -> 2, servers.queue: -> 0, servers.discipline: -> lifo, servers.weight: -> 2, servers.zone: -> a }
     - servers.count: 4 -> 5
     - proxy: -> nginx
+    - ignored: -> cookie
     - measured: { rate: 10/s -> 20/s, mean: 5ms -> 6ms, p50: 4ms -> 5ms, p99: 9ms -> 20ms }
     - { servers: { containers: -> web }, balancer.latency: -> 1ms }
     - fanOut: { count: 2 -> 3, need: -> 1, spread: -> by-policy }

@@ -1,5 +1,6 @@
 package dev.drydock.report.comparison;
 
+import dev.drydock.record.Circumstance;
 import dev.drydock.record.Comparing;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
@@ -44,6 +45,10 @@ public final class RankingAnswer {
                         : (first.label().isEmpty() ? "" : "With " + first.label() + ": ")
                                 + sentence(first, false)
                                 + TitleAnswer.of(run.title(), first))
+                + Circumstance.CURRENT_POLICY
+                        .of(run)
+                        .map(policy -> " The current policy is " + policy + ".")
+                        .orElse("")
                 + (unranked.isEmpty() ? "" : " Nothing was ranked " + several.where(unranked) + why(run.comparing()));
     }
 

@@ -1,9 +1,11 @@
 package dev.drydock.report.comparison;
 
+import dev.drydock.record.Circumstance;
 import dev.drydock.record.ProxyLines;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.comparison.Contest.Row;
 import dev.drydock.report.proxy.ProxyAdvice;
+import dev.drydock.verdict.Relation;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,6 +41,18 @@ public final class WinnerLines {
         String lead = best.at() != rows.getFirst().at()
                 ? ProxyAdvice.lack(missing.orElseThrow()) + " Of those that it has, " + name + " ranks first."
                 : name + (contest.winner().isPresent() ? " wins." : " ranks first, but is no clear winner.");
+        int current =
+                contest.named(Circumstance.CURRENT_POLICY.of(run).orElse("")).orElse(-1);
+        for (Row row : rows) {
+            boolean isEqual = row.againstBest().map(contest.ranking()::relation).equals(Optional.of(Relation.EQUAL));
+            if (row.at() == current
+                    && (current == best.at() || (isEqual && contest.winner().isEmpty()))) {
+                String why = current == best.at() ? lead : row.name() + " is " + Contests.WITHIN + " of the best.";
+                return lines(run, contest, row).stream()
+                        .map(same -> ProxyAdvice.keep(same, row.name(), label + why))
+                        .toList();
+            }
+        }
         return lines(run, contest, best).stream()
                 .map(change -> ProxyAdvice.of(change, best.name(), label + lead))
                 .toList();

@@ -46,6 +46,12 @@ public record ProxyAdvice(
                 change.lacking());
     }
 
+    /** Says that the file already has a contender. */
+    public static ProxyAdvice keep(ProxyLines same, String contender, String lead) {
+        String text = lead + " For " + same.service() + ", keep " + same.proxy() + "'s file as it is.";
+        return new ProxyAdvice(same.service(), same.proxy(), contender, text, List.of(), List.of());
+    }
+
     /** Returns the sentence about what has no line. */
     public static String lack(ProxyLines change) {
         return "No setting of " + change.proxy() + " is known to match " + Words.few(change.lacking()) + ".";

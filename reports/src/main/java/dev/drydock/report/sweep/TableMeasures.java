@@ -1,6 +1,7 @@
 package dev.drydock.report.sweep;
 
 import dev.drydock.record.Block;
+import dev.drydock.record.Circumstance;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
@@ -13,6 +14,7 @@ import dev.drydock.report.wording.Titles;
 import dev.drydock.verdict.Variants;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -74,13 +76,22 @@ public record TableMeasures(List<Measure> shown, List<Measure> zeros) {
 
     private static TableMeasures of(RunRecord run, Stream<Measure> usual) {
         List<Measure> measures = Variants.measures(run);
-        Stream<Measure> compared = measures.stream()
+        Optional<Measure> compared = measures.stream()
                 .filter(measure -> run.comparing() != null
-                        && measure.name().equals(run.comparing().measure()));
+                        && measure.name().equals(run.comparing().measure()))
+                .findFirst();
+        // Figures of the first service would suggest that the policy of another one changes nothing.
+        Optional<Measure> ofReal =
+                compared.filter(any -> Circumstance.CURRENT_POLICY.of(run).isPresent());
+        Stream<Measure> own = usual.flatMap(each -> ofReal.isEmpty()
+                        || !each.owner().isEmpty()
+                ? Stream.of(each)
+                : measures.stream()
+                        .filter(other -> other.name().equals(ofReal.get().sibling(each.name()))));
         Stream<Measure> swept = VariantNames.keys(run).stream()
                 .flatMap(key -> subjects(key, measures))
                 .filter(measure -> !isZero(run, measure));
-        List<Measure> all = Stream.of(compared, ShownMeasures.named(run).stream(), swept, usual)
+        List<Measure> all = Stream.of(compared.stream(), ShownMeasures.named(run).stream(), swept, own)
                 .flatMap(each -> each)
                 .distinct()
                 .toList();

@@ -3,14 +3,20 @@ package dev.drydock.imports;
 import dev.drydock.imports.draft.Draft;
 import dev.drydock.imports.draft.DraftService;
 import dev.drydock.imports.draft.DraftText;
+import dev.drydock.imports.draft.Ignored;
 import dev.drydock.imports.draft.Settings;
 import dev.drydock.imports.draft.Source;
 import dev.drydock.imports.fit.Threads;
 import dev.drydock.protocol.InputException;
+import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.form.Quantity;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /** Fills in what no file says, so that a service is busy enough for its policy to matter, but within its limits. */
@@ -27,6 +33,9 @@ final class Guesses {
     private static final int REQUESTS_PER_TRIAL = 10_000;
     /** A trial fails if no request arrives at a service with traffic. */
     private static final int FEWEST_REQUESTS = 15;
+
+    /** An entry that causes a smaller share of the known requests would make trials three times as long. */
+    private static final double RARE = FEWEST_REQUESTS / (3.0 * REQUESTS_PER_TRIAL);
 
     private Guesses() {}
 
@@ -49,7 +58,7 @@ final class Guesses {
     }
 
     /** Adds the traffic, the duration, and the work of services whose latency was not measured. */
-    static void load(Draft draft) {
+    static void load(Draft draft, boolean mayLeaveOut) {
         for (DraftService service : draft.services()) {
             if (service.rate().isPresent() || !draft.isCalled(service)) {
                 service.settings().set(ARRIVALS, poisson(service.rate().orElse(1), 4), Source.MEASURED);
@@ -58,17 +67,24 @@ final class Guesses {
         Map<String, Double> visits = new HashMap<>();
         Map<String, ServiceSpec> specs = new HashMap<>();
         DraftText.load(draft).services().forEach(spec -> specs.put(spec.name(), spec));
+        for (DraftService service : draft.services()) {
+            if (service.settings().isGiven(ARRIVALS)) {
+                specs.get(service.name()).traffic().orElseThrow().perSecond().ifPresent(service::rate);
+            }
+        }
+        ToDoubleFunction<DraftService> caused =
+                each -> each.rate().orElse(0) * visits(specs.get(each.name()), specs, visits);
+        if (mayLeaveOut && !draft.settings().has("duration")) {
+            leaveOutRare(draft, caused);
+        }
         double requests = 0;
         double slowest = 0;
         for (DraftService service : draft.services()) {
             ServiceSpec spec = specs.get(service.name());
-            if (service.settings().isGiven(ARRIVALS)) {
-                spec.traffic().orElseThrow().perSecond().ifPresent(service::rate);
-            }
             if (service.latency().isEmpty() && service.ownTime().isEmpty()) {
                 unmeasured(service, spec);
             }
-            requests += service.rate().orElse(0) * visits(spec, specs, visits);
+            requests += caused.applyAsDouble(service);
             slowest = Math.max(
                     slowest,
                     service.latency()
@@ -87,6 +103,36 @@ final class Guesses {
                     .set("measure.warmup", warmup + "s", Source.MEASURED);
         }
         draft.settings().set("measure.trials", "10", Source.MEASURED);
+    }
+
+    /** Leaves out rarely used entries, and the services that only they call. */
+    private static void leaveOutRare(Draft draft, ToDoubleFunction<DraftService> caused) {
+        double least = RARE * draft.services().stream().mapToDouble(caused).sum();
+        Set<String> kept = new HashSet<>();
+        draft.services().stream()
+                .filter(each -> each.rate().isPresent() ? caused.applyAsDouble(each) >= least : !draft.isCalled(each))
+                .forEach(each -> reach(each, draft, kept));
+        List<String> rare = draft.services().stream()
+                .map(DraftService::name)
+                .filter(name -> !kept.contains(name))
+                .toList();
+        if (!rare.isEmpty()) {
+            draft.notes()
+                    .add("Left out " + Words.few(rare)
+                            + ", with too few requests for a short trial. To simulate that part, add --only "
+                            + rare.getFirst() + ".");
+            rare.forEach(name -> draft.ignored()
+                    .add(new Ignored(
+                            "rarely used " + name,
+                            draft.find(name).orElseThrow().place())));
+            draft.keepOnly(kept);
+        }
+    }
+
+    private static void reach(DraftService service, Draft draft, Set<String> reached) {
+        if (reached.add(service.name())) {
+            service.calls().forEach(call -> reach(draft.find(call.service()).orElseThrow(), draft, reached));
+        }
     }
 
     /** Returns the number of requests that one request causes, including itself. */

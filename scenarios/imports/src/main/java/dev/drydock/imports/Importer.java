@@ -124,8 +124,14 @@ public final class Importer {
         Guesses.structure(draft);
         Facts.settings(draft, choices.settings());
         try {
-            Guesses.load(draft);
-            Fit.apply(draft);
+            Guesses.load(draft, choices.only().isEmpty());
+            Fit.apply(draft, load.sampling().orElse(0) == 1);
+            // What concerns all services is listed once.
+            draft.services().stream()
+                    .max(Comparator.comparing(each -> each.settings().has("proxy")))
+                    .orElseThrow()
+                    .ignored()
+                    .addAll(draft.ignored());
             String text = DraftText.shortest(draft);
             return new Result(
                     formats,

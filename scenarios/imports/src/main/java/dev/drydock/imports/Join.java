@@ -73,8 +73,8 @@ final class Join {
             service.calls()
                     .forEach(call ->
                             target.calls().add(new DraftService.Call(names.get(call.service()), call.settings())));
-            target.ignored().addAll(part.ignored());
         }
+        whole.ignored().addAll(part.ignored());
         whole.notes().addAll(part.notes());
     }
 

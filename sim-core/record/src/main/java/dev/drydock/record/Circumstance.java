@@ -13,7 +13,9 @@ public enum Circumstance {
     /** No seed repeats the trials, as in real time. The value is empty. */
     UNREPEATABLE,
     /** The last node, such as {@code n5}, is called n0. Only runs of 0.4.0 use its number, and have a note. */
-    NODE_ZERO;
+    NODE_ZERO,
+    /** A comparison is about a real service. The value is the contender that is its policy today. */
+    CURRENT_POLICY;
 
     /** Returns its value in a run; empty if the run does not have it. */
     public Optional<String> of(RunRecord run) {

@@ -130,8 +130,9 @@ public final class ImportCommand implements Callable<Integer> {
         ImportOptions options = compose.chosen();
         Imported imported = Manifests.read(files, options);
         if (imported.isAccepted()) {
-            if (scenario != null
-                    && imported.workloads().isEmpty()
+            if (((scenario != null && imported.workloads().isEmpty())
+                            || !choices.only().isEmpty()
+                            || !choices.rates().isEmpty())
                     && files.stream().allMatch(Importer::hasMesh)) {
                 return setup(choices);
             }

@@ -65,7 +65,11 @@ final class ImportText {
         if (!imported.facts().mesh().isEmpty()) {
             String names = Omissions.listed(List.copyOf(imported.facts().mesh().keySet()));
             screen.add(
-                    Need.MAIN, Console.wrapped(Visible.of("Istio's settings apply to requests to " + names + "."), ""));
+                    Need.MAIN,
+                    Console.wrapped(
+                            Visible.of("Istio's settings apply to requests to " + names
+                                    + ". To compare policies under load, without the cluster, add --only SERVICE."),
+                            ""));
         }
         List<Finding> warnings = of(imported, Finding.Kind.WARNING);
         Listing.of(

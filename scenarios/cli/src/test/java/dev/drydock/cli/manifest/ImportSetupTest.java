@@ -4,6 +4,8 @@ import static dev.drydock.cli.Done.drydock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.cli.Done;
+import dev.drydock.record.RunRecord;
+import dev.drydock.report.sweep.TableMeasures;
 import dev.drydock.scenario.run.ComparisonChoices;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.ScenarioText;
@@ -161,6 +163,23 @@ class ImportSetupTest {
     }
 
     @Test
+    void aRarelyUsedServiceDoesNotStretchTheTrials() throws IOException {
+        assertThat(imported(file(HAPROXY), "--rate=static=10/h", "--rate=be_cart=100/s")
+                        .text())
+                .contains("duration: 100s", "rarely used static")
+                .doesNotContain("static:");
+    }
+
+    @Test
+    void manyIgnoredDirectivesKeepTheScenarioShort() throws IOException {
+        String odd =
+                IntStream.range(0, 400).mapToObj(i -> "odd" + i % 100 + " a;\n").collect(Collectors.joining());
+        String text = imported(file(NGINX.replace("odd hunter2;", odd))).text();
+        assertThat(text).contains("odd0 (file1:5, file1:105, file1:205 and 1 more)", " others");
+        assertThat(text.lines()).hasSizeLessThan(100);
+    }
+
+    @Test
     void runHasTheCurrentPolicyAndCompareThoseOfTheProxy() throws IOException {
         ScenarioRun run = ScenarioRun.of(imported(file(HAPROXY), "--set=duration=100ms", "--set=measure.trials=2"));
         assertThat(run.loaded().variants()).hasSize(1);
@@ -171,11 +190,13 @@ class ImportSetupTest {
                 .doesNotContain("ring-hash", "peak-ewma");
         assertThat(compared.comparing().orElseThrow().baseline()).isEqualTo("haproxy-leastconn");
         assertThat(compared.run().notes()).contains("The current policy of be_cart is haproxy-leastconn.");
-        assertThat(run.compared(new ComparisonChoices("static", null, null, null, true, 2))
-                        .comparing()
-                        .orElseThrow()
-                        .measure())
-                .isEqualTo("static.sojourn.p99");
+        RunRecord other = run.compared(new ComparisonChoices("static", null, null, null, true, 2))
+                .run();
+        assertThat(other.comparing().measure()).isEqualTo("static.sojourn.p99");
+        assertThat(TableMeasures.of(other).shown())
+                .hasSizeGreaterThan(2)
+                .allMatch(measure -> measure.owner().equals("static"));
+        assertThat(other.warnings()).noneMatch(warning -> warning.contains("acts like"));
     }
 
     @Test

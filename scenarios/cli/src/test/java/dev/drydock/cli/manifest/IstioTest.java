@@ -83,6 +83,9 @@ final class IstioTest {
             drydock("import", Files.writeString(folder.resolve("istio.yaml"), text), "--scenario", out);
             assertThat(out).content().contains("proxy: istio");
             assertThat(drydock("validate", out).status()).isZero();
+            assertThat(drydock("import", folder.resolve("istio.yaml"), "--only=api")
+                            .out())
+                    .contains("envoy-least-request");
         }
     }
 

@@ -8,8 +8,9 @@ import java.util.regex.Pattern;
 
 /** Cumulative buckets as a table of two columns, such as {@code le,count} or {@code le_ms,count}. */
 final class BucketTable {
+    static final String BOUND = "(?i)le(?:[ _][(\\[]?\\w+[)\\]]?)?";
     private static final Pattern HEADING =
-            Pattern.compile("(?i)\\s*\"?(le(?:[ _][(\\[]?\\w+[)\\]]?)?)\"? *([,;\\t|])[^,;\\t|\\r\\n]+[\\r\\n]");
+            Pattern.compile("\\s*\"?(" + BOUND + ")\"? *([,;\\t|])[^,;\\t|\\r\\n]+\\2?[\\r\\n]");
 
     private BucketTable() {}
 
@@ -27,12 +28,15 @@ final class BucketTable {
             String[] cells = line.replace("\"", "")
                     .replace(heading.group(2), ";")
                     .replace(',', '.')
+                    .replaceFirst(";{1,9}$", "")
                     .split(";", -1);
-            if (line.isEmpty() || line.startsWith("#") || cells[0].strip().equals(heading.group(1))) {
+            if (String.join("", cells).isEmpty()
+                    || line.startsWith("#")
+                    || cells[0].strip().equals(heading.group(1))) {
                 return;
             }
             if (cells.length != 2) {
-                throw file.wrong(number, "a row must have a bound and a count, such as 0.1,7");
+                throw file.refused(number, "a row must have a bound and a count, such as 0.1,7");
             }
             MetricName name = new MetricName(heading.group(1), new TreeMap<>(Map.of("le", cells[0].strip())));
             reader.accept(number, new MetricName.Sample(name, cells[1].strip()));

@@ -56,7 +56,7 @@ final class Buckets {
     MeasuredTimes times(Optional<Double> mean) {
         double total = count(closed) + count(open);
         if (total == 0) {
-            throw file.wrong("must have a count above 0: all counts are 0");
+            throw file.refused("must have a count above 0: all counts are 0");
         }
         double least = sumOfLows(closed) + sumOfLows(open);
         double room = 0;
@@ -127,7 +127,7 @@ final class Buckets {
 
     private void put(SortedMap<Long, Long> counts, double nanos, double count) {
         if (!(nanos <= LONGEST)) {
-            throw file.wrong("has times that are too large to simulate: check their unit");
+            throw file.refused("has times that are too large to simulate: check their unit");
         }
         counts.merge(Math.round(nanos), Math.max(1, Math.round(count)), Long::sum);
     }
@@ -177,6 +177,7 @@ final class Buckets {
         if (text.length() < 60 && text.matches("\\+?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d\\d?)?")) {
             return Double.parseDouble(text);
         }
-        throw file.wrong(line, "expected a number of at least 0, found " + Cells.shown(text));
+        throw file.wrong(line, "expected a number of at least 0, found " + Cells.shown(text))
+                .because("bounds and counts must be numbers of at least 0");
     }
 }

@@ -93,6 +93,11 @@ public final class DataFile {
         return new DataFile(name, decoded(name, end == 0 ? start : Arrays.copyOf(start, end)), Optional.of(source));
     }
 
+    /** Returns the same text, with notes that are kept apart. */
+    DataFile withOwnNotes() {
+        return new DataFile(name, text, large);
+    }
+
     String name() {
         return name;
     }
@@ -174,13 +179,23 @@ public final class DataFile {
     }
 
     /** An error about the file as a whole. */
-    IllegalArgumentException wrong(String what) {
-        return new IllegalArgumentException("the file " + quoted() + " " + what);
+    DataFault wrong(String what) {
+        return new DataFault("the file " + quoted() + " " + what, 0, "");
     }
 
     /** An error about one line; 0 if the format has no lines. */
-    IllegalArgumentException wrong(int line, String what) {
-        return new IllegalArgumentException(name + (line > 0 ? ", line " + line : "") + ": " + what);
+    DataFault wrong(int line, String what) {
+        return new DataFault(name + (line > 0 ? ", line " + line : "") + ": " + what, line, "");
+    }
+
+    /** An error about the whole file that quotes nothing from it, and names no key. */
+    DataFault refused(String what) {
+        return wrong(what).because("the file " + what);
+    }
+
+    /** An error about one line that quotes nothing from it, and names no key. */
+    DataFault refused(int line, String what) {
+        return wrong(line, what).because(what);
     }
 
     /** One pass over the text. It refuses a row that would fill the memory, as after a quote that is never closed. */

@@ -40,8 +40,11 @@ public final class Formats {
      * @param what says what the file is, and what to use instead
      */
     public static IllegalArgumentException notRead(String file, String what) {
-        return new IllegalArgumentException("the file '" + file + "' is in a format that is not read: " + what
-                + (what.endsWith("?") ? " " : ". ") + READ);
+        return new DataFault(
+                "the file '" + file + "' is in a format that is not read: " + what + (what.endsWith("?") ? " " : ". ")
+                        + READ,
+                0,
+                "its format is not read: " + what);
     }
 
     /** Returns the error of a reader of tables, or the true reason if the file is no table. */

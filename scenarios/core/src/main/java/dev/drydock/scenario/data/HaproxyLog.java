@@ -43,7 +43,7 @@ final class HaproxyLog extends ProxyLog {
         if (start.contains("Connect from ")
                 && CONNECT.matcher(start).find()
                 && Log.of(file).isEmpty()) {
-            throw file.wrong("does not say how long its requests took: add 'option httplog' or 'option tcplog' to"
+            throw file.refused("does not say how long its requests took: add 'option httplog' or 'option tcplog' to"
                     + " HAProxy's frontend");
         }
     }

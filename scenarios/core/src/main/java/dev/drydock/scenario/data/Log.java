@@ -124,14 +124,16 @@ final class Log {
                     + ", column: " + likely.get().inScenario() + ", unit: 1s } if it is in seconds");
         }
         return table.wrong("does not say how long its requests took: add $request_time (nginx) or %D (Apache) to the"
-                + " format of the log, or use the default format of HAProxy (option httplog) or Envoy. If "
-                + (possible.isEmpty()
-                        ? "a field"
-                        : Nearest.oneOf(possible.stream()
-                                .limit(MOST_PROPOSED)
-                                .map(Column::called)
-                                .toList()))
-                + " is that time, add 'column:' and 'unit:' beside 'file:'");
+                        + " format of the log, or use the default format of HAProxy (option httplog) or Envoy. If "
+                        + (possible.isEmpty()
+                                ? "a field"
+                                : Nearest.oneOf(possible.stream()
+                                        .limit(MOST_PROPOSED)
+                                        .map(Column::called)
+                                        .toList()))
+                        + " is that time, add 'column:' and 'unit:' beside 'file:'")
+                .because(
+                        "the log must say how long its requests took: add rt=$request_time (nginx) or option httplog (HAProxy)");
     }
 
     /** The field of a log with the time of each request: dates with a usual name, or the only dates. */

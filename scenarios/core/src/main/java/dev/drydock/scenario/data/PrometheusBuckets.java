@@ -68,8 +68,9 @@ final class PrometheusBuckets {
         metrics.all.values().removeIf(histogram -> histogram.upTo.isEmpty());
         if (metrics.all.isEmpty()) {
             throw file.wrong("has metrics of Prometheus, but no histogram, and the quantiles of a summary do not show"
-                    + " how the times are distributed: use lines such as name_bucket{le=\"0.1\"} 7, or"
-                    + " { lognormal: { median: 1ms, p99: 8ms } }");
+                            + " how the times are distributed: use lines such as name_bucket{le=\"0.1\"} 7, or"
+                            + " { lognormal: { median: 1ms, p99: 8ms } }")
+                    .because("the metrics must include a histogram; the quantiles of a summary are not enough");
         }
         return metrics.times(metrics.choose(series), unit);
     }
@@ -96,7 +97,7 @@ final class PrometheusBuckets {
                     : bound.startsWith("-") ? 0 : Buckets.number(file, number, bound);
             Double before = histogram(number, name, "_bucket").upTo.put(le, Buckets.number(file, number, value));
             if (before != null && le > 0) {
-                throw file.wrong(
+                throw file.refused(
                         number,
                         "a bucket must occur once, but this one is also further up: keep one scrape, or the"
                                 + " difference between two");
@@ -110,7 +111,7 @@ final class PrometheusBuckets {
 
     private Histogram histogram(int number, MetricName name, String suffix) {
         if (++buckets > Buckets.MOST) {
-            throw file.wrong(
+            throw file.refused(
                     number,
                     "a file must have at most " + Buckets.MOST + " lines of histograms: keep only the metric that you"
                             + " need");
@@ -146,7 +147,9 @@ final class PrometheusBuckets {
                 .sorted(Comparator.comparing(metric -> Units.inName(metric).isEmpty()))
                 .toList();
         if (metrics.size() > 1) {
-            throw Series.several(file, metrics, "");
+            throw Series.several(file, metrics, "")
+                    .because("the file must have one histogram, but has " + Series.listed(metrics)
+                            + ": keep the lines of one, as with grep NAME");
         }
         if (series.isEmpty() && chosen.size() > 1) {
             String metric = metrics.getFirst();
@@ -211,10 +214,13 @@ final class PrometheusBuckets {
             // Sums of rates differ in their last digits.
             if (bucket.getValue() < below * (1 - 1e-9)) {
                 throw file.wrong("must have cumulative buckets, but the counts of "
-                        + Series.listed(List.of(name.written())) + " fall: use the lines of one scrape, unchanged");
+                                + Series.listed(List.of(name.written()))
+                                + " fall: use the lines of one scrape, unchanged")
+                        .because("buckets must be cumulative, but their counts fall: use one scrape, unchanged");
             }
             if (low == 0 && bucket.getKey().isInfinite() && bucket.getValue() > below) {
-                throw file.wrong("must have a bucket with a bound between 0 and +Inf: use all lines of the histogram");
+                throw file.refused(
+                        "must have a bucket with a bound between 0 and +Inf: use all lines of the histogram");
             }
             times.add(low, bucket.getKey(), bucket.getValue() > below * (1 + 1e-12) ? bucket.getValue() - below : 0);
             low = bucket.getKey();

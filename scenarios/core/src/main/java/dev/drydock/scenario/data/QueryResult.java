@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 
 /** The JSON with which Prometheus answers a query: a vector or a matrix, of counters or of rates. */
 final class QueryResult {
-    private static final Pattern START =
-            Pattern.compile("\"resultType\"\\s*:|^\\s*\\[\\s*\\{\\s*\"metric\"\\s*:\\s*\\{");
+    private static final Pattern START = Pattern.compile(
+            "\"resultType\"\\s*:|\"data\"\\s*:\\s*\\{\\s*\"result\"\\s*:\\s*\\[\\s*\\{\\s*\"(metric|values?)\"|^\\s*\\[\\s*\\{\\s*\"metric\"\\s*:\\s*\\{");
     private static final Pattern FIELD =
             Pattern.compile("(?:data\\.)?(?:result\\.)?(\\d+)\\.(?:metric\\.(.+)|(?:value|values\\.\\d+)\\.1)");
 
@@ -64,11 +64,11 @@ final class QueryResult {
             }
         });
         if (!whole) {
-            throw file.wrong("must be one complete JSON document of at most " + (DataFile.LARGEST_KEPT >> 20)
+            throw file.refused("must be one complete JSON document of at most " + (DataFile.LARGEST_KEPT >> 20)
                     + " MiB: save the result of the query again");
         }
         if (all.values().stream().noneMatch(series -> series.labels().containsKey("le"))) {
-            throw file.wrong("must have series with the label le: query sum by (le) (rate(NAME_bucket[5m]))");
+            throw file.refused("must have series with the label le: query sum by (le) (rate(NAME_bucket[5m]))");
         }
         return List.copyOf(all.values());
     }

@@ -39,13 +39,15 @@ public record RecordedLatency(String backend, double[] nanos, Optional<Double> p
         if (Log.of(file).flatMap(Log::proxy).isPresent()) {
             return Table.read(file, List.of(), Optional.empty(), RecordedLatency::byBackend);
         }
+
+        boolean timed = Table.read(file, List.of(), Optional.empty(), table -> {
+            if (table.columns().stream().anyMatch(column -> column.name().matches(BucketTable.BOUND))) {
+                throw file.refused(
+                        "must begin with the names of two columns, such as le,count, if it has cumulative buckets");
+            }
+            return LoadTool.of(table).isPresent() || table.columns().stream().anyMatch(Log::isOfDates);
+        });
         double[] times = times(file, Optional.empty());
-        boolean timed = Table.read(
-                file,
-                List.of(),
-                Optional.empty(),
-                table -> LoadTool.of(table).isPresent()
-                        || table.columns().stream().anyMatch(Log::isOfDates));
         return List.of(new RecordedLatency("", times, timed ? rate(file, Optional.empty()) : Optional.empty()));
     }
 
@@ -80,8 +82,9 @@ public record RecordedLatency(String backend, double[] nanos, Optional<Double> p
     private static Optional<Double> rate(DataFile file, Optional<String> series) {
         RecordedArrivals.Named named = new RecordedArrivals.Named(
                 Optional.empty(), Optional.empty(), Optional.empty(), series, Optional.of(Spread.EVEN));
-        List<Long> at =
-                RecordedArrivals.fromFirst(file, named, Optional.empty()).atNanos();
+        // How arrivals are spread does not matter to their rate.
+        List<Long> at = RecordedArrivals.fromFirst(file.withOwnNotes(), named, Optional.empty())
+                .atNanos();
         return Optional.of(at.getLast()).filter(span -> span > 0).map(span -> (at.size() - 1) * 1e9 / span);
     }
 

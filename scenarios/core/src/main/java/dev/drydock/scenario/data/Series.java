@@ -25,7 +25,7 @@ final class Series {
         return file.wrong("has no series " + plain(wanted) + "; it has " + listed(names));
     }
 
-    static IllegalArgumentException several(DataFile file, List<String> names, String more) {
+    static DataFault several(DataFile file, List<String> names, String more) {
         return file.wrong("has " + names.size() + " series (" + listed(names) + "): choose one, as in { file: "
                 + file.name() + ", series: " + inScenario(names.getFirst()) + " }" + more);
     }

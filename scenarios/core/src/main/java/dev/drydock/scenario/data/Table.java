@@ -277,14 +277,14 @@ public final class Table {
     }
 
     /** An error about the file as a whole. */
-    IllegalArgumentException wrong(String what) {
+    DataFault wrong(String what) {
         return file.wrong(what);
     }
 
     /** An error about one line. */
-    IllegalArgumentException wrong(int line, String what) {
+    DataFault wrong(int line, String what) {
         String place = onlyLine > 0 ? "line " + onlyLine + ", value " + line : "line " + line;
-        return new IllegalArgumentException(file.name() + ", " + place + ": " + what);
+        return new DataFault(file.name() + ", " + place + ": " + what, onlyLine > 0 ? onlyLine : line, "");
     }
 
     /**
@@ -398,9 +398,12 @@ public final class Table {
         if (doubtful.isPresent()) {
             String digits = doubtful.get().text().replace(',', '.');
             throw wrong(
-                    doubtful.get().line(),
-                    Cells.shown(doubtful.get().text()) + " can mean " + digits + " or " + digits.replace(".", "")
-                            + ": add 'decimal: comma' or 'decimal: point' beside 'file:'");
+                            doubtful.get().line(),
+                            Cells.shown(doubtful.get().text()) + " can mean " + digits + " or "
+                                    + digits.replace(".", "")
+                                    + ": add 'decimal: comma' or 'decimal: point' beside 'file:'")
+                    .because(
+                            "a number must show whether its point or comma is the decimal sign: write 1.234 or 1234, with commas between columns");
         }
         return DecimalSign.POINT;
     }

@@ -46,11 +46,11 @@ public enum ModelledSystem {
     @ShownIf("`connections` with `protocol: grpc`")
     GRPC("grpc-go", "1.81.1", each -> ConnectionConditions.grpc(each).isPresent()),
 
-    @ShownIf("`nginx-least-conn`")
-    NGINX("nginx", "1.22.1", each -> each.balancesBy("nginx-least-conn")),
+    @ShownIf("`proxy: nginx` or `nginx-least-conn`")
+    NGINX("nginx", "1.22.1", ProxyConditions::nginx),
 
     @ShownIf(
-            "`haproxy-leastconn`, `haproxy-random` or `maxconn`; 3.4.0 with `ties: rate` or `hashPreserveAffinity: maxconn`")
+            "`proxy: haproxy`, `haproxy-leastconn`, `haproxy-random`, or `maxconn` without `proxy`; 3.4.0 with `ties: rate` or `hashPreserveAffinity: maxconn`")
     HAPROXY("HAProxy", "2.6.12", ProxyConditions::haproxy) {
         @Override
         String versionIn(Situation situation) {
@@ -58,7 +58,8 @@ public enum ModelledSystem {
         }
     },
 
-    @ShownIf("`envoy-least-request`, `zone-aware`, `balancer.health`, or `priority`")
+    @ShownIf(
+            "`proxy: envoy` or `istio`, `envoy-least-request`, `zone-aware`; without `proxy`, `balancer.health` or `priority`")
     ENVOY("Envoy", "1.36.4", ProxyConditions::envoy);
 
     private final String title;

@@ -9,10 +9,21 @@ import dev.drydock.sim.service.spec.BalancerSpec;
 final class ProxyConditions {
     private ProxyConditions() {}
 
+    private static String proxy(Situation at) {
+        return at.service() == null ? "" : at.service().proxy().orElse("");
+    }
+
+    static boolean nginx(Situation at) {
+        return proxy(at).equals("nginx") || at.balancesBy("nginx-least-conn");
+    }
+
     static boolean haproxy(Situation at) {
-        return at.balancesBy("haproxy-leastconn")
+        return proxy(at).equals("haproxy")
+                || at.balancesBy("haproxy-leastconn")
                 || at.balancesBy("haproxy-random")
-                || (at.service() != null && at.service().balancer().slots().limits());
+                || (at.service() != null
+                        && proxy(at).isEmpty()
+                        && at.service().balancer().slots().limits());
     }
 
     /** Returns true if it uses what HAProxy 2.6 lacks. */
@@ -24,10 +35,15 @@ final class ProxyConditions {
     }
 
     static boolean envoy(Situation at) {
+        return proxy(at).matches("envoy|istio")
+                || at.balancesBy("envoy-least-request")
+                || at.balancesBy("zone-aware")
+                || (proxy(at).isEmpty() && hasHealthRules(at));
+    }
+
+    private static boolean hasHealthRules(Situation at) {
         return at.service() != null
-                && (at.balancesBy("envoy-least-request")
-                        || at.balancesBy("zone-aware")
-                        || (at.service().balancer().health().orElse(null) instanceof HealthOptions health
+                && ((at.service().balancer().health().orElse(null) instanceof HealthOptions health
                                 && (health.active().isPresent()
                                         || health.outliers().isPresent()
                                         || health.slowStart().isPresent()))

@@ -9,7 +9,6 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Gives services the keys that Istio's objects set for their containers, where the scenario leaves them out. */
@@ -19,21 +18,21 @@ final class MeshSettings {
     static void fill(YamlValue root) {
         List<YamlValue> services = root.under("services").stream()
                 .flatMap(all -> all.entries().values().stream())
-                .filter(service -> at(service, "servers.containers").isPresent())
+                .filter(service -> service.below("servers.containers").isPresent())
                 .filter(service -> service.under("proxy")
                         .flatMap(YamlValue::text)
                         .orElse("istio")
                         .equals("istio"))
-                .filter(service -> at(service, Upstream.POLICY)
+                .filter(service -> service.below(Upstream.POLICY)
                         .filter(policy -> policy.inline().matches("[{ \"']*(kafka|rabbitmq|grpc-java)\\b.*"))
                         .isEmpty())
                 .toList();
-        at(root, "nodes.kubernetes")
+        root.below("nodes.kubernetes")
                 .filter(files -> !services.isEmpty())
                 .map(MeshSettings::read)
                 .ifPresent(mesh -> {
                     for (YamlValue service : services) {
-                        at(service, "servers.containers")
+                        service.below("servers.containers")
                                 .flatMap(YamlValue::text)
                                 .map(mesh::get)
                                 .ifPresent(own -> fill(service, own));
@@ -60,12 +59,13 @@ final class MeshSettings {
 
     private static void fill(YamlValue service, Meshed mesh) {
         // Connections rule out maxconn and most live runs, so defaults alone do not add them.
-        boolean hasPool = at(service, Upstream.CONNECTIONS).isPresent();
+        boolean hasPool = service.below(Upstream.CONNECTIONS).isPresent();
         boolean connects = hasPool
-                || (mesh.statesConnections() && at(service, "balancer.maxconn").isEmpty());
+                || (mesh.statesConnections()
+                        && service.below("balancer.maxconn").isEmpty());
         if (hasPool
                 && (!mesh.statesConnections()
-                        || at(service, Upstream.CONNECTIONS + ".streams").isPresent())) {
+                        || service.below(Upstream.CONNECTIONS + ".streams").isPresent())) {
             // The scenario has chosen gRPC if it names no protocol.
             service.putIfAbsent(Upstream.CONNECTIONS + ".protocol", "grpc");
         }
@@ -82,12 +82,7 @@ final class MeshSettings {
     /** Returns true if a key is an option of another alternative than the scenario's. */
     private static boolean choosesOther(YamlValue service, String choice, String key) {
         return key.startsWith(choice + ".")
-                && at(service, choice).isPresent()
-                && at(service, key.substring(0, key.lastIndexOf('.'))).isEmpty();
-    }
-
-    private static Optional<YamlValue> at(YamlValue map, String path) {
-        String[] steps = path.split("\\.", 2);
-        return map.under(steps[0]).flatMap(below -> steps.length == 1 ? Optional.of(below) : at(below, steps[1]));
+                && service.below(choice).isPresent()
+                && service.below(key.substring(0, key.lastIndexOf('.'))).isEmpty();
     }
 }

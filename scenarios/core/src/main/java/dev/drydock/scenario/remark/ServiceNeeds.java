@@ -95,8 +95,10 @@ final class ServiceNeeds implements RemarkRule {
                     "use machines.zone instead"),
             Need.of(
                     "balancer.health.outliers.successRate",
-                    part -> part.hasServers(
-                            outliers -> outliers.rules().successRate().map(SuccessRate::minimumServers)),
+                    // Envoy has this rule by default, whatever the number of servers.
+                    part -> part.service().proxy().orElse("").equals("envoy")
+                            || part.hasServers(
+                                    outliers -> outliers.rules().successRate().map(SuccessRate::minimumServers)),
                     "there are fewer servers than its minimumServers",
                     "lower minimumServers"),
             Need.of(

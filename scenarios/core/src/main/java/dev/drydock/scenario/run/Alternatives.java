@@ -2,6 +2,7 @@ package dev.drydock.scenario.run;
 
 import dev.drydock.balance.proxy.Method;
 import dev.drydock.balance.proxy.Proxy;
+import dev.drydock.sim.service.spec.ServerSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.Comparator;
 import java.util.List;
@@ -23,7 +24,10 @@ final class Alternatives {
                 .filter(each -> each.proxy().isPresent() || each.measured().isPresent())
                 .max(Comparator.comparing(Alternatives::hasChoice)
                         .thenComparing(each -> each.proxy().isPresent())
-                        .thenComparing(each ->
+                        // The tables of a run are about its first service, which another entry hardly affects.
+                        .thenComparing(each -> each.equals(services.getFirst())
+                                || each.traffic().isEmpty())
+                        .thenComparingDouble(each ->
                                 each.measured().isPresent() ? each.work().mean() : 0));
     }
 
@@ -38,11 +42,18 @@ final class Alternatives {
 
     /** Returns the policies that the service's proxy offers, or else the common ones. */
     static Stream<String> policies(ServiceSpec service) {
+        boolean hasWeights = service.servers().servers().stream()
+                        .map(ServerSpec::weight)
+                        .distinct()
+                        .count()
+                > 1;
         return service.proxy()
                 .map(proxy -> Proxy.named(proxy).table().methods().stream()
                         .filter(method -> method.match() == Method.Match.SAME)
                         .map(Method::policy)
                         .filter(policy -> !HASHING.contains(policy))
+                        // Without weights it is the reference, random.
+                        .filter(policy -> hasWeights || !policy.equals("weighted-random"))
                         .distinct())
                 .orElseGet(WITHOUT_PROXY::stream);
     }

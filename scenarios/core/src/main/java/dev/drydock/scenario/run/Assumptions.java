@@ -1,5 +1,6 @@
 package dev.drydock.scenario.run;
 
+import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.text.KeyPath;
 import dev.drydock.scenario.text.Mistakes;
@@ -7,9 +8,12 @@ import dev.drydock.scenario.text.Setting;
 import dev.drydock.scenario.text.Visible;
 import dev.drydock.scenario.text.YamlValue;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Names the values that a scenario marks with {@code # guess:}, and what its services list under {@code ignored}. */
@@ -54,8 +58,8 @@ public final class Assumptions {
                 .flatMap(entry -> entry.text().stream())
                 .map(entry -> entry.replaceFirst(" \\([^()]*\\)$", ""));
         return Stream.concat(
-                        sentence("Guessed", guesses.stream().map(Assumptions::name)),
-                        sentence("Ignored or approximated", ignored))
+                        sentence("Guessed", "; ", byService(guesses)),
+                        sentence("Ignored or approximated", ", ", ignored))
                 .toList();
     }
 
@@ -94,20 +98,43 @@ public final class Assumptions {
         return value;
     }
 
-    /** Shortens {@code services.api.work.exponential} to {@code work}. */
-    private static String name(String path) {
-        return String.join(".", KeyPath.keys(KeyPath.steps(path)))
-                .replaceFirst("^services\\.[^.]+\\.", "")
-                .replaceFirst("^(traffic\\.[^.]+|work|balancer\\.policy)\\..*", "$1")
-                .replaceFirst("^servers\\.(groups\\.)?+(?!count)", "");
+    /** Returns phrases such as {@code load and work of api and db}. */
+    private static Stream<String> byService(List<String> paths) {
+        Map<String, Set<String>> services = new LinkedHashMap<>();
+        for (String path : paths) {
+            services.computeIfAbsent(name(path), any -> new LinkedHashSet<>())
+                    .addAll(path.startsWith("services.") ? KeyPath.steps(path).subList(1, 2) : List.of());
+        }
+        Map<Set<String>, List<String>> names = new LinkedHashMap<>();
+        services.forEach((name, own) ->
+                names.computeIfAbsent(own, any -> new ArrayList<>()).add(name));
+        return names.entrySet().stream()
+                .map(each -> Words.listed(each.getValue(), "and")
+                        + (each.getKey().isEmpty() ? "" : " of " + Words.few(List.copyOf(each.getKey()))));
     }
 
-    private static Stream<String> sentence(String heading, Stream<String> names) {
+    /** Shortens {@code services.api.work.exponential} to {@code work}. */
+    private static String name(String path) {
+        String key = String.join(".", KeyPath.keys(KeyPath.steps(path)))
+                .replaceFirst("^services\\.[^.]+\\.", "")
+                .replaceFirst("^(traffic\\.[^.]+|work|balancer\\.policy)\\..*", "$1")
+                .replaceFirst("^servers\\.(groups\\.)?", "");
+        return switch (key) {
+            case "traffic.arrivals", "traffic.load" -> "load";
+            case "count", "speed" -> "server " + key;
+            case "balancer.count" -> "balancer count";
+            case "balancer.policy" -> "policy";
+            case "balancer.connections.maxRequests" -> "requests per connection";
+            default -> key;
+        };
+    }
+
+    private static Stream<String> sentence(String heading, String separator, Stream<String> names) {
         List<String> all = names.distinct().toList();
         int named = all.size() > MOST_NAMED + 1 ? MOST_NAMED : all.size();
         return all.isEmpty()
                 ? Stream.empty()
-                : Stream.of(Visible.of(heading + ": " + String.join(", ", all.subList(0, named))
+                : Stream.of(Visible.of(heading + ": " + String.join(separator, all.subList(0, named))
                         + (named < all.size() ? " and " + (all.size() - named) + " more." : ".")));
     }
 }

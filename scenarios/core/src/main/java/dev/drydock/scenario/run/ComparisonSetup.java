@@ -51,6 +51,8 @@ final class ComparisonSetup {
     /** The service whose only policy is compared with its {@link Alternatives}. */
     private final Optional<ServiceSpec> real;
 
+    private final Optional<Current> current;
+
     /** The settings of the points, beginning with their name if they have one; empty without points. */
     private final List<String> ofPoints = new ArrayList<>();
 
@@ -77,6 +79,11 @@ final class ComparisonSetup {
         }
         this.real = real(choices.by());
         choose(real.isPresent() ? null : choices.by(), choices.policies(), choices.withReferences());
+        this.current = real.map(service -> new Current(
+                service.name(),
+                choices.policies() == null && key.endsWith(".policy")
+                        ? names().getFirst()
+                        : service.balancer().policies().getFirst().toString()));
         boolean againstCurrent = real.isPresent() && choices.policies() == null && choices.baseline() == null;
         this.comparing = comparing(againstCurrent ? names().getFirst() : choices.baseline());
     }
@@ -123,10 +130,15 @@ final class ComparisonSetup {
         return AddedReferences.of(key, added, loaded);
     }
 
-    /** Says which policy a real service has. */
-    Optional<String> note() {
-        return real.map(
-                service -> "The current policy of " + service.name() + " is " + Alternatives.current(service) + ".");
+    /** The policy that a real service has, named as a contender. */
+    record Current(String service, String policy) {
+        String note() {
+            return "The current policy of " + service + " is " + policy + ".";
+        }
+    }
+
+    Optional<Current> current() {
+        return current;
     }
 
     /** What is ranked, for the record. */

@@ -87,6 +87,7 @@ final class RunRecords {
         if (zeros.size() == 1) {
             circumstances.put(Circumstance.NODE_ZERO, "n" + zeros.getFirst());
         }
+        asked.currentPolicy().ifPresent(current -> circumstances.put(Circumstance.CURRENT_POLICY, current.policy()));
         return RunSetups.of(scenarios)
                 .under(circumstances)
                 .withProxyLines(asked.comparing()
@@ -97,7 +98,7 @@ final class RunRecords {
     private List<String> notes(Run run, List<VariantRecord> variants, List<String> warnings) {
         return Stream.of(
                         warnings.stream(),
-                        asked.rankingNote().stream(),
+                        asked.currentPolicy().map(ComparisonSetup.Current::note).stream(),
                         assumed().stream(),
                         asked.addedReferences().note(loaded.variants()).stream(),
                         StartNotes.of(loaded.variants(), variants),

@@ -64,7 +64,11 @@ public final class ScenarioRun {
      * @param comparing null if nothing is
      * @param options of {@code drydock compare}, including the settings; null if it was not set up as by that command
      */
-    private record Ranking(Comparing comparing, List<String> options, AddedReferences added, Optional<String> note) {
+    private record Ranking(
+            Comparing comparing,
+            List<String> options,
+            AddedReferences added,
+            Optional<ComparisonSetup.Current> current) {
         Ranking(Comparing comparing, List<String> options, AddedReferences added) {
             this(comparing, options, added, Optional.empty());
         }
@@ -154,7 +158,7 @@ public final class ScenarioRun {
             options.add("--no-references");
         }
         return new ScenarioRun(text, setup.settings(), protocols, setup.loaded(), labels)
-                .ranked(new Ranking(setup.comparing(), options, setup.added(), setup.note()));
+                .ranked(new Ranking(setup.comparing(), options, setup.added(), setup.current()));
     }
 
     private List<String> settingWords() {
@@ -368,8 +372,8 @@ public final class ScenarioRun {
                 .collect(Collectors.joining(" "));
     }
 
-    Optional<String> rankingNote() {
-        return labels.ranking().note();
+    Optional<ComparisonSetup.Current> currentPolicy() {
+        return labels.ranking().current();
     }
 
     AddedReferences addedReferences() {

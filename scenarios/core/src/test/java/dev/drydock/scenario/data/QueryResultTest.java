@@ -38,8 +38,7 @@ class QueryResultTest {
     void brokenFilesAreRefused() {
         String whole = result("'value':[1,'30']", "'value':[1,'40']");
         for (int end = 50; end < whole.length() - 1; end++) {
-            assertThatThrownBy(Reading.of(whole.substring(0, end))::times)
-                    .isExactlyInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(Reading.of(whole.substring(0, end))::times).isExactlyInstanceOf(DataFault.class);
         }
         assertThatThrownBy(Reading.of(whole.replace("\"le\"", "\"job\""))::times)
                 .hasMessageContaining("the label le");

@@ -25,15 +25,15 @@ class AssumptionsTest {
     @Test
     void aRunNamesGuessesAndWhatIsIgnored() {
         assertThat(ScenarioRun.of(TEXT).run().warnings())
-                .containsExactly("Guessed: work, cores.", "Ignored or approximated: cookie.");
+                .containsExactly("Guessed: work and cores of api.", "Ignored or approximated: cookie.");
     }
 
     @Test
     void aValueThatIsSetOrSweptIsNoGuess() {
         assertThat(Assumptions.of(ScenarioRun.of(TEXT, "work.exponential=5ms", "servers.queue=9", "ignored=[]")))
-                .containsExactly("Guessed: cores.");
+                .containsExactly("Guessed: cores of api.");
         assertThat(Assumptions.of(ScenarioRun.of(TEXT, "sweep.services.api.servers.groups[0].cores=[1, 2]")))
-                .contains("Guessed: work.");
+                .contains("Guessed: work of api.");
     }
 
     @Test
@@ -41,6 +41,6 @@ class AssumptionsTest {
         ScenarioText stored =
                 new ScenarioText("shop.yaml", ScenarioRun.of(TEXT, "work=1ms").resolved());
         assertThat(Assumptions.of(ScenarioRun.of(stored).writtenAs(TEXT)))
-                .containsExactly("Guessed: cores.", "Ignored or approximated: cookie.");
+                .containsExactly("Guessed: cores of api.", "Ignored or approximated: cookie.");
     }
 }

@@ -106,6 +106,20 @@ class ProxyLinesTest {
     }
 
     @Test
+    void aPolicyThatWinsAndIsCurrentNeedsNoLine() {
+        RunRecord run = compared(
+                "random,nginx-least-conn",
+                "proxy=nginx",
+                "balancer={ policy: nginx-least-conn, health: { outliers: {} } }");
+        isShownAfterStoring(run, "The current policy is ", "file as it is");
+        assertThat(JsonReport.of(run, null)).doesNotContain("least_conn;");
+        assertThat(run.systems()).containsOnlyKeys("nginx");
+        assertThat(JsonReport.of(
+                        compared("nginx-least-conn,weighted-random", "proxy=nginx", "servers={ count: 2 }"), null))
+                .contains("file as it is");
+    }
+
+    @Test
     void aCureUsesAPolicyThatTheProxyHas() {
         ScenarioRun run = service("proxy=haproxy", "servers={ groups: [{ count: 1 }, { count: 1, speed: 0.05 }] }");
 

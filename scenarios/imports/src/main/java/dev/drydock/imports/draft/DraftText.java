@@ -2,6 +2,7 @@ package dev.drydock.imports.draft;
 
 import dev.drydock.balance.proxy.Proxy;
 import dev.drydock.imports.draft.Settings.Value;
+import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.load.ScenarioLoader;
@@ -9,7 +10,6 @@ import dev.drydock.scenario.text.KeyPath;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.YamlPrinter;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 public final class DraftText {
     public static final ScenarioLoader LOADER = new ScenarioLoader(Protocols.builtIn());
 
+    private static final int MOST_IGNORED = 30;
     private static final List<String> ORDER =
             List.of("proxy", "traffic", "work", "measured", "servers", "balancer", "caller", "calls", "callOrder");
     private static final List<String> PRUNED = List.of("servers", "balancer", "caller", "callOrder", "holdsCore");
@@ -102,21 +103,34 @@ public final class DraftText {
             fill(entry, call.settings().all());
         }
         fill(keys, values);
-        service.ignored().stream()
-                .sorted(Comparator.comparing(each -> !each.instead().isEmpty()))
-                .distinct()
-                .forEach(each -> {
-                    Place place = new Place(
-                            String.valueOf(Path.of(each.place().file()).getFileName()),
-                            each.place().line());
-                    keys.at("ignored")
-                            .add()
-                            .set(Settings.quoted(each.directive() + " (" + place + ")"), oneLine(each.instead()));
-                });
+        ignored(service.ignored(), keys);
         List<String> order = new ArrayList<>(ORDER);
         values.keySet().forEach(path -> order.add(KeyPath.steps(path).getFirst()));
         order.add("ignored");
         return keys.only(order);
+    }
+
+    /** Names each directive once, with its first places; those that are left out come before approximations. */
+    private static void ignored(List<Ignored> all, Outline keys) {
+        Map<List<String>, List<Place>> places = new LinkedHashMap<>();
+        all.stream()
+                .sorted(Comparator.comparing(each -> !each.instead().isEmpty()))
+                .distinct()
+                .forEach(each -> places.computeIfAbsent(
+                                List.of(each.directive(), each.instead()), any -> new ArrayList<>())
+                        .add(each.place()));
+        places.keySet().stream().limit(MOST_IGNORED).forEach(what -> {
+            String where = Words.few(
+                    places.get(what).stream().map(Place::withoutFolder).toList());
+            keys.at("ignored")
+                    .add()
+                    .set(Settings.quoted(what.getFirst() + " (" + where + ")"), oneLine(what.getLast()));
+        });
+        if (places.size() > MOST_IGNORED) {
+            keys.at("ignored")
+                    .add()
+                    .set((places.size() - MOST_IGNORED) + " others", "drydock import --json lists them all");
+        }
     }
 
     /** Groups equal neighbours, so that s1 stays the first server. Takes what each group must repeat out of the values. */
@@ -159,7 +173,8 @@ public final class DraftText {
                         value.yaml(),
                         switch (value.source().kind()) {
                             case GUESS -> Outline.GUESS + oneLine(value.source().detail());
-                            case PROXY_DEFAULT -> proxy + "'s default";
+                            case PROXY_DEFAULT -> path.equals("proxy") ? "" : proxy + "'s default";
+                            case STAND_IN -> value.source().detail();
                             case MEASURED, FILE, OPTION -> "";
                         }));
     }

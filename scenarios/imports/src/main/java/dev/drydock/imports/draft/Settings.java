@@ -1,5 +1,6 @@
 package dev.drydock.imports.draft;
 
+import dev.drydock.balance.proxy.ProxyTable;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Collections;
@@ -27,6 +28,12 @@ public final class Settings {
         }
         values.put(path, new Value(yaml, source));
         return this;
+    }
+
+    /** Sets a value, and those that it implies in a proxy. */
+    public void set(ProxyTable table, String path, String yaml, Source source) {
+        set(path, yaml, source);
+        table.implied(path).forEach((other, its) -> setIfAbsent(other, its, Source.PROXY_DEFAULT));
     }
 
     /** Sets a value unless the key, or one below it, has one. */

@@ -53,6 +53,14 @@ record Cluster(Field cluster, Upstream to, DraftService service) {
         addresses.forEach(host -> service.servers().add(new Settings()));
         for (Field group : cluster.at("load_assignment.endpoints").each()) {
             for (Field endpoint : group.at("lb_endpoints").each()) {
+                Field status = endpoint.at("health_status");
+                if (status.word().matches("UNHEALTHY|DRAINING|TIMEOUT")) {
+                    to.gap(status, "one server fewer");
+                    endpoint.settle();
+                    continue;
+                } else if (!status.word().matches("|HEALTHY|UNKNOWN")) {
+                    to.gap(status, "a healthy server");
+                }
                 Settings server = new Settings();
                 state(server, "weight", endpoint.at("load_balancing_weight"), 1);
                 state(server, "priority", group.at("priority"), 0);

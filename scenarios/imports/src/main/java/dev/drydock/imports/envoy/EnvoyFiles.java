@@ -59,13 +59,8 @@ final class EnvoyFiles {
 
     static void copy(Upstream from, DraftService to) {
         from.values()
-                .forEach((key, yaml) -> to.settings()
-                        .set(
-                                key,
-                                yaml,
-                                from.source(key)
-                                        .map(field -> Source.file(place(field)))
-                                        .orElse(Source.PROXY_DEFAULT)));
+                .forEach((key, yaml) ->
+                        to.settings().set(key, yaml, Source.of(from.source(key).map(EnvoyFiles::place))));
         from.gaps()
                 .forEach(gap -> to.ignored().add(new Ignored(gap.field().name(), place(gap.field()), gap.instead())));
     }

@@ -39,8 +39,10 @@ public final class Fit {
     private final Set<String> visited = new HashSet<>();
     private final List<String> guessed = new ArrayList<>();
     private final int requests;
+    private final boolean allTraced;
 
-    private Fit(Draft draft, int services) {
+    private Fit(Draft draft, int services, boolean allTraced) {
+        this.allTraced = allTraced;
         this.draft = draft;
         this.scenario = DraftText.load(draft);
         scenario.services().forEach(spec -> specs.put(spec.name(), MeasuredLoad.asMeasured(spec)));
@@ -51,9 +53,10 @@ public final class Fit {
     /**
      * Fits a draft that is a valid scenario, and notes what the data cannot tell and where the fit is poor.
      *
+     * @param allTraced whether traces have every request
      * @throws InputException if the load of a measurement is unknown
      */
-    public static void apply(Draft draft) {
+    public static void apply(Draft draft, boolean allTraced) {
         List<DraftService> measured = draft.services().stream()
                 .filter(each -> each.latency().isPresent())
                 .toList();
@@ -61,7 +64,7 @@ public final class Fit {
             return;
         }
         measured.forEach(service -> describe(service, draft));
-        Fit fit = new Fit(draft, measured.size());
+        Fit fit = new Fit(draft, measured.size(), allTraced);
         measured.forEach(fit::visit);
         List<String> few = measured.stream()
                 .filter(each -> each.latency().orElseThrow().count() < ENOUGH)
@@ -127,7 +130,8 @@ public final class Fit {
         Rig rig = (own.isPresent() ? whole.ofOwnTime() : whole).alone(rates);
         Settings keys = service.settings();
         boolean known = keys.isGiven(CORES) || keys.has("servers.groups");
-        WorkSearch found = known ? WorkSearch.of(rig, Slices.of(times)) : Threads.fit(rig, times, Threads.of(spec));
+        WorkSearch found =
+                known ? WorkSearch.of(rig, Slices.of(times)) : Threads.fit(rig, times, Threads.of(spec), allTraced);
         Work work = found.simplest(times.count());
         keys.set("work", work.yaml(), Source.MEASURED);
         int cores = Threads.of(found.rig().service());

@@ -5,7 +5,7 @@ import dev.drydock.imports.draft.DraftService;
 import dev.drydock.imports.draft.ImportReader;
 import dev.drydock.imports.draft.InputFile;
 import dev.drydock.imports.draft.Timings;
-import dev.drydock.protocol.InputException;
+import dev.drydock.scenario.data.DataFault;
 import dev.drydock.scenario.data.DataFile;
 import dev.drydock.scenario.data.RecordedLatency;
 import dev.drydock.scenario.keys.DataFiles;
@@ -21,13 +21,9 @@ public final class LatencyReader implements ImportReader {
     /** A plain name, or the service in one of Istio's clusters. Anything else may be an address. */
     private static final Pattern BACKEND =
             Pattern.compile("([\\w-]+)|outbound\\|\\d+\\|[\\w-]*\\|([\\w-]+)\\.[\\w-]+\\.svc\\..*");
-    /** Stands for the file's name in messages, until what they quote has been removed. */
-    private static final String FILE = "\u0001";
-    /** From the first quoted value, or the first list of columns or labels, to the end. */
-    private static final Pattern CONTENT =
-            Pattern.compile("(?s)(, found |: name one of |[:,]? \\(?['\"](?!" + FILE + ")|\\{\\w+=\"|\\. If ).*");
-    /** Advice about the keys of a scenario. */
-    private static final Pattern KEYS = Pattern.compile("(?s): [^:]*(\\{ file:|'(unit|decimal|series|time|count):).*");
+
+    private static final String USUAL =
+            "latencies must be numbers of at least 0 in one metric or column, with the unit in its name, such as latency_ms; all rows must be complete, and any dates valid";
 
     @Override
     public String format() {
@@ -49,18 +45,19 @@ public final class LatencyReader implements ImportReader {
         Draft draft = new Draft();
         for (InputFile file : files) {
             try {
-                DataFile data = DataFiles.open(file.path(), FILE);
+                DataFile data = DataFiles.open(file.path(), file.path().toString());
                 add(RecordedLatency.of(data), file, draft);
                 data.notes().stream()
-                        .map(note -> "The fit " + withoutContent(note.meaning(), file) + ".")
+                        .map(note -> "The fit " + note.meaning() + ".")
                         .distinct()
                         .forEach(draft.notes()::add);
             } catch (IOException e) {
                 throw file.at(0).error(String.valueOf(e.getMessage()));
+            } catch (DataFault e) {
+                throw file.at(e.line()).error(e.reason().orElse(USUAL));
             } catch (IllegalArgumentException e) {
-                throw new InputException(
-                        withoutContent(String.valueOf(e.getMessage()), file)
-                                + ". To be imported, a file must have one metric or column of latencies, with its unit in the name, such as latency_ms");
+                // Its message may quote the file.
+                throw file.at(0).error(USUAL);
             }
         }
         return draft;
@@ -77,13 +74,5 @@ public final class LatencyReader implements ImportReader {
                     Arrays.stream(all.get(i).nanos()).map(nanos -> nanos / 1e9).toArray()));
             all.get(i).perSecond().ifPresent(service::rate);
         }
-    }
-
-    /** The readers of data files quote what they reject, which in a log can be a secret. */
-    private static String withoutContent(String message, InputFile file) {
-        String reason = KEYS.matcher(message).replaceFirst("").replaceAll("'(-?\\d{1,9}([.,]\\d+)?)'", "$1");
-        return CONTENT.matcher(reason)
-                .replaceFirst("")
-                .replace(FILE, file.path().toString());
     }
 }

@@ -23,11 +23,13 @@ public final class Threads {
     private Threads() {}
 
     /**
-     * Fits with the threads that traces show, or else with the lowest power of two that is at most about half busy. It takes more if the latency is too even for the waiting that so few would cause.
+     * Fits with the threads that unsampled traces show, or else with at least the lowest power of two that is about half busy or less.
+     * It takes more if the latency is too even for the waiting that so few would cause.
      *
      * @param shown the number that traces prove; 1 without them
+     * @param allTraced false for a sample, in which few of the requests that overlapped are seen together
      */
-    static WorkSearch fit(Rig rig, Timings times, int shown) {
+    static WorkSearch fit(Rig rig, Timings times, int shown, boolean allTraced) {
         double present =
                 rig.perSecond() * times.mean() / fullShares(rig.service().servers());
         int cores = 1;
@@ -35,8 +37,14 @@ public final class Threads {
         while (cores < MOST && present > cores / 2.0 + 0.5 / cores) {
             cores *= 2;
         }
-        cores = present <= CROWDED * shown ? shown : Math.max(shown, cores);
+        boolean proved = allTraced && present <= CROWDED * shown;
+        cores = proved ? shown : Math.max(shown, cores);
         WorkSearch best = WorkSearch.of(rig.withCores(cores), Slices.of(times));
+        // Even arrivals and work wait less than M/M/c, which leaves more of the latency as work.
+        if (!proved && best.busy() > 0.5 && cores < MOST) {
+            cores *= 2;
+            best = WorkSearch.of(rig.withCores(cores), best.wanted());
+        }
         for (int i = 1; i <= DOUBLINGS && needsMore(best) && (cores << i) <= MOST; i++) {
             WorkSearch more = WorkSearch.of(rig.withCores(cores << i), best.wanted());
             if (more.error() >= best.error() * 2 / 3) {

@@ -1,6 +1,7 @@
 package dev.drydock.imports.haproxy;
 
 import dev.drydock.balance.proxy.Unit;
+import dev.drydock.imports.draft.Source;
 import java.util.Optional;
 
 /** Translates health checks, and what depends on them: {@code observe} and {@code slowstart}. */
@@ -29,7 +30,9 @@ final class Checks {
                     .ifPresent(line -> to.list(line, "any answer passes"));
         } else {
             // The kernel accepts connections for a server that is overloaded or hangs, but a simulated check queues.
-            to.set(ACTIVE + "timeout", "1h", Optional.of(check));
+            to.service()
+                    .settings()
+                    .set(ACTIVE + "timeout", "1h", Source.standIn("a TCP check passes however busy the server is"));
             to.list(check, "finds closed ports, but no silent machine");
         }
         to.option("observe").ifPresent(line -> observe(to, line, inter, fall, rise));

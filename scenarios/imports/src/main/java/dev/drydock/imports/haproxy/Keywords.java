@@ -13,7 +13,7 @@ enum Keywords {
             mode|balance|hash-(type|balance-factor|preserve-affinity)|retries|retry-on|maxconn|disabled|http-reuse
             timeout (connect|server|queue|check|tunnel)|option (redispatch|allbackups)"""),
     LISTED("""
-            use_backend|use-server|cookie|appsession|stick|(force-|ignore-)?persist|dispatch|redirect|filter|bind
+            use_backend|use-server|cookie|dynamic-cookie-key|appsession|stick|(force-|ignore-)?persist|dispatch|redirect|filter|bind
             (http|tcp)-(request|response)|rate-limit|backlog|max-keep-alive-queue|load-server-state-from-file|block
             option (persist|prefer-last-server|transparent|http-tunnel)|(http|tcp)-check (expect|connect)
             nbproc|max(conn|sess|ssl)rate|maxsslconn|lua-load"""),

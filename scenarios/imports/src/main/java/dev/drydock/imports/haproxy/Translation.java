@@ -63,10 +63,7 @@ record Translation(Section section, List<Map<String, Line>> servers, DraftServic
 
     /** Sets a key because of a line, or without one as HAProxy's default. */
     void set(String key, String yaml, Optional<Line> line) {
-        service.settings()
-                .set(key, yaml, line.map(given -> Source.file(given.place())).orElse(Source.PROXY_DEFAULT));
-        TABLE.implied(key)
-                .forEach((other, value) -> service.settings().setIfAbsent(other, value, Source.PROXY_DEFAULT));
+        service.settings().set(TABLE, key, yaml, Source.of(line.map(Line::place)));
     }
 
     static String time(long millis) {

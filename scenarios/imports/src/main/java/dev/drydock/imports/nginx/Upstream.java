@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /** Turns an upstream, or the address in a {@code proxy_pass}, into the settings of a service. */
 final class Upstream {
@@ -194,12 +195,13 @@ final class Upstream {
             // Outliers would eject for error answers, which this nginx passes on. Shallow checks overlook them too.
             // A server that recovers has, on average, half of its fail_timeout left.
             long passes = nanos(time.map(Statement::value).orElse(usual("fail_timeout"))) / 2_000_000_000L + 1;
-            Optional<Statement> line = fails.or(() -> Optional.of(where));
-            set("balancer.health.active.deep", "false", line);
+            BiConsumer<String, String> check = (key, value) -> service.settings()
+                    .set(TABLE, "balancer.health.active." + key, value, Source.standIn("stands in for max_fails"));
+            check.accept("deep", "false");
             // Requests leave a queue at their timeout, so a check with all of that time would never find overload.
-            set("balancer.health.active.timeout", Math.ceilDiv(nanos(timeout), 2_000_000) + "ms", line);
-            set("balancer.health.active.unhealthyThreshold", "1", line);
-            set("balancer.health.active.healthyThreshold", Long.toString(passes), line);
+            check.accept("timeout", Math.ceilDiv(nanos(timeout), 2_000_000) + "ms");
+            check.accept("unhealthyThreshold", "1");
+            check.accept("healthyThreshold", Long.toString(passes));
             list("max_fails", fails, "simulated as a check each second, which error answers pass");
         }
     }
@@ -321,9 +323,7 @@ final class Upstream {
     }
 
     private void set(String key, String value, Optional<Statement> given) {
-        service.settings()
-                .set(key, value, given.map(each -> Source.file(each.place())).orElse(Source.PROXY_DEFAULT));
-        TABLE.implied(key).forEach((other, its) -> service.settings().setIfAbsent(other, its, Source.PROXY_DEFAULT));
+        service.settings().set(TABLE, key, value, Source.of(given.map(Statement::place)));
     }
 
     private void list(Statement statement, String instead) {

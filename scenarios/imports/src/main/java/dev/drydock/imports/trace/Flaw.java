@@ -10,6 +10,7 @@ enum Flaw {
     MISSING("Missing server spans, counted as load"),
     UNANSWERED("Calls to an unknown service, counted as own time"),
     SKEWED("Spans with skewed clocks, moved into their caller's span"),
+    PROBE("Brief requests without calls, such as health checks, left out (do not count them in --rate)"),
     FAILED("Failed requests, counted as load but not simulated as errors");
 
     final String words;

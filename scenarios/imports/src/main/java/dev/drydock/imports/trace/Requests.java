@@ -4,6 +4,7 @@ import static dev.drydock.imports.trace.SpanTree.NONE;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,11 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Turns spans into the requests of their services. A request begins where a trace enters a service, and owns the spans below. */
 final class Requests {
     /** Some libraries round times to milliseconds. */
     private static final long ROUNDING = 1_000_000;
+
+    /** Probes take less than this share of the time of requests with calls, both each and together. */
+    private static final double BRIEF = 0.1;
 
     private final Spans spans;
     private final SpanTree tree;
@@ -60,7 +65,42 @@ final class Requests {
                 }
             }
         }
+        requests.leaveOutProbes();
         return requests.entries;
+    }
+
+    /** Drops entries of operations that never call and take hardly any time, which would make a service's calls look optional. */
+    private void leaveOutProbes() {
+        Set<Request> probes = new HashSet<>();
+        entries.stream().collect(Collectors.groupingBy(entry -> entry.service)).forEach((service, own) -> {
+            List<Request> calling = service.requests.stream()
+                    .filter(each -> !each.calls.isEmpty())
+                    .toList();
+            Set<Integer> operations =
+                    calling.stream().map(each -> spans.operation[each.span]).collect(Collectors.toSet());
+            double brief = BRIEF * meanTime(calling);
+            Set<Request> found = own.stream()
+                    .filter(each -> each.sound && !operations.contains(spans.operation[each.span]))
+                    .collect(Collectors.groupingBy(each -> spans.operation[each.span]))
+                    .values()
+                    .stream()
+                    .filter(same -> meanTime(same) < brief)
+                    .flatMap(List::stream)
+                    .collect(Collectors.toSet());
+            if (meanTime(found) * found.size() < brief * calling.size()) {
+                found.forEach(each -> service.count(Flaw.PROBE));
+                service.requests.removeAll(found);
+                probes.addAll(found);
+            }
+        });
+        entries.removeAll(probes);
+    }
+
+    private double meanTime(Collection<Request> requests) {
+        return requests.stream()
+                .mapToLong(each -> spans.duration(each.span))
+                .average()
+                .orElse(0);
     }
 
     private void survey(int span) {

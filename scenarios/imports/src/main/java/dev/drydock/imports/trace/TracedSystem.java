@@ -7,8 +7,8 @@ import dev.drydock.imports.draft.Place;
 import dev.drydock.imports.draft.Settings;
 import dev.drydock.imports.draft.Source;
 import dev.drydock.imports.draft.Timings;
-import java.math.BigDecimal;
-import java.math.MathContext;
+import dev.drydock.report.wording.Words;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -35,7 +35,7 @@ final class TracedSystem {
         fromOutside.forEach(entry -> entries.merge(entry.service, 1, Integer::sum));
         spans.services.values().stream()
                 .filter(service -> !service.requests.isEmpty())
-                .sorted(Comparator.comparing(service -> -entries.getOrDefault(service, 0)))
+                .sorted(Comparator.comparingInt(service -> -entries.getOrDefault(service, 0)))
                 .forEachOrdered(this::plan);
     }
 
@@ -73,6 +73,17 @@ final class TracedSystem {
             calls(plans.get(service), drafted);
             approximations(service, drafted);
             times(service, drafted);
+        }
+        List<String> cut = new ArrayList<>();
+        plans.forEach((service, plan) -> plan.edges().stream()
+                .filter(edge -> edge.count() == 0 && !edge.closesCycle)
+                .forEach(edge -> cut.add(service.name + " to " + edge.callee.name + " ("
+                        + Settings.digits(100 * plan.share(edge), 2) + " %)")));
+        if (!cut.isEmpty()) {
+            draft.notes()
+                    .add(
+                            "Only some requests call from " + Words.few(cut)
+                                    + ". The load is kept, but a slow or failing callee will not affect its caller. To keep the link, import the traces of one endpoint.");
         }
     }
 
@@ -119,7 +130,10 @@ final class TracedSystem {
             } else if (Math.abs(edge.mean - edge.count()) > SLIGHT * edge.mean || plan.share(edge) < 1 - SLIGHT) {
                 String each =
                         edge.count() + " in every request" + (edge.mean > edge.count() ? ", the rest as " + apart : "");
-                list(drafted, number(edge.mean) + " " + calls + " per request", edge.count() == 0 ? apart : each);
+                list(
+                        drafted,
+                        Settings.digits(edge.mean, 3) + " " + calls + " per request",
+                        edge.count() == 0 ? apart : each);
             }
         }
         service.asynchronous.forEach(callee -> list(drafted, "asynchronous calls to " + callee, "separate traffic"));
@@ -135,7 +149,11 @@ final class TracedSystem {
     private void times(TracedService service, DraftService drafted) {
         long network = service.network();
         if (network > 0) {
-            drafted.settings().set("balancer.latency", number(Math.max(0.001, network / 2e6)) + "ms", Source.MEASURED);
+            drafted.settings()
+                    .set(
+                            "balancer.latency",
+                            Settings.digits(Math.max(0.001, network / 2e6), 3) + "ms",
+                            Source.MEASURED);
         }
         List<Request> timed = service.timed();
         double[] whole = new double[timed.size()];
@@ -148,9 +166,5 @@ final class TracedSystem {
         }
         drafted.latency(Timings.of(whole));
         drafted.ownTime(Timings.of(own));
-    }
-
-    private static String number(double value) {
-        return new BigDecimal(value, new MathContext(3)).stripTrailingZeros().toPlainString();
     }
 }

@@ -7,10 +7,12 @@ import dev.drydock.imports.ImportChoices;
 import dev.drydock.imports.Importer;
 import dev.drydock.imports.draft.Draft;
 import dev.drydock.imports.draft.DraftService;
+import dev.drydock.imports.draft.DraftText;
 import dev.drydock.imports.draft.ImportReader;
 import dev.drydock.imports.draft.InputFile;
 import dev.drydock.imports.draft.Source;
 import dev.drydock.protocol.InputException;
+import dev.drydock.scenario.text.ScenarioText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,6 +99,11 @@ final class EnvoyReaderTest {
     void usualFileBecomesOneService() throws IOException {
         Importer.Result result = Importer.read(List.of(write(USUAL)), ImportChoices.NONE);
         assertThat(result.scenario().services()).hasSize(1);
+        assertThat(DraftText.LOADER
+                        .load(new ScenarioText("a", result.text()), List.of())
+                        .remarks()
+                        .toString())
+                .doesNotContain("successRate");
         assertThat(result.text())
                 .contains(
                         "envoy-least-request", "weight: 3", "priority: 1", "deadline: 2s", "timeout: 500ms", "most: 2")
@@ -140,6 +147,14 @@ final class EnvoyReaderTest {
     }
 
     @Test
+    void anUnhealthyEndpointIsNoServer() throws IOException {
+        Draft draft = read(
+                FILE.replace("weight: 3 }", "weight: 3 }, { health_status: UNHEALTHY }, { health_status: HEALTHY }"));
+        assertThat(draft.services().getFirst().servers()).hasSize(3);
+        assertThat(listed(draft)).containsExactly("health_status:25");
+    }
+
+    @Test
     void tcpProxyOfVersionTwoInJson() throws IOException {
         Draft draft = read("""
                 {"staticResources": {"listeners": [{"filterChains": [{"filters": [
@@ -160,14 +175,20 @@ final class EnvoyReaderTest {
     }
 
     @Test
-    void istioWithoutWorkloadsBecomesAService() throws IOException {
+    void aHostOfIstioBecomesAServiceWithItsReplicas() throws IOException {
         Path file = write("""
                 apiVersion: networking.istio.io/v1
                 kind: VirtualService
                 spec: { http: [{ route: [{ destination: { host: api } }], timeout: 20ms, mirror: { host: SECRET } }] }
+                ---
+                { apiVersion: v1, kind: Service, metadata: { name: api }, spec: { selector: { app: a } } }
+                ---
+                { kind: Deployment, spec: { replicas: 3, template: { metadata: { labels: { app: a, v: b } } } } }
+                ---
+                { kind: Deployment, metadata: { name: api }, spec: { replicas: 4 } }
                 """);
         assertThat(Importer.read(List.of(file), ImportChoices.NONE).text())
-                .contains("proxy: istio", "deadline: 20ms", "mirror")
+                .contains("proxy: istio", "count: 3", "deadline: 20ms", "mirror")
                 .doesNotContain("SECRET");
     }
 

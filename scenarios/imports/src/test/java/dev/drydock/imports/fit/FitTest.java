@@ -37,7 +37,7 @@ class FitTest {
 
     @Test
     void aHistogramGivesTheWorkWithoutTheWaiting() throws IOException {
-        Importer.Result result = imported(BUCKETS, List.of("40/s"));
+        Importer.Result result = imported(BUCKETS.replace("\n", ",\n") + ",,\n", List.of("40/s"));
         assertThat(result.scenario().services().getFirst().work().mean()).isCloseTo(1e7, withinPercentage(3));
         assertThat(result.text())
                 .contains("exponential", "mean: 16.7ms, p50: 11.6ms, p99: 76.7ms")
@@ -97,9 +97,12 @@ class FitTest {
     @Test
     void errorsAskForTheRateAndQuoteNoContent() {
         assertThatThrownBy(() -> imported(BUCKETS, List.of())).hasMessageContaining("--rate 200/s");
+        assertThatThrownBy(() -> imported("le,count\n0.1,x\n", List.of()))
+                .hasMessageContaining("a.csv:2: bounds and counts must be numbers");
         for (String text : List.of(
                 "le,count\n0.1,hunter2\n",
                 "latency_ms\n1\n2\nhunter2\n3\n",
+                "count,le_ms\n5,10\n9,20\n",
                 "hunter2,b\n1,7\n5,4\n",
                 "hunter2\n7\n4\n",
                 "t_seconds_bucket{a=\"hunter2\",le=\"1\" 7\n# TYPE t histogram\n",

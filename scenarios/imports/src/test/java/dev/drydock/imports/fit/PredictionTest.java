@@ -28,7 +28,7 @@ class PredictionTest {
     Path folder;
 
     @Test
-    void medianAndTailAreWithinAFifthIfTheThreadsAreGivenOrTraced() throws IOException {
+    void medianAndTailAreWithinAFifth() throws IOException {
         Timings truth = new ThreeTiers(0.8, 400_000, 9).latency();
         System.out.printf("true: p50 %.0f ms, p99 %.0f ms%n", 1e3 * truth.quantile(0.5), 1e3 * truth.quantile(0.99));
         List<String> given = IntStream.range(0, 3)
@@ -50,10 +50,8 @@ class PredictionTest {
                         result.text(), sampling, settings, median, tail);
                 assertThat(result.draft().notes().toString().contains("cannot tell the number of threads"))
                         .isEqualTo(settings.isEmpty());
-                if (sampling == 1 || !settings.isEmpty()) {
-                    assertThat(median).isCloseTo(1e3 * truth.quantile(0.5), withinPercentage(20));
-                    assertThat(tail).isCloseTo(1e3 * truth.quantile(0.99), withinPercentage(20));
-                }
+                assertThat(median).isCloseTo(1e3 * truth.quantile(0.5), withinPercentage(20));
+                assertThat(tail).isCloseTo(1e3 * truth.quantile(0.99), withinPercentage(20));
             }
         }
     }

@@ -181,6 +181,18 @@ class TraceReaderTest {
         assertService("a", 5, 8, 10);
         assertService("b", 5, 38, 40);
         assertThat(listed("web")).containsExactly("1.5 calls to a per request", "0.5 calls to b per request");
+        assertThat(draft.notes().getLast()).contains("from web to b (50 %)", "will not affect its caller");
+    }
+
+    @Test
+    void healthChecksDoNotHideTheCallsOfOtherRequests() throws IOException {
+        traces(4, n -> {
+            call("web", "a", 2, 1, 0, 10);
+            span("web", SERVER, 4, 0, 500, 501);
+        });
+        assertThat(calls("web")).containsExactly("a");
+        assertService("web", 10, 90, 100);
+        assertThat(draft.notes()).contains(Flaw.PROBE.words + ": 4 of web.");
     }
 
     @Test

@@ -93,12 +93,12 @@ final class MeshObjects {
             String what = "Istio's " + field.name() + " (" + field.file().replaceFirst(".*[/\\\\]", "") + ":"
                     + field.place().line() + ")";
             boolean isLeftOut = gap.instead().isEmpty();
-            String text = isLeftOut ? "not simulated" : "simulated as " + gap.instead();
+            String how = isLeftOut ? "not simulated" : "simulated as " + gap.instead();
             report(
                     field,
                     field.name(),
-                    text,
-                    isLeftOut ? ignored(what) : Omission.warning(what + " is " + text, Concern.REQUESTS));
+                    "'" + field.name() + "' is " + how,
+                    isLeftOut ? ignored(what) : Omission.warning(what + " is " + how, Concern.REQUESTS));
         }
         return new Meshed(
                 upstream.values(),

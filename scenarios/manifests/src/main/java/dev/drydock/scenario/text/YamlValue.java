@@ -168,6 +168,12 @@ public final class YamlValue {
         return Optional.empty();
     }
 
+    /** Returns the value at a path of keys with dots between them. */
+    public Optional<YamlValue> below(String keys) {
+        String[] steps = keys.split("\\.", 2);
+        return under(steps[0]).flatMap(next -> steps.length == 1 ? Optional.of(next) : next.below(steps[1]));
+    }
+
     /** Notes an error about the key of an entry of this map. */
     public void mistakeAtKey(String key, String message) {
         if (node instanceof MappingNode mapping) {

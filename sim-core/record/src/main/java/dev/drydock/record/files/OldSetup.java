@@ -89,6 +89,7 @@ final class OldSetup {
                         case REGISTRY -> "The registry of this run was (.*)\\.";
                         case UNREPEATABLE -> "A seed does not repeat these trials()";
                         case NODE_ZERO -> "Your program knows (n\\d+) as n0";
+                        case CURRENT_POLICY -> "The current policy of \\S+ is (.*)\\.";
                     });
             all.stream()
                     .map(note::matcher)
