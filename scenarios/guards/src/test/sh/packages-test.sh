@@ -66,16 +66,18 @@ awk -v to="$work/tutorial" '
   inside && scenario && !command && /^drydock run / { command = 1; sub(/ *#.*/, ""); print >(to ".command") }' "$top/docs/tutorial.md"
 [ -s "$work/tutorial.output" ] || fail "docs/tutorial.md begins with a scenario, a command that runs it, and its output"
 
-# first_step COMMAND...: with this in place of drydock, the step prints every line that the tutorial quotes.
+# first_step COMMAND...: with this in place of drydock, the step prints the answer that ends the quoted screen. A pipe wraps it elsewhere.
 first_step() {
-  local words missing
+  local words printed line
   read -ra words <"$work/tutorial.command"
   # Another package's trials would be reused.
   rm -rf "$place/runs"
   install -m 644 "$work/tutorial.yaml" "$place/${words[2]}"
   "$@" "${words[@]:1}" >"$work/out" 2>"$work/err" || fail "the tutorial's first step with $*: $(cat "$work/out" "$work/err")"
-  missing=$(grep -vxF -e ... -e '' -f "$work/out" "$work/tutorial.output") || :
-  [ -z "$missing" ] || fail "the tutorial's first step with $* prints: $missing"$'\n'"but it printed: $(cat "$work/out")"
+  printed=$(tr '\n' ' ' <"$work/out")
+  while IFS= read -r line; do
+    [[ $printed == *"$line"* ]] || fail "the tutorial's first step with $* prints: $line"$'\n'"but it printed: $(cat "$work/out")"
+  done < <(awk -v RS= '{ last = $0 } END { print last }' "$work/tutorial.output")
   written "$place/runs/latest"
 }
 

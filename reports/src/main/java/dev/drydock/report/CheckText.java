@@ -60,7 +60,9 @@ final class CheckText {
                         failed.stream().noneMatch(other -> other.what().equals(result.what())))
                 .toList();
 
-        list(screen, Need.ESSENTIAL, failed, results);
+        // The table of a sweep marks what failed, and the answer names it.
+        list(screen, run.variants().size() > 1 ? Need.MAIN : Need.ESSENTIAL, failed, results)
+                .claim(1);
         Screen.Part others = list(screen, Need.USEFUL, met, results);
         if (!failed.isEmpty()) {
             others.joined();
@@ -91,7 +93,7 @@ final class CheckText {
         List<String> lines = some.stream()
                 .map(result -> line(result.status(), result.what() + "   " + brief(result, results.get(result))))
                 .toList();
-        return screen.add(need, "").shortOnly().shortly(need == Need.ESSENTIAL ? 1 : 2, lines.size(), count -> {
+        return screen.add(need, "").shortOnly().shortly(need == Need.USEFUL ? 2 : 1, lines.size(), count -> {
             int rest = lines.size() - count;
             return rest < 2
                     ? String.join("", lines)

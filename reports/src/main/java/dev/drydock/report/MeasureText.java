@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -38,6 +39,9 @@ final class MeasureText {
     private static final int FEW_MEASURES = 5;
     private static final int FEWEST_ROWS = 3;
 
+    /** Rows of variants that get their room before notices and causes do. */
+    static final int CLAIMED_ROWS = 6;
+
     /** More rankings than these do not fit a short screen, which then has a grid of all variants. */
     private static final int MOST_RANKINGS = 2;
 
@@ -47,6 +51,7 @@ final class MeasureText {
     private final Need need;
     private final boolean withIntervals;
     private final Optional<MatrixSection> matrix;
+    private final List<Screen.Part> ofVariants = new ArrayList<>();
 
     private MeasureText(RunRecord run, Screen screen, Need need, boolean withIntervals) {
         this.withIntervals = withIntervals;
@@ -57,9 +62,11 @@ final class MeasureText {
         this.matrix = MatrixSection.of(run);
     }
 
-    /** Adds the rankings and the measures of a run. */
-    static void add(RunRecord run, Screen screen, Need need, boolean withIntervals) {
-        new MeasureText(run, screen, need, withIntervals).add();
+    /** Adds the rankings and the measures of a run, and returns the tables of variants that may claim more rows. */
+    static List<Screen.Part> add(RunRecord run, Screen screen, Need need, boolean withIntervals) {
+        MeasureText text = new MeasureText(run, screen, need, withIntervals);
+        text.add();
+        return need == Need.MAIN ? text.ofVariants : List.of();
     }
 
     private void add() {
@@ -152,7 +159,7 @@ final class MeasureText {
                 // Each of several services has a row in their own table.
                 owner.isEmpty() ? Math.max(FEW_MEASURES, style.height() / FEW_MEASURES) : 2);
         List<Measure> shown = measures.shown().stream().limit(most).toList();
-        screen.add(need, "").shortOnly().shortly(Math.min(2, shown.size()), shown.size(), count -> {
+        table(2, ShownMeasures.named(run).size(), shown.size(), count -> {
             List<Measure> first = shown.subList(0, count);
             return first.isEmpty() ? "" : BlockText.of(List.of(MeasureTables.ofOne(run, first, owner)), "", style);
         });
@@ -221,13 +228,17 @@ final class MeasureText {
                 .toList();
     }
 
+    private Screen.Part table(int fewest, int claimed, int all, IntFunction<String> lines) {
+        Screen.Part part = screen.add(need, "").shortOnly().shortly(fewest, all, lines);
+        return need == Need.MAIN ? part.claim(claimed) : part;
+    }
+
     /** Adds a table that keeps its urgent rows. */
     private void rows(List<Block> heading, Block.Table table, List<Integer> urgent) {
-        int all = table.rows().size();
-        screen.add(need, "").shortOnly().shortly(Math.min(FEWEST_ROWS, all), all, count -> {
+        ofVariants.add(table(FEWEST_ROWS, FEWEST_ROWS, table.rows().size(), count -> {
             List<Block> blocks = new ArrayList<>(heading);
             blocks.addAll(Shortened.rows(table, count, urgent));
             return BlockText.of(blocks, "", style);
-        });
+        }));
     }
 }

@@ -13,6 +13,7 @@ import dev.drydock.report.block.BlockText;
 import dev.drydock.report.block.Screen;
 import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.comparison.WinnerLines;
+import dev.drydock.report.course.CourseText;
 import dev.drydock.report.cure.CureText;
 import dev.drydock.report.failure.FailureText;
 import dev.drydock.report.live.LiveText;
@@ -101,9 +102,9 @@ public final class TextReport {
         Answer answer = Answer.to(whole, beside);
         Optional<FailureText> failure = FailureText.of(run, style);
         screen.add(Need.ESSENTIAL, busyNote(run, style)).last(WARNINGS);
-        screen.add(Need.MAIN, List.of(new Block.Heading(run.title())));
+        Screen.Part title = screen.add(Need.MAIN, List.of(new Block.Heading(run.title())));
         screen.say(Need.ESSENTIAL, answer.text()).joined().last(ANSWER);
-        notices(answer.notices());
+        Screen.Part notices = notices(answer.notices());
         screen.add(Need.USEFUL, faint(subtitle())).joined();
         LimitNotes.versions(run).ifPresent(screen::footnote);
         run.notes().stream()
@@ -121,15 +122,27 @@ public final class TextReport {
         Map<Boolean, List<Section>> leading = sections.stream()
                 .collect(Collectors.partitioningBy(section -> section.name().equals(MeasuredSection.NAME)
                         || (peaks && section.name().equals(PeakSection.NAME))));
-        leading.get(true).forEach(section -> screen.add(Need.MAIN, BlockText.titled(section)));
+        List<Screen.Part> first = leading.get(true).stream()
+                .map(section -> screen.add(Need.MAIN, BlockText.titled(section)))
+                .toList();
+        List<Screen.Part> tables = List.of();
         if (run.search() == null && !Variants.measures(run).isEmpty()) {
             Need need = live.isPresent() || peaks
                     ? Need.NEVER
                     : chain ? Need.EXTRA : failure.isPresent() && run.comparing() == null ? Need.USEFUL : Need.MAIN;
-            MeasureText.add(run, screen, need, live.map(LiveText::hasIntervals).orElse(true));
+            tables = MeasureText.add(
+                    run, screen, need, live.map(LiveText::hasIntervals).orElse(true));
+        }
+        first.forEach(part -> part.claim(1));
+        tables.forEach(part -> part.claim(MeasureText.CLAIMED_ROWS));
+        Screen.Part course = screen.add(Need.USEFUL, CourseText.of(Answer.question(whole), style));
+        if (failure.isEmpty() && live.isEmpty() && run.comparing() == null) {
+            course.claim(1);
         }
         leading.get(false).forEach(section -> section(section, peaks ? Need.NEVER : chain ? Need.USEFUL : Need.MAIN));
         new CheckText(run, failure, style).addTo(screen);
+        title.claim(1);
+        notices.claim(1);
         String gaps = Interrupted.gaps(whole).stream()
                 .map(gap -> TextStyle.wrap(style.shown(gap), style.width() - 2, "  ") + "\n")
                 .collect(Collectors.joining());
@@ -156,15 +169,18 @@ public final class TextReport {
         }
     }
 
-    private void notices(List<String> notices) {
+    /** Notices give way to the result, down to a line that counts them. */
+    private Screen.Part notices(List<String> notices) {
         List<String> all = notices.stream()
                 .map(notice -> style.of(Verdict.Status.UNDECIDED, wrapped(notice)) + "\n")
                 .toList();
-        screen.add(Need.ESSENTIAL, String.join("", all))
+        return screen.add(Need.ESSENTIAL, String.join("", all))
                 .joined()
                 .last(run.warnings().isEmpty() ? ANSWER : WARNINGS)
-                .shortly(1, all.size(), count -> {
-                    String rest = "… and " + CountText.grouped(all.size() - count, "more warning");
+                .shortly(0, all.size(), count -> {
+                    String rest = count == 0
+                            ? "No room for " + CountText.grouped(all.size(), "warning") + ": add --full."
+                            : "… and " + CountText.grouped(all.size() - count, "more warning");
                     return String.join("", all.subList(0, count))
                             + (count < all.size() ? style.of(Verdict.Status.UNDECIDED, wrapped(rest)) : "");
                 });

@@ -34,7 +34,12 @@ public record Answer(String text, List<String> notices, List<String> rest) {
 
     /** Returns the findings behind the answer of a simulated run that has a trial. */
     public static Selection selection(RunRecord whole) {
-        return Selection.of(Questions.of(Variants.begun(whole), Optional.empty()));
+        return Selection.of(question(whole));
+    }
+
+    /** Returns what a simulated run is to answer. */
+    public static Question question(RunRecord whole) {
+        return Questions.of(Variants.begun(whole), Optional.empty());
     }
 
     /** Returns the measure that the answer is mainly about; empty if it is only about checks, or no trial has finished. */

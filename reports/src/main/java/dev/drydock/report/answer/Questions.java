@@ -7,6 +7,7 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.report.comparison.RankingAnswer;
 import dev.drydock.report.live.LiveAnswer;
 import dev.drydock.report.matrix.LivenessAnswer;
 import dev.drydock.report.sweep.LoadCurves;
@@ -60,7 +61,13 @@ final class Questions {
                     .filter(variant -> !Ranking.isReference(run.comparing(), variant))
                     .toList();
             results.addFirst(Finding.of(Kind.RANKING, run.comparing().measure(), contenders));
-            return new Question(run, results, measures(run), true, contenders, contenders);
+            return new Question(
+                    run,
+                    results,
+                    measures(run),
+                    true,
+                    contenders,
+                    RankingAnswer.bestOfSeveral(run).map(List::of).orElse(contenders));
         } else if (failure.isPresent()) {
             List<VariantRecord> failed = results.getFirst().variants();
             List<Measure> bounded = Bound.of(failure.get().what(), failed.getFirst()).map(Bound::measure).stream()

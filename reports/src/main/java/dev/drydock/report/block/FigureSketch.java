@@ -12,7 +12,6 @@ import java.util.function.ToDoubleFunction;
 
 /** Turns a figure into what a terminal can show: for each curve its range, and a line of bars on a common scale. */
 final class FigureSketch {
-    private static final String BARS = "▁▂▃▄▅▆▇█";
     private static final int MAX_WIDTH = 24;
 
     private FigureSketch() {}
@@ -34,7 +33,7 @@ final class FigureSketch {
                 .map(curve -> List.of(
                         Cell.of(curve.name()),
                         Cell.of(text(range(List.of(curve), Figure.Point::y), figure.y())),
-                        Cell.of(style.unicode() ? sketch(curve, x, y, width) : "")))
+                        Cell.of(sketch(curve, x, y, width, style.blocks()))))
                 .toList();
         return List.of(
                 new Block.Table(
@@ -57,7 +56,8 @@ final class FigureSketch {
     }
 
     /** Draws the mean of the points in each step of the axis; a blank where there is none. */
-    private static String sketch(Figure.Curve curve, DoubleSummaryStatistics x, DoubleSummaryStatistics y, int width) {
+    private static String sketch(
+            Figure.Curve curve, DoubleSummaryStatistics x, DoubleSummaryStatistics y, int width, String blocks) {
         double[] sums = new double[width];
         int[] counts = new int[width];
         for (Figure.Point point : curve.points()) {
@@ -70,8 +70,8 @@ final class FigureSketch {
             bars.append(
                     counts[at] == 0
                             ? ' '
-                            : BARS.charAt(
-                                    step(sums[at] / counts[at], Math.min(0, y.getMin()), y.getMax(), BARS.length())));
+                            : blocks.charAt(
+                                    step(sums[at] / counts[at], Math.min(0, y.getMin()), y.getMax(), blocks.length())));
         }
         return bars.toString().stripTrailing();
     }

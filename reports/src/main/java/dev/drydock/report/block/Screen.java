@@ -27,8 +27,14 @@ public final class Screen {
         NEVER
     }
 
+    private record Claim(Part part, int count) {}
+
     private final TextStyle style;
     private final List<Part> parts = new ArrayList<>();
+    private final List<Claim> claims = new ArrayList<>();
+    /** Whether the short form saves the empty lines above its ending. */
+    private boolean tight;
+
     private String hint = "Add --full to see everything.";
     private String footnote = "";
     private UnaryOperator<String> legend = shown -> "";
@@ -90,12 +96,31 @@ public final class Screen {
             parts.stream().filter(part -> !part.shortOnly).forEach(part -> append(text, part.full, part.joined));
             return text.toString();
         }
-        parts.forEach(part -> part.show(part.need == Need.ESSENTIAL ? part.least : -1));
+        if (!grantClaims()) {
+            tight = true;
+            grantClaims();
+        }
         for (Need need : List.of(Need.MAIN, Need.USEFUL, Need.EXTRA)) {
-            parts.stream().filter(part -> part.need == need).forEach(part -> tryToShow(part, part.least));
+            parts.stream()
+                    .filter(part -> part.need == need && part.count < 0)
+                    .forEach(part -> tryToShow(part, part.least));
             grow(need);
         }
         return shortForm();
+    }
+
+    /** Shows the essential parts and then what is claimed, and returns true if all of that fits. */
+    private boolean grantClaims() {
+        parts.forEach(part -> part.show(part.need == Need.ESSENTIAL ? part.least : -1));
+        boolean all = true;
+        for (Claim claim : claims) {
+            int count = claim.count;
+            while (count >= claim.part.least && count > claim.part.count && !tryToShow(claim.part, count)) {
+                count--;
+                all = false;
+            }
+        }
+        return all;
     }
 
     /** Lets the parts that are shown take turns at growing. */
@@ -128,7 +153,7 @@ public final class Screen {
 
     private String shortForm() {
         StringBuilder text = new StringBuilder();
-        parts.stream().filter(part -> part.last == 0).forEach(part -> append(text, part.shown, part.joined));
+        parts.stream().filter(part -> part.last == 0).forEach(part -> append(text, part.shown, part.joined || tight));
         append(text, trimmed(TextStyle.wrap(style.shown(legend.apply(text.toString())), style.width(), "")), true);
         boolean cut = parts.stream().anyMatch(part -> !part.shortOnly && !part.noted && !part.shown.equals(part.full));
         String more = cut ? hint : "";
@@ -180,6 +205,15 @@ public final class Screen {
         private void show(int wanted) {
             count = wanted;
             shown = wanted < 0 ? "" : trimmed(form.apply(wanted));
+        }
+
+        /**
+         * Claims room for up to this count, such as of rows. Claims are met in the order in which they were made, after
+         * the shortest forms of the essential parts, and before empty lines and everything else.
+         */
+        public Part claim(int wanted) {
+            claims.add(new Claim(this, Math.clamp(wanted, least, most)));
+            return this;
         }
 
         /** Leaves out the empty line before this part. */

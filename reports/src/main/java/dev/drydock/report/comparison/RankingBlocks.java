@@ -33,6 +33,7 @@ public final class RankingBlocks {
     private static final int BASELINE = 24;
     private static final int SHORTEST_NAME = 16;
     private static final int MAX_TIES = 6;
+    private static final Column BEST = Column.number("vs. the best");
 
     private final RunRecord run;
     private final List<Contest> contests;
@@ -103,14 +104,33 @@ public final class RankingBlocks {
                 contest.rows().stream().mapToInt(row -> row.name().length()).reduce(0, Math::max);
         Block.Table whole = table(contest, tested, false, longest);
         int excess = Shortened.excess(whole, style);
-        // Names of several words lose their sense when they are cut, so spare columns give way first.
-        if (excess > 0 && !sharedWord(contest).isEmpty()) {
+        // Names lose their sense when they are cut, so spare columns give way first. Options go on further lines.
+        boolean wraps = contest.rows().stream().anyMatch(row -> row.name().contains(" {"));
+        if (excess > 0 && (!wraps || !sharedWord(contest).isEmpty())) {
             longest -= sharedWord(contest).length();
             excess = Shortened.excess(withoutSpare(table(contest, tested, false, longest)), style);
         }
         // An ellipsis takes three characters in ASCII.
         int room = excess <= 0 ? longest : longest - excess - (style.unicode() ? 0 : 2);
-        return table(contest, tested, false, Math.max(SHORTEST_NAME, room));
+        Block.Table cut = table(contest, tested, false, Math.max(SHORTEST_NAME, room));
+        return excess > 0 && style.isShort() && hasBaseline(contest) && !wraps
+                ? withOneDifference(contest, table(contest, tested, false, longest))
+                : cut;
+    }
+
+    /** Keeps the difference from the baseline, unless the other column must say why a variant is ranked last. */
+    private static Block.Table withOneDifference(Contest contest, Block.Table table) {
+        boolean drawbacks = contest.rows().stream().anyMatch(row -> row.drawback() != Contest.Drawback.NONE);
+        Column gone = drawbacks ? baselineColumn(contest) : BEST;
+        return withoutSpare(new Block.Table(
+                table.columns().stream()
+                        .map(column -> column.equals(gone) ? column.ifItFits() : column)
+                        .toList(),
+                table.rows()));
+    }
+
+    private static Column baselineColumn(Contest contest) {
+        return Column.number("vs. " + VariantNames.shown(contest.terms().baseline()));
     }
 
     private static Block.Table withoutSpare(Block.Table table) {
@@ -166,7 +186,7 @@ public final class RankingBlocks {
             all.add(new Described(Column.number("lost"), row -> Cell.of(Contests.lost(row))));
         }
         all.add(new Described(
-                Column.number("vs. the best"),
+                BEST,
                 row -> row.againstBest()
                         .map(pair -> difference(ranking, row, pair, measure))
                         .orElse(Cell.of(row.drawback() == Contest.Drawback.NONE ? "–" : Contests.drawback(row)))));
@@ -186,7 +206,7 @@ public final class RankingBlocks {
         }
         if (hasBaseline(contest)) {
             all.add(new Described(
-                    Column.number("vs. " + VariantNames.shown(contest.terms().baseline())),
+                    baselineColumn(contest),
                     row -> row.againstBaseline()
                             .map(pair -> difference(ranking, row, pair, measure))
                             .orElse(Cell.of("–"))));

@@ -21,7 +21,7 @@ public final class CureText {
     /** Returns the lines that follow such an answer; nothing if there was no search. */
     public static String of(RunRecord run, TextStyle style) {
         int count = most(run);
-        while (count > 1 && style.isShort() && style.rows(text(run, count, style)) > room(run, style)) {
+        while (count > 0 && style.isShort() && style.rows(text(run, count, style)) > room(run, style)) {
             count--;
         }
         return text(run, count, style);
@@ -31,20 +31,23 @@ public final class CureText {
     public static Screen.Part addTo(Screen screen, RunRecord run) {
         return screen.add(Screen.Need.ESSENTIAL, text(run, most(run), screen.style()))
                 .joined()
-                .shortly(1, most(run), count -> text(run, count, screen.style()));
+                .shortly(0, most(run), count -> text(run, count, screen.style()))
+                .claim(1);
     }
 
     private static int most(RunRecord run) {
         return run.cures() == null ? 0 : Math.max(1, run.cures().cures().size());
     }
 
+    /** With a count of 0, it has the best cure, but not what is to blame. */
     private static String text(RunRecord run, int count, TextStyle style) {
-        if (count == 0) {
+        if (run.cures() == null) {
             return "";
         }
         CureWords words = CureWords.of(run).orElseThrow();
-        StringBuilder text = new StringBuilder(lines(CureWords.joined(words.variant(), words.blame()), style));
-        for (Advice advice : words.advice().subList(0, count)) {
+        StringBuilder text =
+                new StringBuilder(lines(CureWords.joined(words.variant(), count == 0 ? "" : words.blame()), style));
+        for (Advice advice : words.advice().subList(0, Math.max(1, count))) {
             text.append(lines(advice.text(), style))
                     .append(advice.command().isEmpty() ? "" : style.command(advice.command()))
                     .append(ProxyAdvice.terminal(advice.proxyLines(), style));

@@ -44,6 +44,11 @@ public record TextStyle(boolean colour, boolean unicode, int width, int height) 
                 .sum();
     }
 
+    /** Returns the characters that draw a curve in one line, from the lowest to the highest. */
+    public String blocks() {
+        return unicode ? "▁▂▃▄▅▆▇█" : "_.-~=*%#";
+    }
+
     public String bold(String text) {
         return painted("1", text);
     }
@@ -95,7 +100,7 @@ public record TextStyle(boolean colour, boolean unicode, int width, int height) 
                 .replace("…", "...")
                 .replace('−', '-')
                 .replace("±", "+-")
-                .replaceAll("[^\\x20-\\x7e]", "?");
+                .replaceAll("[^\\x20-\\x7e\\p{L}]", "?");
     }
 
     /** Wraps text at blanks, but not within quantities; a word longer than a line gets its own line. */

@@ -42,6 +42,15 @@ class ScreenTest {
     }
 
     @Test
+    void aClaimComesBeforeEarlierPartsAndEmptyLines() {
+        Screen screen = screen(2, 6);
+        screen.say(Need.ESSENTIAL, "A check.");
+        screen.add(Need.EXTRA, "one\ntwo").claim(1);
+
+        assertThat(screen.render()).isEqualTo("A check.\none\ntwo\nAdd --full to see everything.\n\nThe answer.\n");
+    }
+
+    @Test
     void theFullFormKeepsTheOrder() {
         assertThat(result(2, 0)).isEqualTo("The answer.\n\nname\nrow 1\nrow 2\n\nAn aside.\n");
     }

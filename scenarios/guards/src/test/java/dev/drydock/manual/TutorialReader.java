@@ -18,10 +18,11 @@ import java.util.stream.Stream;
 final class TutorialReader {
     private TutorialReader() {}
 
-    /** Takes the page, and a folder for what each command came to. */
+    /** Takes the page, a folder for what each command came to, and whether to use a terminal of 80 by 24. */
     public static void main(String[] arguments) throws IOException, ClassNotFoundException {
         List<Tutorial.Step> steps = Tutorial.steps(Page.read(Path.of(arguments[0])));
         Path results = Path.of(arguments[1]);
+        boolean inTerminal = Boolean.parseBoolean(arguments[2]);
         String project = "";
         boolean edited = false;
         for (int i = 0; i < steps.size(); i++) {
@@ -43,9 +44,10 @@ final class TutorialReader {
                 case Tutorial.Command command -> {
                     System.setIn(new ByteArrayInputStream(
                             String.join("\n", command.typed()).getBytes(UTF_8)));
+                    Object[] words = Page.words(command.arguments());
                     Done done = command.builds()
                             ? build(command, project, edited)
-                            : Done.drydock((Object[]) Page.words(command.arguments()));
+                            : inTerminal ? Done.inTerminal(80, 24, words) : Done.drydock(words);
                     Files.writeString(results.resolve(i + ".status"), Integer.toString(done.status()));
                     Files.writeString(results.resolve(i + ".out"), done.out());
                     Files.writeString(results.resolve(i + ".err"), done.err());

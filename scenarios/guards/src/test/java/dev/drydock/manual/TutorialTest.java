@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.drydock.cli.Done;
+import dev.drydock.report.text.TextStyle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A reader who follows a tutorial sees what it shows. {@link Tutorial} has the conventions of the page. */
 class TutorialTest {
@@ -24,11 +25,12 @@ class TutorialTest {
     private static final int MINUTES = 10;
 
     @ParameterizedTest
-    @ValueSource(strings = {"tutorial.md", "first-protocol.md"})
+    @CsvSource({"tutorial.md, true", "first-protocol.md, false"})
     @Tag("process")
-    void commandsPrintWhatThePageShows(String name, @TempDir Path folder, @TempDir Path results) throws Exception {
+    void commandsPrintWhatThePageShows(String name, boolean inTerminal, @TempDir Path folder, @TempDir Path results)
+            throws Exception {
         Path page = Page.DOCS.resolve(name);
-        follow(page, folder, results);
+        follow(page, inTerminal, folder, results);
 
         List<Tutorial.Step> steps = Tutorial.steps(Page.read(page));
         SoftAssertions softly = new SoftAssertions();
@@ -41,12 +43,18 @@ class TutorialTest {
                 softly.assertThat(shows(command.shown(), done.out().lines().toList()))
                         .withFailMessage("%s%nbut the tutorial shows:%n%s", what, String.join("\n", command.shown()))
                         .isTrue();
+                if (inTerminal) {
+                    softly.assertThat(new TextStyle(false, true, 80).rows(done.out()))
+                            .as("%s", what)
+                            .isLessThan(24);
+                }
             }
         }
         softly.assertAll();
     }
 
-    private static void follow(Path page, Path folder, Path results) throws IOException, InterruptedException {
+    private static void follow(Path page, boolean inTerminal, Path folder, Path results)
+            throws IOException, InterruptedException {
         Path log = results.resolve("log");
         Process reader = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -56,7 +64,8 @@ class TutorialTest {
                         System.getProperty("java.class.path"),
                         TutorialReader.class.getName(),
                         page.toAbsolutePath().toString(),
-                        results.toString())
+                        results.toString(),
+                        Boolean.toString(inTerminal))
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())

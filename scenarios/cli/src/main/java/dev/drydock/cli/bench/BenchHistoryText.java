@@ -93,7 +93,7 @@ record BenchHistoryText(BenchHistoryCurves history, TextStyle style, boolean wra
         StringBuilder text = new StringBuilder(course.label());
         text.append(beside ? " ".repeat(history.labelWidth() - course.label().length()) + GAP : "\n" + INDENT);
         String curve = BenchHistoryCurve.of(
-                course.main().points().stream().mapToDouble(Point::value).toArray(), width, style.unicode());
+                course.main().points().stream().mapToDouble(Point::value).toArray(), width, style.blocks());
         text.append(curve);
         if (!course.hasSteps() || hasTooFew(course)) {
             text.append(" ".repeat(width - curve.length())).append(GAP).append(hasTooFew(course) ? FEW : FLAT);

@@ -21,6 +21,10 @@ public final class Console {
         return isTerminal("out") && noColor().isEmpty() && !"dumb".equals(System.getenv("TERM"));
     }
 
+    private static boolean hasUnicode() {
+        return !isTerminal("out") || StandardOutput.canEncode(TextStyle.PLAIN.blocks());
+    }
+
     /** Returns true if standard error is a terminal, on which a line can be redrawn. */
     public static boolean showsProgress() {
         return isTerminal("err") && !"dumb".equals(System.getenv("TERM"));
@@ -53,7 +57,7 @@ public final class Console {
 
     /** Style of tables. */
     public static TextStyle style() {
-        return new TextStyle(isColoured(), true, width());
+        return new TextStyle(isColoured(), hasUnicode(), width());
     }
 
     /**
@@ -73,7 +77,7 @@ public final class Console {
         int rows = Math.max(1, (known > 0 ? known : DEFAULT_HEIGHT) - 1);
         int used = CountedRows.of(command.getOut()) + CountedRows.of(command.getErr());
         int left = used > rows / 2 ? rows : rows - used;
-        return new TextStyle(isColoured(), true, width(), Math.max(1, left - style().rows(following)));
+        return new TextStyle(isColoured(), hasUnicode(), width(), Math.max(1, left - style().rows(following)));
     }
 
     /** Starts to count the rows that a command prints on a terminal. */

@@ -30,6 +30,11 @@ public final class StandardOutput extends OutputStream {
         return output;
     }
 
+    /** Returns false if the encoding of this process's output, which follows the locale, lacks one of these characters. */
+    static boolean canEncode(String characters) {
+        return installed == null || System.out.charset().newEncoder().canEncode(characters);
+    }
+
     /** Returns true if the standard output of this process can no longer be written. */
     public static boolean isLost() {
         StandardOutput output = installed;

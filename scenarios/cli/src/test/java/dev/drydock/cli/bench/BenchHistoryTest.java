@@ -134,10 +134,10 @@ public class BenchHistoryTest {
 
     @Test
     void flatCurvesAreFlat() {
-        assertThat(BenchHistoryCurve.of(new double[] {1, 1.01, 0.99, 1}, 10, true))
+        assertThat(BenchHistoryCurve.of(new double[] {1, 1.01, 0.99, 1}, 10, "▁▂▃▄▅▆▇█"))
                 .isEqualTo("▅▅▅▅");
-        assertThat(BenchHistoryCurve.of(new double[] {0, 0}, 10, true)).isEqualTo("▁▁");
-        assertThat(BenchHistoryCurve.of(new double[] {1, 1, 2, 2}, 2, false)).isEqualTo("_#");
+        assertThat(BenchHistoryCurve.of(new double[] {0, 0}, 10, "▁█")).isEqualTo("▁▁");
+        assertThat(BenchHistoryCurve.of(new double[] {1, 1, 2, 2}, 2, "_-#")).isEqualTo("_#");
     }
 
     @Test

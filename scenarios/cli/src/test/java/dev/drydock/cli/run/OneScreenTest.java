@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.cli.Done;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.HtmlReport;
+import dev.drydock.report.TextReport;
 import dev.drydock.report.answer.Answer;
+import dev.drydock.report.text.TextStyle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -235,5 +237,55 @@ class OneScreenTest {
                         "electionTimeout = 300ms..600ms\n",
                         "vs. the best",
                         "\n\nBest by longest outage: timeout = 250ms");
+        assertThat(Answer.selection(RunFolder.open(out()).read())
+                        .cause()
+                        .orElseThrow()
+                        .variant()
+                        .settings())
+                .containsValue("300ms..600ms")
+                .doesNotContainValue("2s");
+    }
+
+    @Test
+    void anImportKeepsItsMeasurementsItsWholeNamesAndTheLineForItsProxy() throws IOException {
+        Path proxy = Files.writeString(folder.resolve("haproxy.cfg"), """
+                backend api
+                  mode http
+                  balance roundrobin
+                  cookie id insert
+                  server a 127.0.0.1:9001 weight 2
+                  server b 127.0.0.1:9002
+                """);
+        Path latency = Files.writeString(folder.resolve("api.prom"), """
+                api_seconds_bucket{le="0.01"} 400
+                api_seconds_bucket{le="0.05"} 900
+                api_seconds_bucket{le="0.2"} 1000
+                api_seconds_bucket{le="+Inf"} 1000
+                """);
+        Path shop = folder.resolve("shop.yaml");
+        Done.drydock("import", proxy, latency, "--rate", "40/s", "--scenario", shop);
+        String screen = Done.inTerminal(80, 24, "compare", shop, "--trials", 3, "--no-report", "--out", out())
+                .out();
+
+        assertThat(screen)
+                .containsSubsequence("measured / simulated", "\napi ", "\n  1 ", "\n  balance ")
+                .containsPattern("(?m)^  \\d . weighted-round-robin ")
+                .doesNotContainPattern("\\S…");
+        assertThat(screen.lines()).hasSizeLessThan(24);
+    }
+
+    @Test
+    void theAskedMeasureIsDrawnOverTimeAboveItsFault() throws IOException {
+        String failing = API.replace("count: 4", "count: 1, cores: 4, faults: [ { at: 1s, sinkhole: s1, for: 1s } ]");
+
+        assertThat(screen("run", failing + "answer: [errors]\n"))
+                .containsPattern(
+                        "(?m)^Errors {18}▁{10}█{10}[▁▂]{5}▁{15}  max 100 %\ntrial 1, 4 s {22}\\^─{9} sinkhole");
+        assertThat(TextReport.render(RunFolder.open(out()).read(), new TextStyle(false, false, 80, 23)))
+                .contains("__________##########", " ^--------- sinkhole")
+                .matches("\\p{ASCII}*");
+        assertThat(screen("run", failing + "answer: [sojourn.p99]\n"))
+                .containsPattern("(?m)^Latency, p99 +[▂-█]{10,15} {5,10}[▂-█]{20}  max ");
+        assertThat(screen("run", API)).doesNotContain("█");
     }
 }
