@@ -1,8 +1,8 @@
 /* What all charts share: the numbers of the page, units, colours. Times are in nanoseconds. */
 const data = JSON.parse(document.getElementById('data').textContent);
 const charts = {};
-const OPERATION_COLOURS = { all: '--ink', read: '--median', write: '--fault', cas: '--leader', sojourn: '--tail', wait: '--candidate' };
-const PALETTE = ['#0072b2', '#d55e00', '#009e73', '#cc79a7', '#e69f00', '#56b4e9', '#8a939e'];
+const OPERATION_COLOURS = { all: '--ink', read: '--median', write: '--candidate', cas: '--leader', sojourn: '--tail', wait: '--candidate' };
+const PALETTE = ['#0072b2', '#e69f00', '#009e73', '#cc79a7', '#56b4e9', '#8a939e', '#8465c9'];
 const DASHES = ['solid', 'dashed', 'dotted'];
 const STATE_NAMES = {
   LEARNER: 'learner', FOLLOWER: 'follower', PRE_CANDIDATE: 'pre-candidate', CANDIDATE: 'candidate', LEADER: 'leader',

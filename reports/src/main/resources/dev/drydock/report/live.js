@@ -24,7 +24,7 @@ function drawLiveCurves() {
     }),
     xAxis: axis({ type: 'log', name: curve.name, nameLocation: 'middle', nameGap: 32, min: 'dataMin', max: 'dataMax', axisLabel: { color: colour('--quiet'), formatter: time, hideOverlap: true, showMinLabel: false, showMaxLabel: false } }),
     yAxis: axis({ min: 0, max: 1, axisLine: { show: false }, axisLabel: { color: colour('--quiet'), formatter: share => digits(100 * share) + ' %' } }),
-    series: [line('measured', curve.measured, colour('--accent'), 'solid'), line('simulated', curve.simulated, colour('--fault'), 'dashed')],
+    series: [line('measured', curve.measured, colour('--accent'), 'solid'), line('simulated', curve.simulated, colour('--candidate'), 'dashed')],
   }));
   describe('live-cdf', [{ name: 'measured', points: curve.measured }, { name: 'simulated', points: curve.simulated }], time);
 }

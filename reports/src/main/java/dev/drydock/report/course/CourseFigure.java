@@ -158,8 +158,8 @@ public final class CourseFigure {
     private Plot latencies() {
         List<Line> lines = List.of(
                 latency("Maximum", Look.plain(Look.GREY, "", 0.7), SeriesPoint::maxNanos),
-                latency("p99", Look.plain(Look.VERMILION, "4 1.5", 1.3), SeriesPoint::p99Nanos),
-                latency("Median", Look.plain(Look.BLUE, "", 1.5), SeriesPoint::p50Nanos));
+                latency("p99", Look.plain(Look.BLUE, "4 1.5", 1.3), SeriesPoint::p99Nanos),
+                latency("Median", Look.plain(Look.SKY, "", 1.5), SeriesPoint::p50Nanos));
         FigureOptions.Axis axis = labels.axis(FigureOptions.LATENCY, "Latency");
         return new Plot("", Scale.distributed(axis, Measure.Unit.NANOSECONDS, Line.heights(lines, time)), lines);
     }

@@ -34,7 +34,7 @@ import java.util.Locale;
  * percent. Each of the two columns has its own scale, or the median would be too short to see.
  */
 final class TimeBars {
-    /** The style sheet has colours for this many parts. Smaller ones are drawn together. */
+    /** The style sheet has shades for this many parts. Smaller ones are drawn together. */
     private static final int COLOURS = 7;
 
     private static final int WIDTH = 1000;
@@ -88,7 +88,7 @@ final class TimeBars {
         List<DomContent> items = new ArrayList<>();
         for (int i = 0; i < Math.min(times.parts().size(), COLOURS + 1); i++) {
             items.add(li(
-                    span().withClass("part-" + i),
+                    span().withClass(PartColours.classes(parts, i)),
                     text(i < COLOURS ? parts.get(i).title() : REST)));
         }
         return ul().with(items).withClass("parts");
@@ -106,7 +106,7 @@ final class TimeBars {
                 String words = (rest ? REST : parts.get(i).title()) + ": " + Quantities.time(nanos);
                 spoken.add(words);
                 pieces.add(tag("rect")
-                        .withClass("part-" + (rest ? COLOURS : i))
+                        .withClass(PartColours.classes(parts, i))
                         .attr("x", number(WIDTH * from / longest))
                         .attr("width", number(WIDTH * nanos / longest))
                         .attr("height", "1")
