@@ -29,7 +29,6 @@ import dev.drydock.report.wording.Setup;
 import dev.drydock.verdict.RunVerdict;
 import j2html.tags.DomContent;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** First section: the title, the answer in one sentence or what failed, its picture, and the outcome. */
 final class HeadSection {
@@ -80,18 +79,9 @@ final class HeadSection {
                 .orElse(PageFrame.nothing());
     }
 
-    /** Returns true if a scenario marks variants as failing and as cured, and all behaved as it expects. */
-    private static boolean reproducesIncident(RunRecord run) {
-        return !RunVerdict.isOpen(run)
-                && RunVerdict.status(run) == Verdict.Status.HELD
-                && Stream.of("(failing)", "(cure)")
-                        .allMatch(mark -> run.variants().stream()
-                                .flatMap(variant -> variant.settings().values().stream())
-                                .anyMatch(name -> name.endsWith(mark)));
-    }
-
     private static DomContent outcome(RunRecord run) {
-        boolean incident = reproducesIncident(run);
+        boolean incident =
+                MainPicture.isIncident(run) && !RunVerdict.isOpen(run) && RunVerdict.status(run) == Verdict.Status.HELD;
         return div(
                         strong(incident ? "The failure and its cure were reproduced. " : RunOutcome.word(run) + " "),
                         text(RunOutcome.sentence(run, false)))

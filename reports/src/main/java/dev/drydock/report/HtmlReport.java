@@ -192,7 +192,7 @@ public final class HtmlReport {
         return all;
     }
 
-    /** Returns the rank of the picture that proves the answer; the question comes right after it. */
+    /** Returns the rank of the section with the details of the answer; the question comes right after it. */
     private static int proof(RunRecord run, boolean isLiveOrRanking, boolean isCurved) {
         if (isLiveOrRanking) {
             return LIVE_OR_RANKING;

@@ -9,6 +9,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.Section;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.browser.Browser;
+import dev.drydock.report.browser.FirstScreen;
 import dev.drydock.stats.Summaries;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,6 +67,9 @@ class HtmlReportBrowserTest {
                         .asString())
                 .as("charts without a height")
                 .isEmpty();
+        if (!sample.equals("nothing-done")) {
+            FirstScreen.assertHasMainPicture(browser, sample);
+        }
     }
 
     /** Without this, a browser that tells nothing would let every page pass. */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -102,7 +103,8 @@ public record LineChart(Scale x, List<Plot> plots, List<Estimate> spans) impleme
             }
             double top = picture.extend(8 + height(picture, plot)) + 8;
             Area area = new Area(x, plot.y, left, right, top, picture.extend(0), padding);
-            spans.forEach(span -> picture.fill(strip(area, span), Look.VERMILION, 0.12));
+            picture.fill(
+                    spans.stream().map(span -> strip(area, span)).collect(Collectors.joining()), Look.VERMILION, 0.12);
             Axes.draw(picture, area, i == plots.size() - 1, plot.rowHeight() > 1);
             new LinePainter(picture, area).draw(plot.lines);
             guides(picture, area, plot, notes);

@@ -30,7 +30,7 @@ public record Look(String colour, String dashes, String marker, double width, St
     public static final Look LIMIT = new Look(Picture.INK, "2 2", PLUS, 1, "Theory, in the limit");
 
     /** Vermilion is left out, because it means a fault or a failure. The page's charts have the same order. */
-private static final List<String> COLOURS = List.of(BLUE, ORANGE, GREEN, PURPLE, SKY, GREY, "#8465c9", Picture.INK);
+    private static final List<String> COLOURS = List.of(BLUE, ORANGE, GREEN, PURPLE, SKY, GREY, "#8465c9", Picture.INK);
 
     private static final List<String> DASHES =
             List.of("", "7 3", "2 2.5", "8 2.5 2 2.5", "4 2.5", "12 3", "6 2 2 2 2 2", "2 5");

@@ -26,6 +26,7 @@ import dev.drydock.report.wording.PortableRun;
 import dev.drydock.verdict.Variants;
 import j2html.tags.DomContent;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The one picture that shows the answer of a run. It is finished SVG, laid out once for wide and once for narrow pages. */
 public final class MainPicture {
@@ -98,8 +99,17 @@ public final class MainPicture {
                 .or(() -> bars.flatMap(MeanBars::inOrder));
     }
 
+    /** Returns true if a scenario marks one variant as failing and one as the cure. */
+    public static boolean isIncident(RunRecord run) {
+        return Stream.of("(failing)", "(cure)")
+                .allMatch(mark -> run.variants().stream()
+                        .flatMap(variant -> variant.settings().values().stream())
+                        .anyMatch(name -> name.endsWith(mark)));
+    }
+
     private static Optional<Panels> curve(RunRecord run, Measure measure) {
         return SweptAxis.main(run)
+                .filter(any -> !isIncident(run))
                 .map(any -> new SweepFigures(run))
                 .flatMap(figures -> LoadCurves.inQuestion(run).isPresent()
                         ? figures.ofLoad()
@@ -126,11 +136,8 @@ public final class MainPicture {
     }
 
     private static DomContent drawing(Panels panels, String layout, double millimetres) {
-        return div(each(
-                        panels.charts().values(),
-                        chart -> rawHtml(new PaperFigure("", panels.title(), "", chart, millimetres)
-                                .picture()
-                                .svg())))
-                .withClasses("drawing", layout);
+        Stream<PaperFigure> figures =
+                panels.charts().stream().map(chart -> new PaperFigure("", panels.title(), "", chart, millimetres));
+        return div(each(figures.map(figure -> rawHtml(figure.picture().svg())))).withClasses("drawing", layout);
     }
 }

@@ -9,7 +9,6 @@ import dev.drydock.report.comparison.Contest;
 import dev.drydock.report.figure.Chart;
 import dev.drydock.report.figure.Labels;
 import dev.drydock.report.figure.Line;
-import dev.drydock.report.figure.LineChart;
 import dev.drydock.report.figure.LineChart.Plot;
 import dev.drydock.report.figure.Look;
 import dev.drydock.report.figure.Scale;
@@ -17,11 +16,8 @@ import dev.drydock.report.figure.Value;
 import dev.drydock.report.matrix.Matrix;
 import dev.drydock.report.sweep.Marks;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The means of a measure as bars with their intervals, one for each variant. */
 final class MeanBars {
@@ -57,16 +53,10 @@ final class MeanBars {
                         i);
             }
             if (!rows.isEmpty() && plots.size() < Panels.MOST) {
-                plots.add(new Plot(
-                        contest.label(),
-                        Scale.rows(rows.stream().map(Contest.Row::name).toList()),
-                        List.of(
-                                bars(ranked),
-                                new Line(
-                                        references.isEmpty() ? "" : "Reference, not ranked",
-                                        Line.Style.POINTS,
-                                        REFERENCE,
-                                        references))));
+                String name = references.isEmpty() ? "" : "Reference, not ranked";
+                List<Line> lines = List.of(bars(ranked), new Line(name, Line.Style.POINTS, REFERENCE, references));
+                Scale names = Scale.rows(rows.stream().map(Contest.Row::name).toList());
+                plots.add(new Plot(contest.label(), names, lines));
             }
         }
         return panels(", the best first", plots);
@@ -74,12 +64,8 @@ final class MeanBars {
 
     /** Returns the variants in their own order, and in groups if two settings are swept; empty if none has the measure. */
     Optional<Panels> inOrder() {
-        return panels(
-                " of each variant",
-                List.of(Matrix.of(run)
-                        .filter(matrix -> matrix.rows().size() <= MOST_ROWS)
-                        .map(this::grouped)
-                        .orElseGet(this::listed)));
+        Optional<Matrix> matrix = Matrix.of(run).filter(some -> some.rows().size() <= MOST_ROWS);
+        return panels(" by variant", List.of(matrix.map(this::grouped).orElseGet(this::listed)));
     }
 
     private Plot listed() {
@@ -125,22 +111,19 @@ final class MeanBars {
     }
 
     private Optional<Panels> panels(String order, List<Plot> plots) {
-        List<Estimate> means = Line.places(
-                plots.stream().flatMap(plot -> plot.lines().stream()).toList());
+        List<Estimate> means = new ArrayList<>();
+        plots.forEach(plot -> means.addAll(Line.places(plot.lines())));
         FigureOptions.Axis axis = labels.axis(measure);
-        Scale tight = Scale.measured(axis, measure.unit(), means);
-        // On a linear axis, bars begin at 0.
-        Scale x = tight.kind() == Scale.Kind.LOG
-                ? tight
-                : Scale.measured(
-                        axis,
-                        measure.unit(),
-                        Stream.concat(means.stream(), Stream.of(Value.exact(0))).toList());
-        Map<String, Chart> charts = new LinkedHashMap<>();
-        plots.forEach(plot -> charts.put(plot.label(), new LineChart(x, plot)));
+        Scale x = Scale.measured(axis, measure.unit(), means);
+        int shown = means.size();
+        if (x.kind() == Scale.Kind.LINEAR) {
+            means.add(Value.exact(0));
+            x = Scale.measured(axis, measure.unit(), means);
+        }
+        List<Chart> charts = Panels.apart(x, plots);
         int all = run.variants().size();
-        String part = means.size() < all ? means.size() + " of " + all + " variants are shown. " : "";
+        String part = shown < all ? shown + " of " + all + " variants are shown. " : "";
         return Optional.of(new Panels(axis.label().orElseThrow() + order, part + marks.caption(true), charts))
-                .filter(any -> !means.isEmpty());
+                .filter(any -> shown > 0);
     }
 }

@@ -8,10 +8,10 @@ import dev.drydock.report.figure.LineChart.Plot;
 import dev.drydock.report.figure.Look;
 import dev.drydock.report.figure.PaperFigure;
 import dev.drydock.report.figure.Picture;
+import dev.drydock.report.figure.Scale;
 import dev.drydock.report.figure.Value;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -21,9 +21,8 @@ import java.util.stream.Stream;
  *
  * @param title what they show; panels with the same title have the same quantities on their axes
  * @param details the rest of the caption
- * @param charts each by the variant or ranking that it shows
  */
-record Panels(String title, String details, Map<String, Chart> charts) {
+record Panels(String title, String details, List<Chart> charts) {
     /** Number of charts that fit side by side. */
     static final int MOST = 3;
 
@@ -32,29 +31,29 @@ record Panels(String title, String details, Map<String, Chart> charts) {
 
     /** Returns a figure for paper with its plots side by side, and without the run's title. */
     static Panels of(RunRecord run, PaperFigure figure) {
-        Map<String, Chart> charts = new LinkedHashMap<>();
-        if (figure.chart() instanceof LineChart chart) {
-            chart.plots().forEach(plot -> charts.put("" + charts.size(), new LineChart(chart.x(), plot)));
-        } else {
-            charts.put("", figure.chart());
-        }
+        List<Chart> charts =
+                figure.chart() instanceof LineChart all ? apart(all.x(), all.plots()) : List.of(figure.chart());
         return new Panels(figure.title().substring(run.title().length() + 1).strip(), figure.details(), charts);
+    }
+
+    static List<Chart> apart(Scale x, List<Plot> plots) {
+        return plots.stream().<Chart>map(plot -> new LineChart(x, plot)).toList();
     }
 
     /** Returns these charts with the lines of earlier ones faintly below theirs, on axes that hold both. */
     Panels over(Panels before) {
-        Map<String, Chart> both = new LinkedHashMap<>(charts);
-        charts.forEach((name, chart) -> {
+        List<Chart> both = new ArrayList<>(charts);
+        for (int at = 0; at < Math.min(charts.size(), before.charts.size()); at++) {
             if (title.equals(before.title)
-                    && chart instanceof LineChart now
-                    && before.charts.get(name) instanceof LineChart old
+                    && charts.get(at) instanceof LineChart now
+                    && before.charts.get(at) instanceof LineChart old
                     && now.plots().size() == old.plots().size()) {
                 List<Plot> plots = IntStream.range(0, now.plots().size())
                         .mapToObj(i -> over(now.plots().get(i), old.plots().get(i)))
                         .toList();
-                both.put(name, new LineChart(now.x().including(old.x()), plots, now.spans()));
+                both.set(at, new LineChart(now.x().including(old.x()), plots, now.spans()));
             }
-        });
+        }
         return new Panels(title, details, both);
     }
 
@@ -71,11 +70,8 @@ record Panels(String title, String details, Map<String, Chart> charts) {
                                 .flatMap(point ->
                                         moved(point, old.y().rows(), now.y().rows()))
                                 .toList()));
-        return new Plot(
-                now.label(),
-                now.y().including(old.y()),
-                Stream.concat(faint, now.lines().stream()).toList(),
-                now.levels());
+        List<Line> lines = Stream.concat(faint, now.lines().stream()).toList();
+        return new Plot(now.label(), now.y().including(old.y()), lines, now.levels());
     }
 
     private static Look faint(Look look) {

@@ -23,27 +23,26 @@ import dev.drydock.report.figure.Look;
 import dev.drydock.report.figure.Scale;
 import dev.drydock.report.figure.Value;
 import dev.drydock.report.wording.RunOutcome;
+import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.RunVerdict;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a measure counts, over the time of one trial of each variant, with the faults and on common axes. */
 final class Timelines {
     /** Neighbouring intervals are averaged if there are more. */
-    private static final int MOST_STEPS = 200;
+    private static final int MOST_STEPS = 150;
 
     private static final int MOST_LANES = 7;
 
     /** First words of the measures, other than losses and periods, that show in the clients' results or the nodes' roles. */
     private static final List<String> OF_RESULTS =
-            List.of("outage", "recovered", "recovery", "goodput", "throughput", "leaderless", "elections");
+            List.of("errors", "outage", "recovered", "recovery", "goodput", "throughput", "leaderless", "elections");
 
     private static final List<String> OF_REPLICAS = List.of("replicas", "serving", "available", "degraded", "rollout");
 
@@ -68,9 +67,11 @@ final class Timelines {
                                 .map(trial -> new Shown(variant, trial, quantities(run, trial, measure)))
                                 .stream())
                 .toList();
-        long end = all.stream().map(each -> each.trial.simulatedNanos()).reduce(1L, Math::max);
+        long end = all.stream()
+                .map(each -> Math.min(each.trial.simulatedNanos(), run.durationOf(each.variant)))
+                .reduce(1L, Math::max);
         Scale time = Scale.upTo(labels.axis(FigureOptions.TIME, "Time"), Measure.Unit.NANOSECONDS, (double) end);
-        Map<String, Chart> charts = new LinkedHashMap<>();
+        List<Chart> charts = new ArrayList<>();
         for (Shown shown : all) {
             List<Plot> plots = new ArrayList<>();
             List<Lanes.Lane> lanes = Lanes.of(shown.trial).stream()
@@ -85,24 +86,19 @@ final class Timelines {
             }
             String name = labels.of(shown.variant.settings());
             plots.set(0, new Plot(name, plots.getFirst().y(), plots.getFirst().lines()));
-            charts.put(name, new LineChart(time, plots, CourseFigure.spans(shown.trial)));
+            charts.add(new LineChart(time, plots, CourseFigure.spans(shown.trial)));
         }
-        return all.stream()
-                .findFirst()
-                .map(first -> new Panels(
-                        first.quantities.stream()
-                                        .findFirst()
-                                        .map(Quantity::title)
-                                        .orElse("Roles") + " over time",
-                        "Trial "
-                                + all.stream()
-                                        .map(each -> "" + each.trial.number())
-                                        .distinct()
-                                        .collect(Collectors.joining(" and trial "))
-                                + ". "
-                                + CourseFigure.faults(
-                                        first.trial, all.size() > 1 ? "Faults in the first chart: " : "Faults: "),
-                        charts));
+        if (all.isEmpty()) {
+            return Optional.empty();
+        }
+        Shown first = all.getFirst();
+        String what = first.quantities.isEmpty() ? "Roles" : first.quantities.getFirst().title;
+        Stream<String> numbers = all.stream().map(each -> "trial " + each.trial.number());
+        String trials = Words.listed(numbers.distinct().toList(), "and");
+        Stream<String> named = all.stream().map(each -> CourseFigure.faults(each.trial, ""));
+        String heading = named.distinct().count() == 1 ? "Faults: " : "Faults in the first chart: ";
+        String details = "From " + trials + ". " + CourseFigure.faults(first.trial, heading);
+        return Optional.of(new Panels(what + " over time", details, charts));
     }
 
     /** Returns the first trial that failed a check, or else the first in which the measure is not 0, or else the first. */
@@ -123,14 +119,11 @@ final class Timelines {
         return Scale.measured(FigureOptions.Axis.FREE.orLabelled(quantity.title), quantity.unit, values);
     }
 
-    private static boolean isLoss(Measure measure) {
-        return measure.owner().isEmpty()
-                && (measure.is(Traits.Kind.LOSS) || measure.name().equals(Measures.ERRORS));
-    }
-
     private static boolean isOfResults(Measure measure) {
         return measure.owner().isEmpty()
-                && (measure.is(Traits.Kind.PERIOD) || OF_RESULTS.stream().anyMatch(name -> isOf(measure, name)));
+                && (measure.is(Traits.Kind.PERIOD)
+                        || measure.is(Traits.Kind.LOSS)
+                        || OF_RESULTS.stream().anyMatch(name -> isOf(measure, name)));
     }
 
     /** Returns true if a measure is a quantity or a statistic of it, as {@code lag.max} is of {@code lag}. */
@@ -140,35 +133,31 @@ final class Timelines {
 
     private static List<Quantity> quantities(RunRecord run, TrialRecord trial, Optional<Measure> measure) {
         Optional<Quantity> own = measure.flatMap(some -> track(trial, some).or(() -> replicas(trial, some)));
-        boolean loss = measure.filter(Timelines::isLoss).isPresent();
+        boolean errors =
+                measure.filter(some -> some.name().equals(Measures.ERRORS)).isPresent();
         List<SeriesPoint> series = trial.series();
         if (own.isPresent()
                 || series.size() < 2
-                || !(loss || measure.map(Timelines::isOfResults).orElse(true))) {
+                || !measure.map(Timelines::isOfResults).orElse(true)) {
             return own.stream().toList();
         }
         List<Long> refused = Refusals.of(trial);
         long interval = series.get(1).fromNanos() - series.get(0).fromNanos();
-        Line ok = line(
-                loss ? "" : "Successful",
-                Look.BLUE,
-                "",
-                steps(trial, interval, series.size(), i -> (series.get(i).ok() + refused.get(i)) * 1e9 / interval));
+        IntToDoubleFunction good = i -> (series.get(i).ok() + refused.get(i)) * 1e9 / interval;
+        IntToDoubleFunction bad =
+                i -> (series.get(i).failed() + series.get(i).unknown() - refused.get(i)) * 1e9 / interval;
+        Line ok = line(errors ? "" : "Successful", Look.BLUE, "", steps(interval, series.size(), good));
         Line failed = line(
-                loss ? "" : "Failed or timed out",
+                errors ? "" : "Failed or unknown",
                 Look.VERMILION,
-                loss ? "" : "5 2",
-                steps(
-                        trial,
-                        interval,
-                        series.size(),
-                        i -> (series.get(i).failed() + series.get(i).unknown() - refused.get(i)) * 1e9 / interval));
+                errors ? "" : "5 2",
+                steps(interval, series.size(), bad));
         String things = Variants.noun(run) + "s";
         // A few errors would not show on the axis of the successes.
-        return loss
+        return errors
                 ? List.of(
                         new Quantity("Failed " + things, Measure.Unit.PER_SECOND, List.of(failed)),
-                        new Quantity("Successful " + things, Measure.Unit.PER_SECOND, List.of(ok)))
+                        new Quantity("Successful", Measure.Unit.PER_SECOND, List.of(ok)))
                 : List.of(new Quantity(RunOutcome.capital(things), Measure.Unit.PER_SECOND, List.of(ok, failed)));
     }
 
@@ -177,18 +166,12 @@ final class Timelines {
                 .filter(track -> isOf(measure, track.name()) && !MachineLoads.owns(track))
                 .filter(track -> measure.owner().isEmpty() || measure.owner().equals(track.owner()))
                 .findFirst()
-                .map(track -> new Quantity(
-                        track.title(),
-                        track.unit(),
-                        List.of(line(
-                                track.owner(),
-                                Look.BLUE,
-                                "",
-                                steps(
-                                        trial,
-                                        track.intervalNanos(),
-                                        track.values().size(),
-                                        track.values()::get)))));
+                .map(track -> {
+                    List<Line.Point> points =
+                            steps(track.intervalNanos(), track.values().size(), track.values()::get);
+                    return new Quantity(
+                            track.title(), track.unit(), List.of(line(track.owner(), Look.BLUE, "", points)));
+                });
     }
 
     private static Optional<Quantity> replicas(TrialRecord trial, Measure measure) {
@@ -213,16 +196,16 @@ final class Timelines {
         return new Line(name, Line.Style.CURVE, Look.plain(colour, dashes, 1.6), points);
     }
 
-    private static List<Line.Point> steps(TrialRecord trial, long interval, int count, IntToDoubleFunction value) {
+    private static List<Line.Point> steps(long interval, int count, IntToDoubleFunction value) {
         int together = (count + MOST_STEPS - 1) / MOST_STEPS;
         List<Line.Point> points = new ArrayList<>();
-        for (int from = 0; from < count && from * interval < trial.simulatedNanos(); from += together) {
+        for (int from = 0; from < count; from += together) {
             int until = Math.min(count, from + together);
             double sum = 0;
             for (int i = from; i < until; i++) {
                 sum += value.applyAsDouble(i);
             }
-            step(points, from * interval, Math.min(trial.simulatedNanos(), until * interval), sum / (until - from));
+            step(points, from * interval, until * interval, sum / (until - from));
         }
         return points;
     }

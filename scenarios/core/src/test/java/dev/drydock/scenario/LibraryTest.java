@@ -9,6 +9,7 @@ import dev.drydock.record.Expectation;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.report.HtmlReport;
 import dev.drydock.report.answer.Answer;
 import dev.drydock.scenario.keys.ScenarioKeys;
 import dev.drydock.scenario.load.ScenarioLoader;
@@ -130,6 +131,23 @@ class LibraryTest {
         assertThat(scenario.answer())
                 .as("the measures or checks that answer it")
                 .isNotEmpty();
+    }
+
+    @Test
+    void theReportOfAnIncidentBeginsWithFailingBesideCured() throws Mistakes {
+        Path file = Path.of("../library/incidents/prestop-too-short.yaml");
+        String page = HtmlReport.render(
+                ScenarioRun.of(ScenarioText.read(file), "measure.trials=1").run());
+
+        assertThat(page.substring(page.indexOf("<header"), page.indexOf("</header>")))
+                .contains(
+                        "Failed requests over time",
+                        "5 s (failing)<",
+                        "25 s (cure)<",
+                        "update web at 30",
+                        "were reproduced")
+                .doesNotContain("banner held");
+        assertThat(page).contains("part part-work shade-0");
     }
 
     /** Most are sweeps, whose answers also have to name variants. */

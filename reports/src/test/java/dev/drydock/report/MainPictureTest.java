@@ -1,0 +1,61 @@
+package dev.drydock.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.RunRecordBuilder;
+import dev.drydock.report.figure.Look;
+import dev.drydock.report.lead.MainPicture;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class MainPictureTest {
+    private static String picture(RunRecord run) {
+        return MainPicture.html(run, Optional.empty());
+    }
+
+    private static RunRecord asking(RunRecord run, String measure) {
+        return RunRecordBuilder.builder(run).answer(List.of(measure)).build();
+    }
+
+    @Test
+    void theQuestionChoosesThePicture() {
+        assertThat(picture(asking(SampleRuns.leaderCrash(), "linearizable")))
+                .contains("Operations over time", ">Leader<", ">fault<");
+        assertThat(picture(asking(SampleRuns.leaderCrash(), "write.p99"))).contains("by percentile");
+        assertThat(picture(SampleServices.compared())).contains("the best first", "confidence intervals");
+        assertThat(picture(SampleSweep.overLoad(10, 20, 30).run())).containsPattern("by [a-z ]*load");
+        assertThat(picture(SampleSweep.overLoad(10, 20).run())).contains("by variant");
+    }
+
+    @Test
+    void aRunHasAPictureFromItsFirstTrialOn() {
+        assertThat(picture(SampleRuns.nothingDone())).isEmpty();
+        assertThat(picture(SampleRuns.interruptedSweep())).contains("<svg");
+    }
+
+    @Test
+    void thePreviousRunIsDrawnBelowOnAxesThatHoldBoth() {
+        RunRecord now = SampleSweep.overLoad(10, 20, 30).run();
+
+        assertThat(picture(now)).doesNotContain("Previous run", ">400<");
+        assertThat(MainPicture.html(
+                        now, Optional.of(SampleSweep.overLoad(100, 200, 450).run())))
+                .contains("Previous run", ">400<");
+        assertThat(MainPicture.html(now, Optional.of(SampleRuns.leaderCrash()))).isEqualTo(picture(now));
+        assertThat(MainPicture.html(SampleServices.compared(), Optional.of(SampleServices.compared())))
+                .contains("Previous run");
+    }
+
+    @Test
+    void noVariantHasTheColourOfAFault() {
+        assertThat(IntStream.range(0, 16).mapToObj(i -> Look.of(i).colour())).doesNotContain(Look.VERMILION);
+        assertThat(HtmlReport.resource("charts.js"))
+                .contains(IntStream.range(0, 7)
+                        .mapToObj(i -> Look.of(i).colour())
+                        .collect(Collectors.joining("', '", "['", "']")));
+    }
+}
