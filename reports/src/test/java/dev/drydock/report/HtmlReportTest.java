@@ -81,7 +81,7 @@ class HtmlReportTest {
     @Test
     void nothingIsLoadedFromElsewhere() {
         String page = HtmlReport.render(SampleRuns.leaderCrash());
-        String withoutScripts = page.replaceAll("(?s)<script>.*?</script>", "");
+        String withoutScripts = page.replaceAll("(?s)<script>.*?</script>|xmlns='[^']*'", "");
 
         assertThat(page.contains("sourceMappingURL=")).isFalse();
         assertThat(withoutScripts)

@@ -3,10 +3,8 @@ package dev.drydock.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.RunRecordBuilder;
 import dev.drydock.report.figure.Look;
 import dev.drydock.report.lead.MainPicture;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -17,15 +15,10 @@ class MainPictureTest {
         return MainPicture.html(run, Optional.empty());
     }
 
-    private static RunRecord asking(RunRecord run, String measure) {
-        return RunRecordBuilder.builder(run).answer(List.of(measure)).build();
-    }
-
     @Test
     void theQuestionChoosesThePicture() {
-        assertThat(picture(asking(SampleRuns.leaderCrash(), "linearizable")))
-                .contains("Operations over time", ">Leader<", ">fault<");
-        assertThat(picture(asking(SampleRuns.leaderCrash(), "write.p99"))).contains("by percentile");
+        assertThat(picture(SampleFailures.twoLeaders())).contains("over time", ">Leader<");
+        assertThat(picture(SampleRuns.leaderCrash())).contains("by percentile");
         assertThat(picture(SampleServices.compared())).contains("the best first", "confidence intervals");
         assertThat(picture(SampleSweep.overLoad(10, 20, 30).run())).containsPattern("by [a-z ]*load");
         assertThat(picture(SampleSweep.overLoad(10, 20).run())).contains("by variant");

@@ -25,7 +25,7 @@ public final class FirstScreen {
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
         return browser.evaluate(
-                        "Math.round(document.querySelector('header :is(.lead, .chart)').getBoundingClientRect()." + side
+                        "Math.round(document.querySelector('header :is(.lead, canvas)').getBoundingClientRect()." + side
                                 + ")")
                 .intValue();
     }

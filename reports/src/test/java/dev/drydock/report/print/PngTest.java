@@ -83,8 +83,7 @@ class PngTest {
                 .toArray(Point[]::new);
         long solid = count(draw(TEN, plot(Style.CURVE, 0, points)), Look.BLUE);
 
-        assertThat(count(draw(TEN, plot(Style.CURVE, 1, points)), Look.VERMILION))
-                .isBetween(solid / 3, solid * 3 / 4);
+        assertThat(count(draw(TEN, plot(Style.CURVE, 1, points)), Look.ORANGE)).isBetween(solid / 3, solid * 3 / 4);
     }
 
     @Test
@@ -95,7 +94,7 @@ class PngTest {
         BufferedImage image = draw(TEN, new Plot("", rows, List.of(line)), plot(Style.POINTS, 1, Point.at(2, 3)));
 
         assertThat(gridLines(image)).isGreaterThanOrEqualTo(30 + 3);
-        assertThat(middle(image, Look.BLUE)).isCloseTo(middle(image, Look.VERMILION), within(2.0));
+        assertThat(middle(image, Look.BLUE)).isCloseTo(middle(image, Look.ORANGE), within(2.0));
     }
 
     @Test

@@ -28,7 +28,6 @@ class LibraryReportsTest {
                 String page = HtmlReport.render(ScenarioRun.of(ScenarioText.read(file), "measure.trials=1")
                         .run());
                 browser.open(Files.writeString(temp.resolve("report.html"), page));
-                browser.await("document.querySelector('header svg') !== null");
                 FirstScreen.assertHasMainPicture(browser, file.toString());
             }
         }
