@@ -158,7 +158,7 @@ public final class CourseText {
             for (int at = from + 1; at < Math.min(columns, fault.untilNanos() / step); at++) {
                 marks.setCharAt(at, style.unicode() ? '─' : '-');
             }
-            marks.setCharAt(from, '^');
+            marks.setCharAt(from, style.unicode() ? '^' : '|');
         }
         String drawn = marks.toString().stripTrailing();
         String name = faults.isEmpty()

@@ -282,7 +282,8 @@ class OneScreenTest {
                 .containsPattern(
                         "(?m)^Errors {18}▁{10}█{10}[▁▂]{5}▁{15}  max 100 %\ntrial 1, 4 s {22}\\^─{9} sinkhole");
         assertThat(TextReport.render(RunFolder.open(out()).read(), new TextStyle(false, false, 80, 23)))
-                .contains("__________##########", " ^--------- sinkhole")
+                .contains("__________##########", " |--------- sinkhole")
+                .doesNotContain("grows with")
                 .matches("\\p{ASCII}*");
         assertThat(screen("run", failing + "answer: [sojourn.p99]\n"))
                 .containsPattern("(?m)^Latency, p99 +[▂-█]{10,15} {5,10}[▂-█]{20}  max ");
