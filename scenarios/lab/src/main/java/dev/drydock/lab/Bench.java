@@ -1,5 +1,6 @@
 package dev.drydock.lab;
 
+import dev.drydock.lab.controls.Controls;
 import dev.drydock.player.PlayerDesk;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.VariantNames;
@@ -172,6 +173,23 @@ final class Bench {
     /** Returns the scenario with these arguments of {@code --set} written into it. */
     String edited(String yaml, List<String> settings) {
         return EditedScenario.of(read(yaml, settings));
+    }
+
+    String controls(String yaml) {
+        return JsonText.inScript(new Controls(named(yaml), protocols)
+                .chosen().stream()
+                        .map(each -> JsonMap.of(
+                                "key", each.key(),
+                                "label", each.label(),
+                                "about", each.about(),
+                                "values", each.values(),
+                                "value", each.value(),
+                                "addsVariant", each.addsVariant()))
+                        .toList());
+    }
+
+    String adjusted(String yaml, String key, String value) {
+        return new Controls(named(yaml), protocols).with(key, value);
     }
 
     LabRun start(String yaml, Choices choices) {

@@ -5,10 +5,13 @@ import dev.drydock.lab.json.JsonObject;
 import dev.drydock.player.PlayerDesk;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.RunRecord;
+import dev.drydock.report.lead.MainPicture;
 import dev.drydock.report.page.ChartLibrary;
 import dev.drydock.scenario.run.SlicedRunner;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.teavm.jso.JSExport;
 import org.teavm.jso.typedarrays.Int8Array;
@@ -23,6 +26,9 @@ public final class Lab {
     private static LabRun run;
     private static Helper helper;
     private static PlayerDesk player;
+
+    /** The last run before this one that has a report. */
+    private static RunRecord before;
 
     private Lab() {}
 
@@ -85,9 +91,39 @@ public final class Lab {
         return answer(() -> bench().complete(yaml, line, column));
     }
 
+    /** Returns the sliders of a valid scenario. */
+    @JSExport
+    public static String controls(String yaml) {
+        return answer(() -> bench().controls(yaml));
+    }
+
+    /** Returns a scenario with the value of a slider written into it. */
+    @JSExport
+    public static String adjusted(String yaml, String key, String value) {
+        return answer(() -> bench().adjusted(yaml, key, value));
+    }
+
+    /** Returns the main picture of the trials so far as HTML, over that of the run before if it has the same title. */
+    @JSExport
+    public static String picture() {
+        return answer(() -> run.picture(Optional.ofNullable(before)));
+    }
+
+    @JSExport
+    public static String pictureStyles() {
+        return answer(MainPicture::styles);
+    }
+
+    /** Returns the answer of a run whose report has been made; unless it is judged, as if it had no bounds. */
+    @JSExport
+    public static String sentence(boolean judged) {
+        return answer(() -> run.sentence(judged));
+    }
+
     /** Begins a run; the choices are those of {@link Choices}. */
     @JSExport
     public static void start(String yaml, String choices) {
+        before = run == null ? null : run.reported().orElse(before);
         run = answer(() -> bench().start(yaml, new Choices(JsonObject.of(choices))));
     }
 

@@ -7,10 +7,12 @@ import dev.drydock.manifest.rollout.UpdateForecast;
 import dev.drydock.record.Cures;
 import dev.drydock.record.Machine;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.VariantRecord;
 import dev.drydock.report.CsvReport;
 import dev.drydock.report.HtmlReport;
-import dev.drydock.report.InterimReport;
 import dev.drydock.report.JsonReport;
+import dev.drydock.report.answer.Answer;
+import dev.drydock.report.lead.MainPicture;
 import dev.drydock.report.page.ChartLibrary;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.report.text.JsonText;
@@ -31,7 +33,6 @@ final class LabRun {
     private final ScenarioRun run;
     private final long startedAt = System.currentTimeMillis();
     private RunRecord record;
-    private boolean over;
 
     /** Null until a cure is searched for. */
     private CureSearch search;
@@ -44,14 +45,21 @@ final class LabRun {
     String advance(double millis) {
         double end = System.currentTimeMillis() + millis;
         boolean more = runner.advance(() -> System.currentTimeMillis() >= end);
-        over = !more;
         return JsonText.inScript(JsonMap.of(
-                "done", runner.done(),
-                "all", runner.planned(),
-                "share", runner.share(),
-                "events", runner.events(),
-                "finished", !more,
-                "stopped", !more && runner.isInterrupted()));
+                "done",
+                runner.done(),
+                "all",
+                runner.planned(),
+                "variants",
+                run.loaded().variants().size(),
+                "share",
+                runner.share(),
+                "events",
+                runner.events(),
+                "finished",
+                !more,
+                "stopped",
+                !more && runner.isInterrupted()));
     }
 
     int width() {
@@ -81,19 +89,34 @@ final class LabRun {
 
     void stop() {
         runner.stop();
-        over = true;
     }
 
     void stopAfterStarted() {
         runner.stopAfterStarted();
     }
 
-    /** Returns the report; while the run goes on, the timeline of its first trial, which must have finished. */
+    Optional<RunRecord> reported() {
+        return Optional.ofNullable(record);
+    }
+
+    String picture(Optional<RunRecord> before) {
+        RunRecord now = reported().orElseGet(() -> recorded(JsonObject.of("{}")));
+        return MainPicture.html(now, before.filter(other -> other.title().equals(now.title())));
+    }
+
+    String sentence(boolean judged) {
+        List<VariantRecord> unjudged = record.variants().stream()
+                .map(VariantRecord::withoutExpectations)
+                .toList();
+        return Answer.of(judged ? record : record.withVariants(unjudged)).orElse("");
+    }
+
+    /** Returns the report of a run that has ended with at least one trial. */
     String report(ChartLibrary charts, JsonObject machine) {
         if (search == null) {
             record = recorded(machine);
         }
-        return over ? HtmlReport.render(record, Optional.empty(), charts) : InterimReport.render(record, charts);
+        return HtmlReport.render(record, Optional.empty(), charts);
     }
 
     private RunRecord recorded(JsonObject machine) {

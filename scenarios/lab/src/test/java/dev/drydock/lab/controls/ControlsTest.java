@@ -1,0 +1,96 @@
+package dev.drydock.lab.controls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.drydock.lab.controls.Controls.Control;
+import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.run.ScenarioRun;
+import dev.drydock.scenario.text.ScenarioText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class ControlsTest {
+    private static final Protocols PROTOCOLS = Protocols.builtIn();
+    private static final String GROUP = """
+            scenario: Does the heartbeat matter?
+            duration: 5s
+            nodes:
+              group: { protocol: raft, count: 3 }
+              raft: { electionTimeout: 1s..2s, heartbeat: 200ms }  # as in production
+            """;
+
+    static List<Path> library() throws IOException {
+        try (Stream<Path> files = Files.walk(Path.of("../library"))) {
+            return files.filter(file -> file.toString().endsWith(".yaml"))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    private static Controls of(String yaml) {
+        return new Controls(new ScenarioText("s.yaml", yaml), PROTOCOLS);
+    }
+
+    @ParameterizedTest
+    @MethodSource("library")
+    void aReadyMadeScenarioHasThreeOrFourWhoseEndsAreValid(Path file) {
+        ScenarioText text = ScenarioText.read(file);
+        Controls controls = new Controls(text, PROTOCOLS);
+        List<Control> chosen = controls.chosen();
+        System.out.println("@" + file.getFileName()
+                + chosen.stream()
+                        .map(c -> " |" + c.label() + "<" + c.key().replaceAll(".*\\.(.*\\.)", "$1") + "> "
+                                + c.values().getFirst() + "-" + c.values().getLast())
+                        .toList());
+        assertThat(chosen).hasSizeBetween(3, 4);
+        for (Control control : chosen) {
+            assertThat(control.values()).contains(control.value());
+            assertThat(Stream.of(control.values().getFirst(), control.values().getLast())
+                            .map(end -> new ScenarioText(text.name(), controls.with(control.key(), end)))
+                            .map(edited -> ScenarioRun.of(edited, List.of(), PROTOCOLS)
+                                    .loaded()
+                                    .variants()))
+                    .as(control.key())
+                    .doesNotHaveDuplicates();
+        }
+    }
+
+    @Test
+    void theKeyOfTheQuestionComesFirstAndEndsWhereAnotherKeyLimitsIt() {
+        Control first = of(GROUP).chosen().getFirst();
+        assertThat(first.key()).isEqualTo("nodes.raft.heartbeat");
+        assertThat(first.values()).startsWith("20ms", "50ms").endsWith("800ms");
+        assertThat(of(GROUP).with(first.key(), "50ms")).isEqualTo(GROUP.replace("200ms", "50ms"));
+    }
+
+    @Test
+    void aSweptKeyGetsOneVariantBesideTheNamedOnes() {
+        String key = "nodes.raft.heartbeat";
+        String swept = GROUP + "sweep:\n  " + key + ":\n    slow: 500ms\n    fast: 100ms\n";
+        String twice = of(of(swept).with(key, "50ms")).with(key, "20ms");
+        assertThat(twice).isEqualTo(swept + "    20ms (yours): 20ms\n");
+        assertThat(of(twice).chosen().getFirst().value()).isEqualTo("20ms");
+        assertThat(of(twice).with(key, "100ms")).isEqualTo(swept);
+    }
+
+    @Test
+    void aKeyThatTheVariantsShareChangesInAllOfThem() {
+        String swept = GROUP + """
+                sweep:
+                  nodes.raft:
+                    plain: { heartbeat: 30ms, preVote: false }
+                    careful: { heartbeat: 30ms, preVote: true }
+                """;
+        assertThat(of(swept).with("nodes.raft.heartbeat", "10ms")).isEqualTo(swept.replace("30ms", "10ms"));
+        for (String key : List.of("nodes.raft.preVote", "nodes.raft.electionTimeout")) {
+            assertThatThrownBy(() -> of(swept).with(key, "1")).hasMessageContaining("no single value");
+        }
+    }
+}
