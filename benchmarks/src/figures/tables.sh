@@ -210,7 +210,7 @@ build_page() {
 
 table_page() {
   build_page
-  heading 'seconds from **Run** until' 'the timeline of trial 1' 'the whole report'
+  heading 'seconds from **Run** until' 'the first picture' 'the whole report'
   node scenarios/lab/src/test/js/page-race.mjs --json --rounds 3 dist/lab.html 'dist/lab.html?workers=1' |
     jq -r "$formats"' .[] | [if .page | contains("?") then "one worker" else "a worker for each core" end, (.first, .whole | figure)] | row'
 }

@@ -67,6 +67,8 @@ function describeChange({ before, after }) {
 }
 
 function describeChanges(before, after) {
-  const changes = changedLines(before, after).map(describeChange).filter(Boolean);
+  // The variant that a slider adds has its value in its name too.
+  const plain = text => text.replace(/\S+ \(yours\):/g, 'yours:');
+  const changes = [...new Set(changedLines(plain(before), plain(after)).map(describeChange).filter(Boolean))];
   return changes.length > 3 ? [...changes.slice(0, 2), `${changes.length - 2} more changes`] : changes;
 }

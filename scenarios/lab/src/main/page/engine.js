@@ -110,7 +110,7 @@ class Engine {
     return this.#files;
   }
 
-  /** Runs a scenario; the promise has its results. With early, one progress message has those of the first trials. */
+  /** Runs a scenario; the promise has its results. With early, some progress messages have a picture of the trials so far. */
   async run(yaml, choices, early, onProgress) {
     await this.ready();
     return this.#ask('start', [yaml, choices, early, this.#workers], onProgress);

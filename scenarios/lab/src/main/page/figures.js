@@ -4,7 +4,7 @@ function figuresOf(reportText, measuresCsv) {
   const report = new DOMParser().parseFromString(reportText, 'text/html');
   const textOf = (parent, selector) => parent.querySelector(selector)?.textContent.trim() ?? '';
   const names = new Map([...report.querySelectorAll('.measures tbody tr')]
-    .map(row => [textOf(row, 'th > span'), textOf(row, 'th > code')]));
+    .map(row => [row.querySelector('th')?.firstChild?.textContent.trim(), textOf(row, 'th > code')]));
   const intervals = intervalsOf(measuresCsv);
   return {
     title: textOf(report, 'h1'),

@@ -37,6 +37,9 @@ function startSharing(scenario, sources) {
 
 async function startPage() {
   startViews();
+  // The manual is shipped beside lab.html, and beside the folder for web servers. drydock view serves only the page.
+  element('manual').href = frameScript.src ? '../manual.html' : 'manual.html';
+  element('manual').hidden = Boolean(viewServer);
   const engine = startedEngine;
   if (!canRunLab()) {
     document.body.classList.remove('arriving');
@@ -57,7 +60,13 @@ async function startPage() {
     files: Object.fromEntries([...engine.files].filter(([file]) => !(file in (list.find(scenario.name)?.files ?? {})))),
   });
   const cures = new CureBar(engine, (searched, files) => results.revise(searched, files));
-  const scenario = new Scenario(engine, { onRun: () => run.start(), onChange: () => { cures.stop(); save(); list.mark(scenario.name); } });
+  const scenario = new Scenario(engine, {
+    onRun: () => run.start(),
+    onChange: () => { cures.stop(); save(); list.mark(scenario.name); sliders.follow(); },
+    onChecked: () => sliders.follow(),
+  });
+  const sliders = new Sliders(engine, scenario, () => run.start({ bySlider: true }));
+  sliders.select(canRunLab() ? 'sliders' : 'editor');
 
   /** Opens a text in the editor; typed text that it replaces can be brought back. To uncover is to leave any view that hides the editor. */
   function open(next, { uncover = false } = {}) {
@@ -75,6 +84,11 @@ async function startPage() {
     if (before) {
       say(`Opened ${next.title ?? next.name}.`, () => open(before), 'Bring back my text');
     }
+  }
+
+  function openAndRun(next, options) {
+    open(next, options);
+    run.start();
   }
 
   /** Writes a cure into the text with which it was tried, and runs that. */
@@ -119,7 +133,7 @@ async function startPage() {
 
   /** Opens the scenario of a link, and clears the address, so that a reload brings back what was typed since. */
   function openShared(next) {
-    open(next, { uncover: true });
+    openAndRun(next, { uncover: true });
     followView('');
   }
 
@@ -131,14 +145,11 @@ async function startPage() {
     }
   }
 
-  const list = new ScenarioList(JSON.parse(scenarios), JSON.parse(symptoms), JSON.parse(stories), open, openLink);
+  const list = new ScenarioList(JSON.parse(scenarios), JSON.parse(symptoms), JSON.parse(stories), openAndRun, openLink);
   const sources = new ScenarioSources(engine, list, scenario);
   const results = new Results(run => open(run), applyCure);
   const run = new Run(engine, scenario, results, cures);
-  const containers = new Containers(engine, next => {
-    open(next);
-    run.start();
-  });
+  const containers = new Containers(engine, openAndRun);
 
   const playing = engineForPlayer(engine);
   const lessons = new Lessons(playing, JSON.parse(stories), script => sources.prepare({ script }).scenario ?? '');
@@ -147,7 +158,10 @@ async function startPage() {
   element('save').addEventListener('click', () =>
     saveFile(fileName(scenario.name || scenario.title) + '.yaml', new Blob([scenario.text], { type: 'application/yaml' })));
   startFiles({
-    scenario: ([file]) => open(file),
+    scenario: ([file]) => {
+      sliders.select('editor');
+      open(file);
+    },
     containers: files => containers.add(files),
     script: ([file]) => openScript({ script: file.text, name: file.name }),
     data: async files => {
@@ -171,6 +185,10 @@ async function startPage() {
   if (new URL(address).hash.length > 1) {
     await openLink(address, state);
   }
+  // The same text gives the same results, so after a reload they are simulated again, once they are looked at.
+  const fillResults = () => element('results').offsetParent && run.startFirst();
+  document.addEventListener('viewchange', fillResults);
+  fillResults();
 }
 
 // A lesson that is still opening uncovers the page itself.

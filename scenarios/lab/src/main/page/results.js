@@ -1,4 +1,4 @@
-/* The runs of this visit, with their key figures side by side, and the report of one of them. */
+/* The runs of this visit, with their key figures side by side, and the answer, the picture and the report of one of them. */
 
 /** The report with frame.js in front. */
 async function framed(html, served = false) {
@@ -11,8 +11,8 @@ async function framed(html, served = false) {
 class Results {
   #runs = [];
   #shown = null;
-  /** Whether the run in progress has shown its first trial. The frame has that trial while no other run is shown. */
-  #interim = false;
+  /** The page that the frame has. */
+  #framed = null;
 
   /** Calls restore(run) to edit the scenario of a run again, and apply(run, set) with the settings of a cure in its report. */
   constructor(restore, apply) {
@@ -21,6 +21,7 @@ class Results {
         apply(this.#shown, data.applyCure);
       }
     });
+    element('full').addEventListener('toggle', () => this.#frame());
     element('report-alone').addEventListener('click', () => open(URL.createObjectURL(this.#shown.page)));
     element('report-print').addEventListener('click', () => this.print());
     element('restore').addEventListener('click', () => restore(this.#shown));
@@ -39,74 +40,131 @@ class Results {
     });
   }
 
-  print() {
-    element('report').contentWindow.postMessage('print', '*');
+  get isEmpty() {
+    return !this.#runs.length;
   }
 
-  /** Adds a run: {name, opened, text, choices, html, head, measures, record, stopped, done, all}. */
+  print() {
+    const ask = () => element('report').contentWindow.postMessage('print', '*');
+    element('full').open = true;
+    if (this.#frame()) {
+      element('report').addEventListener('load', ask, { once: true });
+    } else {
+      ask();
+    }
+  }
+
+  #before(run) {
+    return this.#runs.find(each => each.name === run.name);
+  }
+
+  #changes(run) {
+    const before = this.#before(run);
+    return [
+      ...describeChanges(before?.text ?? run.opened, run.text),
+      ...choiceChanges(before?.choices ?? {}, run.choices),
+      ...run.stopped ? [`stopped after ${run.done} of ${run.all} trials`] : [],
+    ];
+  }
+
+  /** Adds a run: {name, opened, text, choices, html, head, measures, record, stopped, done, all, answer, picture, inherited}. */
   async add(run) {
-    const before = this.#runs.find(each => each.name === run.name);
     Object.assign(run, {
       number: this.#runs.length + 1,
-      before,
+      before: this.#before(run),
       figures: figuresOf(run.head, run.measures),
-      changes: [
-        ...describeChanges(before?.text ?? run.opened, run.text),
-        ...choiceChanges(before?.choices ?? {}, run.choices),
-        ...run.stopped ? [`stopped after ${run.done} of ${run.all} trials`] : [],
-      ],
+      changes: this.#changes(run),
       page: await framed(run.html, run.served),
     });
     delete run.head;
     this.#runs.unshift(run);
-    // An earlier report that was chosen in place of the first trial stays.
-    if (this.#interim && this.#shown) {
-      this.#fill();
-    } else {
-      this.showRun(run);
-    }
+    this.showRun(run);
     return run;
   }
 
   /** Gives a run the files that have its cures. */
-  async revise(run, { html, record }) {
+  async revise(run, { html, record, hasCure }) {
     Object.assign(run, { html, record, page: await framed(html) });
     if (run === this.#shown) {
+      element('full').open ||= hasCure;
       this.showRun(run);
     }
   }
 
   showRun(run) {
-    this.#show(run, run.page, `Report of run ${run.number}: ${run.figures.title}`);
+    element('full').open ||= Boolean(run.served);
+    this.#show(run);
+    this.#lead(run.figures.title, run.changes, run.answer ?? '');
+    this.#draw(run.picture ?? '', `Run ${run.number}, ${run.done} ${run.done === 1 ? 'trial' : 'trials'}.`
+      + (run.inherited && run.figures.state === 'broken' ? ' It does not meet all expectations of the original; see the full report.' : ''));
+    // A stored run comes with its report alone.
+    element('glance').hidden = Boolean(run.served);
   }
 
-  /** Shows the timeline of the first trial of the run in progress. It has no verdict, so it is neither listed nor saved. */
-  async showInterim(html) {
-    this.#show(null, await framed(html), 'First trial of the run in progress');
-    this.#interim = true;
-  }
-
-  /** Removes that timeline if the run has ended without a report. */
-  endInterim() {
-    if (this.#interim && !this.#shown) {
-      if (this.#runs.length) {
-        this.showRun(this.#runs[0]);
-      } else {
-        this.#show(null, null, 'Report');
-      }
+  /** Says what the run in progress changes. The last picture of the same scenario stays until there is a new one. */
+  beginInterim(run, title) {
+    if (element('glance-title').textContent !== title) {
+      element('picture').replaceChildren();
     }
-    this.#interim = false;
+    this.#show(null);
+    this.#lead(title, this.#changes(run), '');
+    element('picture').classList.add('outdated');
+    element('standing').textContent = 'Simulating the first trial …';
   }
 
-  #show(run, page, title) {
-    this.#shown = run;
-    element('no-runs').hidden = Boolean(page);
-    element('runs').hidden = !this.#runs.length;
-    element('report-bar').hidden = !run;
-    element('report').hidden = !page;
+  /** Shows the picture of the trials so far, unless an earlier run was chosen meanwhile. */
+  showInterim({ picture, done, all }, title) {
+    if (!this.#shown) {
+      element('glance-title').textContent = title;
+      this.#draw(picture, `Provisional: ${done} of ${all} trials. The answer follows when all are in.`);
+    }
+  }
+
+  /** Removes that picture if the run has ended without a report. */
+  endInterim() {
+    if (this.isEmpty) {
+      element('glance').hidden = true;
+      element('no-runs').hidden = false;
+    } else if (!this.#shown) {
+      this.showRun(this.#runs[0]);
+    }
+  }
+
+  #lead(title, changes, answer) {
+    element('glance').hidden = false;
+    element('glance-title').textContent = title;
+    element('changed').textContent = changes.length ? `Changed: ${changes.join('; ')}` : '';
+    element('answer').textContent = answer;
+  }
+
+  /** The picture is HTML from the simulator, which has escaped the scenario's texts. */
+  #draw(picture, standing) {
+    element('picture').innerHTML = picture;
+    element('picture').classList.remove('outdated');
+    element('standing').textContent = standing;
+  }
+
+  /** Loads the report only when it is unfolded, as its charts take a processor from the next run. Returns whether it does. */
+  #frame() {
+    const run = this.#shown;
+    if (!run || !element('full').open || run.page === this.#framed) {
+      return false;
+    }
+    this.#framed = run.page;
     URL.revokeObjectURL(element('report').src);
-    element('report').src = page ? URL.createObjectURL(page) : 'about:blank';
-    element('report').title = title;
+    element('report').src = URL.createObjectURL(run.page);
+    element('report').title = `Report of run ${run.number}: ${run.figures.title}`;
+    return true;
+  }
+
+  #show(run) {
+    this.#shown = run;
+    element('no-runs').hidden = true;
+    element('glance').classList.toggle('provisional', !run);
+    element('runs').hidden = this.isEmpty;
+    element('report-bar').hidden = !run;
+    element('full').hidden = !run;
+    this.#frame();
     element('course').hidden = !run?.course;
     element('course').textContent = run?.course ?? '';
     this.#fill();
@@ -129,7 +187,7 @@ class Results {
         make('th', { scope: 'row' }, this.#choice(run)),
         make('td', { className: 'changes' }, ...changeTexts(run)),
         ...comparable ? tiles.map(({ name }) => figureCell(run, name))
-          : [make('td', { className: 'answer' }, run.figures.answer)]))));
+          : [make('td', { className: 'answer' }, run.answer ?? run.figures.answer)]))));
     return table;
   }
 

@@ -25,14 +25,21 @@ function spoken(seconds) {
   return `${count} ${unit}${count === 1 ? '' : 's'}`;
 }
 
+/** Whether a text was edited, but still has the expectations that were written for the original. */
+function hasInheritedBounds({ text, opened }) {
+  const bounds = yaml => /^expect:.*(\n[ #-].*)*/m.exec(yaml)?.[0];
+  return text !== opened && bounds(text) === bounds(opened);
+}
+
 class Run {
   #engine;
   #scenario;
   #results;
   #cures;
-  #running = false;
-  /** Resolves once the first trial of the current run is shown; null before it has finished. */
-  #interim = null;
+  /** Counts the starts; only the latest goes on. */
+  #turn = 0;
+  #current = null;
+  #styles = null;
 
   constructor(engine, scenario, results, cures) {
     this.#engine = engine;
@@ -52,55 +59,77 @@ class Run {
     element('stop-now').addEventListener('click', () => this.#stopNow());
   }
 
-  /** Checks the scenario and runs it; other choices than those beside the editor may be given. */
-  async start(choices = this.#scenario.choices, asked = false) {
-    if (this.#running) {
-      say('A run is in progress. Stop it first, or wait for it.');
-      return;
-    }
-    this.#setRunning(true);
-    const { text, name } = this.#scenario;
-    const update = this.#scenario.replaced ? '' : this.#scenario.update;
-    const opened = this.#scenario.replaced ? text : this.#scenario.opened;
-    try {
-      const checked = await this.#scenario.check();
-      if (!checked || checked.mistakes.length) {
-        say(checked ? 'The scenario has mistakes; correct them first.' : 'The scenario could not be checked.');
-        element('mistakes').querySelector('button')?.focus();
-        return;
-      }
-      await this.#cures.close();
-      const again = await this.#run({ text, name, opened, update, choices }, asked);
-      if (again) {
-        await this.#end();
-        await this.start({ ...choices, trials: again }, true);
-      }
-    } catch (error) {
-      say(adviceFor(error, 'run'));
-    } finally {
-      await this.#end();
+  /** Runs the scenario, unless the page has had a run. */
+  startFirst() {
+    if (!this.#turn && this.#results.isEmpty) {
+      this.start();
     }
   }
 
-  async #end() {
-    await this.#interim;
-    this.#interim = null;
-    this.#results.endInterim();
-    this.#setRunning(false);
+  /**
+   * Cancels any run, checks the scenario and runs it; other choices than those beside the editor may be given. A run by a slider
+   * leaves the focus there, and is not searched for a cure.
+   */
+  async start({ choices = this.#scenario.choices, asked = false, bySlider = false } = {}) {
+    if (!canRunLab()) {
+      return;
+    }
+    const turn = ++this.#turn;
+    const isLatest = () => turn === this.#turn;
+    const { text, name, replaced } = this.#scenario;
+    const run = { text, name, choices, opened: replaced ? text : this.#scenario.opened, update: replaced ? '' : this.#scenario.update };
+    this.#setRunning(true);
+    show('results', { focus: narrow.matches && !bySlider });
+    // If the worker has died, the check says so.
+    this.#engine.call('cancel').catch(() => {});
+    await this.#current;
+    if (!isLatest()) {
+      return;
+    }
+    this.#current = this.#run(run, { asked, bySlider, isLatest }).catch(error => say(adviceFor(error, 'run')));
+    const fewer = await this.#current;
+    if (isLatest()) {
+      this.#results.endInterim();
+      this.#setRunning(false);
+      if (fewer) {
+        await this.start({ choices: { ...choices, trials: fewer }, asked: true, bySlider });
+      }
+    }
+  }
+
+  #refuse(checked, bySlider) {
+    say(!checked ? 'The scenario could not be checked.'
+      : bySlider ? `These values do not go together: ${checked.mistakes[0].message}` : 'The scenario has mistakes; correct them first.');
+    if (!bySlider) {
+      show(narrow.matches ? 'edit' : 'results');
+      element('mistakes').querySelector('button')?.focus();
+    }
   }
 
   /** Ends with the number of trials to run instead, if the user wants fewer. */
-  async #run(run, asked) {
+  async #run(run, { asked, bySlider, isLatest }) {
+    this.#results.beginInterim(run, this.#scenario.title);
+    const checked = await this.#scenario.check();
+    if (!checked || checked.mistakes.length) {
+      this.#refuse(checked, bySlider);
+      return 0;
+    }
+    await this.#cures.close();
+    this.#styles ??= document.head.appendChild(make('style', {}, await this.#engine.call('pictureStyles')));
+    if (!isLatest()) {
+      return 0;
+    }
     const pace = new Pace();
     let fewer = 0;
     let last = { done: 0, all: 0 };
     const choices = { ...run.choices, name: this.#scenario.commandName };
     const result = await this.#engine.run(run.text, choices, true, progress => {
       last = progress;
-      if (progress.interim) {
-        this.#interim = this.#results.showInterim(progress.interim);
-        show('results', { focus: narrow.matches });
-        say('The first trial has finished; the run goes on.');
+      if (!isLatest()) {
+        return;
+      }
+      if (progress.picture) {
+        this.#results.showInterim(progress, checked.title);
       }
       const left = pace.left(progress.share, progress.millis);
       this.#showProgress(progress, left);
@@ -110,11 +139,11 @@ class Run {
         this.#engine.call('pause');
         this.#ask(progress, left).then(trials => {
           fewer = trials ?? 0;
-          this.#engine.call(trials === 0 ? 'resume' : 'stop', false);
+          this.#engine.call(trials === 0 ? 'resume' : trials ? 'cancel' : 'stop', false);
         });
       }
     });
-    if (fewer) {
+    if (result.cancelled) {
       return fewer;
     }
     if (!result.html) {
@@ -122,13 +151,10 @@ class Run {
       return 0;
     }
     const course = run.update ? await this.#engine.call('course', run.update) : '';
-    await this.#interim;
-    const added = await this.#results.add({ ...run, ...result, course, all: last.all });
-    if (!this.#interim) {
-      show('results', { focus: narrow.matches });
-    }
-    say(make('span', {}, `Run ${added.number}: ${added.figures.verdict} `, make('span', { className: 'unseen' }, added.figures.answer)));
-    if (!result.stopped && await this.#engine.call('isCurable', run.update)) {
+    const inherited = hasInheritedBounds(run);
+    const [picture, answer] = await Promise.all([this.#engine.call('picture'), this.#engine.call('sentence', !inherited)]);
+    const added = await this.#results.add({ ...run, ...result, course, picture, answer, inherited, all: last.all });
+    if (!result.stopped && !bySlider && await this.#engine.call('isCurable', run.update)) {
       this.#cures.follow(added);
     }
     return 0;
@@ -156,7 +182,7 @@ class Run {
         answer('Run all', 0), answer('Cancel', null));
       dialog.hidden = false;
       if (!dialog.offsetParent) {
-        // The timeline of the first trial has taken the editor's place.
+        // The results have taken the editor's place.
         show(narrow.matches ? 'edit' : 'scenarios');
       }
       dialog.querySelector('button').focus();
@@ -171,16 +197,12 @@ class Run {
   }
 
   #setRunning(running) {
-    this.#running = running;
-    element('run').setAttribute('aria-disabled', running);
+    element('question').hidden = true;
     element('progress').hidden = !running;
     element('stop-after').disabled = false;
     if (running) {
       element('bar').removeAttribute('value');
       element('state').textContent = 'Starting …';
-      element('progress').scrollIntoView({ block: 'nearest' });
-    } else {
-      element('question').hidden = true;
     }
   }
 

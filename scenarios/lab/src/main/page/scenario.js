@@ -17,11 +17,14 @@ class Scenario {
   update = '';
   /** The last answer of the loader; null until there is one. */
   checked = null;
+  /** Undefined until the present text has been checked. */
+  isValid;
 
-  constructor(engine, { onRun, onChange }) {
+  constructor(engine, { onRun, onChange, onChecked }) {
     this.#engine = engine;
     this.#onRun = onRun;
     this.onChange = onChange;
+    this.onChecked = onChecked;
     for (const id of ['trials', 'seed', 'compare']) {
       element(id).addEventListener('input', () => onChange());
     }
@@ -76,6 +79,7 @@ class Scenario {
     this.opened = opened;
     this.text = text;
     this.checked = null;
+    this.isValid = undefined;
     this.choices = choices;
     if (this.#editor) {
       this.#editor.setText(text);
@@ -98,7 +102,13 @@ class Scenario {
     });
   }
 
+  /** Changes the text as if it had been typed. */
+  edit(text) {
+    this.#editor.setText(text);
+  }
+
   focus(line, column) {
+    element('editor-tab').click();
     this.#editor.focus(line, column);
   }
 
@@ -107,6 +117,7 @@ class Scenario {
       return;
     }
     this.text = text;
+    this.isValid = undefined;
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.check(), CHECK_DELAY);
     this.onChange();
@@ -116,8 +127,10 @@ class Scenario {
   async check() {
     clearTimeout(this.#timer);
     const round = ++this.#round;
+    const { text } = this;
+    let checked = null;
     try {
-      const checked = await this.#engine.json('check', this.text);
+      checked = await this.#engine.json('check', text);
       if (round === this.#round) {
         this.checked = checked;
         this.#show(checked);
@@ -128,7 +141,11 @@ class Scenario {
         this.#show({ mistakes: [], remarks: [adviceFor(error, 'check')], unchecked: true });
       }
     }
-    return this.checked;
+    if (text === this.text) {
+      this.isValid = checked?.mistakes.length === 0;
+      this.onChecked();
+    }
+    return checked;
   }
 
   #describe({ title, about }) {

@@ -9,10 +9,10 @@ const SLICE_MILLIS = 50;
 const SHORT_SLICE_MILLIS = 5;
 /** Drawing the progress takes a processor from the trials. */
 const PROGRESS_MILLIS = 250;
-/** Before this, the pace says too little about the rest of the run. */
-const EARLY_MILLIS = 500;
-/** The timeline of the first trial is left out if the whole report is less than this away. */
-const SOON_MILLIS = 1000;
+/** The first picture waits this long for a trial of every variant. */
+const EARLY_MILLIS = 400;
+/** Later ones come when the trials have doubled, and at least this far apart. */
+const PICTURE_MILLIS = 1000;
 const turns = new MessageChannel();
 let lab = null;
 let compiled = null;
@@ -38,14 +38,14 @@ function machine() {
   });
 }
 
-/** With early, the timeline of the first trial is sent while the others run. */
+/** With early, pictures of the first trials are sent while the others run. */
 function start(id, yaml, choices, early, workers) {
   fail(new Error('Another run has started.'));
   const chosen = JSON.stringify(choices);
   lab.start(yaml, chosen);
   const helpers = new Helpers(lab, fail);
   helpers.start(Math.min(workers, lab.width()) - 1, helperScript, () => ({ module: compiled, files: lab.files(), yaml, choices: chosen }));
-  run = { id, early, helpers, paused: false, millis: 0, clock: performance.now(), reported: -Infinity };
+  run = { id, early, helpers, paused: false, millis: 0, clock: performance.now(), reported: -Infinity, drawn: 0, drawnAt: 0 };
   schedule();
 }
 
@@ -57,7 +57,7 @@ function schedule() {
 }
 
 /** One slice of the run, then a turn for the messages that have arrived. */
-async function moveOn() {
+function moveOn() {
   scheduled = false;
   if (!run || run.paused) {
     return;
@@ -73,16 +73,22 @@ async function moveOn() {
     }
     run.helpers.feed();
     schedule();
-    if (run.millis - run.reported >= PROGRESS_MILLIS) {
+    const draws = run.early && isTimeToDraw(state);
+    if (draws) {
+      Object.assign(run, { drawn: state.done, drawnAt: run.millis });
+    }
+    if (draws || run.millis - run.reported >= PROGRESS_MILLIS) {
       run.reported = run.millis;
-      const early = run.early && state.done > 0 && run.millis > EARLY_MILLIS
-        && run.millis * (1 - state.share) > SOON_MILLIS * state.share;
-      run.early &&= !early;
-      postMessage({ id: run.id, progress: { ...state, millis: run.millis, interim: early ? interim(await charts) : null } });
+      postMessage({ id: run.id, progress: { ...state, millis: run.millis, picture: draws ? lab.picture() : '' } });
     }
   } catch (error) {
     fail(error);
   }
+}
+
+function isTimeToDraw({ done, variants }) {
+  return (run.drawn < variants && done >= variants)
+    || (done >= Math.max(1, 2 * run.drawn) && run.millis - run.drawnAt >= (run.drawn ? PICTURE_MILLIS : EARLY_MILLIS));
 }
 
 /** Ends the run and its helpers, and returns it. */
@@ -109,11 +115,6 @@ async function finish() {
   } catch (error) {
     postMessage({ id, error: plain(error) });
   }
-}
-
-/** The page with the timeline of the first trial, which is the report of a run that goes on. */
-function interim({ base64, hash }) {
-  return new Blob([lab.report(base64, hash, machine())], { type: 'text/html' });
 }
 
 /** Everything that is kept of a run. Files are Blobs, which do not use up the page's memory. */
@@ -146,11 +147,17 @@ async function cure(id, thorough, update) {
   }
   port1.close();
   const { html, record } = results(await charts);
-  return { ...state, files: { html, record } };
+  return { ...state, files: { html, record, hasCure: state.cures > 0 } };
 }
 
 const CALLS = {
   load,
+  /** Ends the run without results. */
+  cancel() {
+    if (run) {
+      postMessage({ id: end().id, result: { cancelled: true } });
+    }
+  },
   pause() {
     if (run) {
       run.paused = true;

@@ -3,6 +3,10 @@
  * with a new profile. The ratios say how many times as fast a page is as the first one.
  *
  *   node scenarios/lab/src/test/js/page-race.mjs [--rounds 5] [--json] OLD/dist/lab.html dist/lab.html 'dist/lab.html?workers=1'
+ *
+ * With --sliders N, it measures the time from the first slider to the first new picture, in every Nth ready-made scenario.
+ *
+ *   node scenarios/lab/src/test/js/page-race.mjs --sliders 4 dist/lab.html
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -31,6 +35,11 @@ const TURN = `(async () => {
   const seconds = () => (performance.now() - began) / 1000;
   return new Promise(done => {
     let first;
+    // Older pages have only the frame.
+    if (byId('full')) {
+      byId('full').open = true;
+      new MutationObserver(() => { first ??= seconds(); }).observe(byId('picture'), { childList: true });
+    }
     byId('report').onload = () => {
       first ??= seconds();
     };
@@ -48,6 +57,33 @@ const TURN = `(async () => {
     };
     byId('run').click();
   });
+})()`;
+
+/** A picture that takes longer counts as taking this long. */
+const SLIDER_SECONDS = 3;
+
+/** @param {number} every */
+const sliderTurn = every => `(async () => {
+  const until = async (condition, seconds = Infinity) => {
+    const began = performance.now();
+    while (!condition() && performance.now() - began < 1000 * seconds) {
+      await new Promise(requestAnimationFrame);
+    }
+    return Math.min(seconds, (performance.now() - began) / 1000);
+  };
+  const drawn = () => document.querySelector('#picture:not(.outdated) svg');
+  await until(() => element('verdict').textContent === 'Valid');
+  const times = {};
+  for (const { name, title } of JSON.parse(await partText('scenarios.json')).filter((each, index) => index % ${every} === 0)) {
+    location.hash = '#/' + name;
+    await until(() => element('glance-title').textContent === title && document.querySelector('#sliders input'));
+    await until(() => element('progress').hidden, 2);
+    const slider = document.querySelector('#sliders input');
+    slider.stepUp(slider.value === slider.max ? -1 : 1);
+    slider.dispatchEvent(new Event('input'));
+    times[name] = await until(() => element('changed').textContent && drawn(), ${SLIDER_SECONDS});
+  }
+  return { times };
 })()`;
 
 /** @typedef {{ first: number, results: number, whole: number, processor: number, trialsByWorker: number[] }} Turn */
@@ -110,7 +146,7 @@ class Chromium {
  * @param {string} page a file, optionally with a query
  * @returns {Promise<Turn>} its processor time is that of all processes of the browser, including their start
  */
-async function turn(page) {
+async function turn(page, expression = TURN) {
   const [file, query] = page.split('?');
   const browser = new Chromium();
   try {
@@ -121,7 +157,7 @@ async function turn(page) {
       browser.next('Page.loadEventFired'),
       browser.call('Page.navigate', { url: pathToFileURL(file) + (query ? `?${query}` : '') }, sessionId),
     ]);
-    const { result } = await browser.call('Runtime.evaluate', { expression: TURN, awaitPromise: true, returnByValue: true }, sessionId);
+    const { result } = await browser.call('Runtime.evaluate', { expression, awaitPromise: true, returnByValue: true }, sessionId);
     const { processInfo } = await browser.call('SystemInfo.getProcessInfo');
     return { ...result.value, processor: processInfo.reduce((sum, each) => sum + each.cpuTime, 0) };
   } finally {
@@ -137,12 +173,22 @@ function median(values) {
 
 const { values: options, positionals: pages } = parseArgs({
   allowPositionals: true,
-  options: { rounds: { type: 'string', default: '5' }, json: { type: 'boolean' } },
+  options: { rounds: { type: 'string', default: '5' }, sliders: { type: 'string' }, json: { type: 'boolean' } },
 });
-const rounds = Number(options.rounds);
+const rounds = Number(options.sliders ?? options.rounds);
 if (!pages.length || !Number.isInteger(rounds) || rounds < 1 || !pages.every(page => existsSync(page.split('?')[0]))) {
-  console.error('usage: page-race.mjs [--rounds N] [--json] PAGE...; each page must be a built lab.html, and N at least 1');
+  console.error('usage: page-race.mjs [--rounds N | --sliders N] [--json] PAGE...; each page must be a built lab.html, and N at least 1');
   process.exit(2);
+}
+
+if (options.sliders) {
+  for (const page of pages) {
+    const { times } = await turn(page, sliderTurn(rounds));
+    const seconds = value => `${value < SLIDER_SECONDS ? '' : 'over '}${value.toFixed(2)} s`;
+    Object.entries(times).forEach(([name, value]) => console.log(`${name}: ${seconds(value)}`));
+    console.log(`${page}: median of ${Object.keys(times).length} scenarios: ${seconds(median(Object.values(times)))}`);
+  }
+  process.exit(0);
 }
 
 /** @type {Turn[][]} */
@@ -168,7 +214,7 @@ const rows = turns.map((own, index) => {
 if (options.json) {
   console.log(JSON.stringify(rows));
 } else {
-  console.log('| page | first timeline | results | whole report | processor time | trials by worker | times as fast |\n|---|---|---|---|---|---|---|');
+  console.log('| page | first picture | results | whole report | processor time | trials by worker | times as fast |\n|---|---|---|---|---|---|---|');
   for (const row of rows) {
     const times = [row.first, row.results, row.whole, row.processor].map(seconds => `${seconds.toFixed(1)} s`);
     const ratio = `${row.ratio.toFixed(2)} (${row.lowest.toFixed(2)} to ${row.highest.toFixed(2)})`;

@@ -1,8 +1,5 @@
 // Defined by the old scripts.
-declare function make<Tag extends keyof HTMLElementTagNameMap>(
-  tag: Tag, properties?: object, ...children: (Node | string | null)[]): HTMLElementTagNameMap[Tag];
 declare function button(text: string, onclick: () => unknown, properties?: object): HTMLButtonElement;
-declare function say(text: string, action?: () => unknown, label?: string): void;
 declare function show(view: string, options?: { focus?: boolean }): void;
 declare function followView(fragment: string | (() => Promise<string>)): void;
 declare function saveFile(name: string, blob: Blob): void;

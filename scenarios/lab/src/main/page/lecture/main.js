@@ -52,7 +52,7 @@ export class Lessons {
       element('demo').replaceWith(demo.root);
     }
     element('first-lesson').addEventListener('click', () => this.#enter(all[0].name));
-    element('all-scenarios').addEventListener('click', () => show('scenarios', { focus: true }));
+    element('run-scenario').addEventListener('click', () => show('results', { focus: true }));
     element('own-file').addEventListener('click', () => element('file').click());
     element('sandboxes').append(...SANDBOXES.map(({ title, ...source }) => button(title, () => {
       keepInHistory();

@@ -1,8 +1,5 @@
 // Defined by views.js and advice.js.
-declare function make<Tag extends keyof HTMLElementTagNameMap>(
-  tag: Tag, properties?: object, ...children: (Node | string | null)[]): HTMLElementTagNameMap[Tag];
 declare function button(text: string, onclick: () => unknown, properties?: object): HTMLButtonElement;
-declare function say(text: string, action?: () => unknown, label?: string): void;
 
 // Defined by the scripts in player/.
 declare const LANE_AXIS: number;

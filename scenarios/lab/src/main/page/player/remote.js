@@ -51,7 +51,7 @@ function sharedAddress() {
 
 /** Says how others open a shared link. */
 function linkNote(onTheWeb) {
-  const paste = 'To open the link, choose “Run a scenario” in any copy of lab.html, and paste it into the search field.';
+  const paste = 'To open the link, choose “Scenarios” in any copy of lab.html, and paste it into the search field.';
   return viewServer ? `Only this machine can open this page. ${paste}`
     : location.protocol === 'file:' ? `This page is a file on your disk. ${paste}` : onTheWeb;
 }

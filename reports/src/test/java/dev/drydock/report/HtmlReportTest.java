@@ -32,16 +32,6 @@ class HtmlReportTest {
         assertThat(HtmlReport.render(RunFolder.open(temp).read())).isEqualTo(page);
     }
 
-    @Test
-    void anInterimPageHasTheFirstTrialAndNoVerdict() {
-        String page = InterimReport.render(SampleRuns.interruptedSweep(), ChartLibrary.installed());
-
-        assertThat(page.substring(page.indexOf("<body"), page.indexOf("<script")))
-                .contains("no verdict yet", "What happened in trial 1 with ", "id=\"course\"")
-                .doesNotContain("Interrupted", "Passed", "expectation", "tile");
-        assertThat(HtmlReport.scriptHashes().getFirst()).isSubstringOf(page.replace("&#x27;", "'"));
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"de-DE", "ar-EG", "tr-TR", "hi-IN-u-nu-deva"})
     void theLocaleOfTheMachineDoesNotMatter(String locale) {

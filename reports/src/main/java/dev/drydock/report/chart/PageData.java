@@ -115,22 +115,6 @@ public record PageData(
                 Detailed.note(run));
     }
 
-    /** Returns only the course of the first trial that a run has; it must have one. */
-    public static PageData ofFirstTrial(RunRecord run) {
-        int variant = IntStream.range(0, run.variants().size())
-                .filter(i -> !run.variants().get(i).trials().isEmpty())
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("the run must have a finished trial, but has none"));
-        TrialRecord first = run.variants().get(variant).trials().getFirst();
-        SortedMap<String, String> places = Places.of(run);
-        Variant only = new Variant(
-                VariantNames.labels(run).get(variant),
-                List.of(trial(first, TrialCommand.of(run, variant, first.number()), places)),
-                new TreeMap<>(),
-                new TreeMap<>());
-        return new PageData(served(run), places, List.of(only), List.of(), List.of(), "");
-    }
-
     private static String served(RunRecord run) {
         return RunOutcome.capital(Variants.noun(run)) + "s";
     }

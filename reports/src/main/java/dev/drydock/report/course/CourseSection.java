@@ -102,25 +102,6 @@ public final class CourseSection {
                 keptNote(run, data));
     }
 
-    /** Renders the only trial of {@link PageData#ofFirstTrial}, with the chart as near the top as possible. */
-    public static DomContent ofFirstTrial(RunRecord run, PageData data) {
-        PageData.Variant variant = data.variants().getFirst();
-        String title = "What happened in trial " + variant.trials().getFirst().number()
-                + (run.variants().size() > 1 ? " with " + variant.label() : "");
-        return section(
-                h2(title),
-                legend(data),
-                chart(),
-                div(
-                                select(option().withValue("0"))
-                                        .withId("variant")
-                                        .isHidden(),
-                                select().withId("trial").isHidden(),
-                                reset())
-                        .withClass("controls"),
-                facts());
-    }
-
     private static DomContent reset() {
         return button("Whole trial").withType("button").withId("reset");
     }

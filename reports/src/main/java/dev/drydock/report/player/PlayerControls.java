@@ -89,7 +89,7 @@ public final class PlayerControls {
                                         p(
                                                 text("In a copy of "),
                                                 code("lab.html"),
-                                                text(", which is in Drydock's package: choose “Run a scenario”,"
+                                                text(", which is in Drydock's package: choose “Scenarios”,"
                                                         + " and paste this link into the search field.")),
                                         copied("player-link"))
                                 .withId("by-link"),

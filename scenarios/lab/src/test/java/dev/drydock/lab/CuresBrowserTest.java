@@ -77,7 +77,9 @@ class CuresBrowserTest {
                 Map.of("width", 1400, "height", 900, "deviceScaleFactor", 1, "mobile", false));
         browser.await("element('verdict').textContent === 'Valid'");
         browser.evaluate("""
-                show('results');
+                show('scenarios');
+                element('editor-tab').click();
+                element('full').open = true;
                 startedEngine.replace({ kind: 'stopped' });
                 saveFile = (name, blob) => { window.saved = blob; };
                 element('report').onload = ({ target }) => { window.loaded = target.src; };

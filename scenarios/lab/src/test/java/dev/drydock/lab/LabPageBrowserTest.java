@@ -42,6 +42,7 @@ class LabPageBrowserTest {
         browser.open(PAGE);
         await("document.getElementById('verdict').textContent === 'Valid'");
         browser.evaluate("document.querySelector('nav [data-view=scenarios]').click()");
+        browser.evaluate("element('editor-tab').click()");
     }
 
     /** Waits until an expression is true. */
@@ -67,25 +68,72 @@ class LabPageBrowserTest {
         assertThat(browser.problems()).isEmpty();
     }
 
-    @Test
-    void aScenarioIsRunReadAndShared() throws Exception {
-        browser.evaluate("document.getElementById('trials').value = 1; document.getElementById('run').click()");
-        await("!document.getElementById('report').hidden && document.getElementById('progress').hidden");
+    private static void resize(int width, int height) throws Exception {
+        browser.call(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+    }
 
-        assertThat(browser.evaluateInFrame("document.querySelector('h1').textContent")
+    private static void press(String key, int code) throws Exception {
+        browser.call("Input.dispatchKeyEvent", Map.of("type", "keyDown", "key", key, "windowsVirtualKeyCode", code));
+    }
+
+    private static void awaitRun(int number) throws Exception {
+        await("element('standing').textContent.startsWith('Run " + number
+                + "') && document.querySelector('#sliders input')");
+    }
+
+    private static double edge(String id, String side) throws Exception {
+        return browser.evaluate("element('" + id + "').getBoundingClientRect()." + side)
+                .asDouble();
+    }
+
+    @Test
+    void aScenarioIsRunChangedByASliderAndShared() throws Exception {
+        resize(1400, 900);
+        browser.evaluate(
+                "element('sliders-tab').click();"
+                        + " [...document.querySelectorAll('#list button')].find(card => card.textContent.includes('despite a preStop')).click()");
+        awaitRun(1);
+        assertThat(edge("picture", "height")).isGreaterThan(200);
+        assertThat(Math.max(edge("picture", "bottom"), edge("sliders", "bottom")))
+                .isLessThan(900);
+
+        // So short a grace period ends the sleep, and the cure misses its bound.
+        browser.evaluate("document.querySelector('[aria-label=\"Grace period\"]').focus()");
+        press("Home", 36);
+        awaitRun(2);
+        assertThat(text("changed")).isEqualTo("Changed: grace: 60s → 6s");
+        assertThat(text("standing")).contains("expectations of the original");
+        assertThat(browser.evaluate("document.activeElement.ariaValueText").asString())
+                .isEqualTo("6s");
+        String answer = text("answer");
+        browser.evaluate(
+                "new Promise(done => { element('report').onload = () => done(); element('full').open = true; })");
+        assertThat(browser.evaluateInFrame("document.querySelector('.answer').textContent")
                         .asString())
-                .isEqualTo("A leader crash under load, five regions");
-        assertThat(text("runs")).contains("outage");
+                .containsIgnoringCase("expect");
+        assertThat(answer).contains("%").doesNotContainIgnoringCase("expect");
+
+        resize(390, 844);
+        browser.reload();
+        awaitRun(1);
+        assertThat(text("answer")).isEqualTo(answer);
+        assertThat(edge("picture", "top")).isLessThan(500);
+        assertThat(edge("sliders", "bottom")).isBetween(500.0, 845.0);
+        resize(1400, 900);
 
         browser.evaluate("document.getElementById('share').click()");
         await("document.getElementById('link').value");
         String link = browser.evaluate("document.getElementById('link').value").asString();
+        browser.evaluate("localStorage.clear()");
         // Otherwise only the fragment changes, and nothing is loaded.
         browser.open(URI.create("about:blank"));
         browser.open(URI.create(link));
-        await("document.getElementById('verdict').textContent === 'Valid'");
+        awaitRun(1);
 
-        assertThat(text("title")).isEqualTo("A leader crash under load, five regions");
+        assertThat(text("answer")).isEqualTo(answer);
+        assertThat(text("sliders")).contains("Grace period6s");
         assertThat(browser.problems()).isEmpty();
         assertThat(browser.requests())
                 .allMatch(address ->
@@ -94,10 +142,7 @@ class LabPageBrowserTest {
 
     @Test
     void settingsComeFirstAndARunShowsItsFirstTrialWhileItGoesOn() throws Exception {
-        browser.call(
-                "Emulation.setDeviceMetricsOverride",
-                Map.of("width", 1024, "height", 768, "deviceScaleFactor", 1, "mobile", false));
-        browser.evaluate("show('results')");
+        resize(1024, 768);
         await("document.querySelector('.cm-unfold')");
 
         assertThat(text("about")).contains("How long is a group");
@@ -114,23 +159,20 @@ class LabPageBrowserTest {
         browser.evaluate("document.querySelector('.cm-content').focus(); document.execCommand('selectAll');"
                 + " document.execCommand('insertText', false, '{ scenario: Pasted, duration: 10s, expect: [linearizable],"
                 + " nodes: { group: { protocol: raft, count: 3 } }, workload: { arrivals: { poisson: 200/s } } }')");
-        browser.evaluate("document.getElementById('report').onload = () => { window.isLoaded = true; }; null");
         browser.evaluate("document.getElementById('trials').value = 100000; document.getElementById('run').click()");
-        await("document.querySelector('#question:not([hidden]) button:nth-last-child(2)')?.click(),"
-                + " window.isLoaded");
-        String shown = browser.evaluateInFrame("new Promise(done => { const look = () =>"
-                        + " document.querySelector('#course svg') ? done(document.body.innerText) : setTimeout(look, 20);"
-                        + " look(); })")
-                .asString();
-        double chartTop = browser.evaluateInFrame("document.getElementById('course').getBoundingClientRect().top")
-                        .asDouble()
-                + browser.evaluate("document.getElementById('report').getBoundingClientRect().top")
-                        .asDouble();
+        String provisional = "document.querySelector('#question:not([hidden]) button:nth-last-child(2)')?.click(),"
+                + " element('standing').textContent.startsWith('Provisional') && document.querySelector('#picture svg')";
+        await(provisional);
+        assertThat(text("answer")).isEmpty();
+        assertThat(edge("picture", "top")).isLessThan(768 / 2.0);
 
-        assertThat(shown)
-                .contains("Interim", "no verdict yet", "What happened in trial 1", "drydock run Pasted.yaml")
-                .doesNotContain("Interrupted", "Passed");
-        assertThat(chartTop).isLessThan(768 / 2.0);
+        // The sliders are those of the typed text, and one of them cancels the run.
+        browser.evaluate("element('editor-tab').focus()");
+        press("ArrowLeft", 37);
+        await("element('sliders').textContent.includes('Operation rate200/s')");
+        browser.evaluate("document.querySelector('#sliders input').focus()");
+        press("Home", 36);
+        await(provisional + " && recall().text.includes('poisson: 50/s')");
         assertThat(text("runs")).isEmpty();
 
         browser.evaluate("document.getElementById('stop-now').click()");
@@ -159,7 +201,7 @@ class LabPageBrowserTest {
                 + "nodes: { group: { protocol: <b>raft } }')");
         await("document.getElementById('mistakes').textContent.includes('<b>raft')");
 
-        assertThat(browser.evaluate("document.querySelectorAll('img, #edit b').length")
+        assertThat(browser.evaluate("document.querySelectorAll('img, #mistakes b').length")
                         .intValue())
                 .isZero();
         assertThat(browser.problems()).isEmpty();
@@ -172,7 +214,7 @@ class LabPageBrowserTest {
                 + " services: { api: { traffic: { arrivals: { poisson: 50/s } }, work: 10ms, servers: { count: 1 },"
                 + " balancer: { policy: random } } } }')");
         browser.evaluate("document.getElementById('trials').value = 1; document.getElementById('run').click()");
-        await("!document.getElementById('report').hidden && document.getElementById('progress').hidden");
+        await("!document.getElementById('runs').hidden && document.getElementById('progress').hidden");
 
         assertThat(browser.evaluate("document.querySelector('.sign.broken').parentElement.ariaLabel")
                         .asString())

@@ -140,7 +140,7 @@ class LectureBrowserTest {
         }
         assertThat(words(".demo .headline")).startsWith("Most nodes are down");
 
-        browser.evaluate("tap('#all-scenarios')");
+        browser.evaluate("tap('nav [data-view=scenarios]')");
         for (String search : List.of("lesson", "story", "figure 8")) {
             browser.evaluate(
                     "one('#search').value = '" + search + "'; one('#search').dispatchEvent(new Event('input'))");

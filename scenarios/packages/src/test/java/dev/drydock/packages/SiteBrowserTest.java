@@ -132,6 +132,18 @@ class SiteBrowserTest {
                 })()""".formatted(JsonText.line(List.copyOf(links))))).isEmpty();
     }
 
+    @Test
+    void aScenarioInTheLabIsAccessibleAndLinksToTheManual() throws Exception {
+        open(site.page("index.html"), DESK, "light");
+        browser.open(URI.create(browser.evaluate("new URL('../lab.html#/idle-consumers', location).href")
+                .asString()));
+        browser.await("element('answer').textContent && document.querySelector('#sliders input')");
+
+        assertThat(findings()).isEmpty();
+        assertThat(Path.of(URI.create(browser.evaluate("element('manual').href").asString())))
+                .exists();
+    }
+
     /** The start page has every kind of element; the search's test has a wide screen and the dark colours. */
     @Test
     void theStartPageIsAccessibleAndFitsAPhone() throws Exception {

@@ -37,6 +37,8 @@ record WrittenKey(String path, List<String> values, String swept) {
                 .toList());
         List<WrittenKey> all = new ArrayList<>();
         leaves(root)
+                // A list of policies is a sweep, in which the options are part of the names.
+                .filter(leaf -> !leaf.path().contains(".policy["))
                 .filter(leaf -> overruled.stream()
                         .noneMatch(key -> (leaf.path() + ".").startsWith(key + ".")
                                 || leaf.path().startsWith(key + "[")))

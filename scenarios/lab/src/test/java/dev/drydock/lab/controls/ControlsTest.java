@@ -12,9 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ControlsTest {
     private static final Protocols PROTOCOLS = Protocols.builtIn();
@@ -39,16 +41,26 @@ class ControlsTest {
     }
 
     @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "balancing/two-slow-servers",
+                "balancing/trace-replay",
+                "queues/pull-against-push",
+                "incidents/requeue-loop",
+                "placement/cpu-limit-ruins-the-tail",
+                "raft/leader-crash-five-regions"
+            })
+    void eachKindOfScenarioHasThem(String name) {
+        aReadyMadeScenarioHasThreeOrFourWhoseEndsAreValid(Path.of("../library", name + ".yaml"));
+    }
+
+    @Tag("long")
+    @ParameterizedTest
     @MethodSource("library")
     void aReadyMadeScenarioHasThreeOrFourWhoseEndsAreValid(Path file) {
         ScenarioText text = ScenarioText.read(file);
         Controls controls = new Controls(text, PROTOCOLS);
         List<Control> chosen = controls.chosen();
-        System.out.println("@" + file.getFileName()
-                + chosen.stream()
-                        .map(c -> " |" + c.label() + "<" + c.key().replaceAll(".*\\.(.*\\.)", "$1") + "> "
-                                + c.values().getFirst() + "-" + c.values().getLast())
-                        .toList());
         assertThat(chosen).hasSizeBetween(3, 4);
         for (Control control : chosen) {
             assertThat(control.values()).contains(control.value());
