@@ -7,7 +7,6 @@ import dev.drydock.record.ReplicaPoint;
 import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.Traits;
 import dev.drydock.record.TrialRecord;
-import dev.drydock.record.course.MachineLoads;
 import dev.drydock.report.chart.Refusals;
 import java.util.List;
 import java.util.Optional;
@@ -30,15 +29,10 @@ record Course(String title, Unit unit, DoubleBinaryOperator between) {
             Measures.TIMED_OUT,
             Measures.OPERATIONS_FAILED,
             Measures.OPERATIONS_UNKNOWN);
-    private static final List<String> OF_REPLICAS =
-            List.of("serving", Measures.REPLICAS, Measures.DEGRADED, Measures.ROLLOUT);
 
     /** Returns the measure's own track, or else the serving replicas or the clients' results; empty if the trial has none. */
     static Optional<Course> of(Measure measure, TrialRecord trial) {
-        return trial.tracks().stream()
-                .filter(track -> isAbout(measure, track.name()) && isOf(measure, track.owner()))
-                .filter(track -> !MachineLoads.owns(track))
-                .findFirst()
+        return MeasureSources.track(measure, trial)
                 .map(track -> new Course(
                         track.title(),
                         track.unit(),
@@ -52,21 +46,12 @@ record Course(String title, Unit unit, DoubleBinaryOperator between) {
                 .or(() -> trial.series().size() < 2 ? Optional.empty() : Optional.of(clients(measure, trial)));
     }
 
-    private static boolean isAbout(Measure measure, String name) {
-        return (measure.plainName() + ".").startsWith(name + ".");
-    }
-
-    private static boolean isOf(Measure measure, String owner) {
-        return measure.owner().isEmpty() || measure.owner().equals(owner);
-    }
-
     private static Optional<Course> replicas(Measure measure, TrialRecord trial) {
         return trial.replicas().stream()
                 .map(ReplicaPoint::workload)
-                .filter(workload -> isOf(measure, workload))
+                .filter(workload -> MeasureSources.isOf(measure, workload))
                 .findFirst()
-                .filter(any ->
-                        trial.series().isEmpty() || OF_REPLICAS.stream().anyMatch(name -> isAbout(measure, name)))
+                .filter(any -> trial.series().isEmpty() || MeasureSources.isAboutReplicas(measure))
                 .map(workload -> new Course(workload + ": serving", Unit.COUNT, (from, until) -> {
                     int fewest = 0;
                     for (ReplicaPoint point : trial.replicas()) {
@@ -91,7 +76,7 @@ record Course(String title, Unit unit, DoubleBinaryOperator between) {
         List<Long> refused = Refusals.of(trial);
         IntToDoubleFunction answered = i -> series.get(i).ok() + refused.get(i);
         IntToDoubleFunction failed = i -> series.get(i).failed() + series.get(i).unknown() - refused.get(i);
-        boolean errors = OF_ERRORS.stream().anyMatch(name -> isAbout(measure, name));
+        boolean errors = OF_ERRORS.stream().anyMatch(name -> MeasureSources.isAbout(measure, name));
         IntToDoubleFunction base = errors
                 ? i -> answered.applyAsDouble(i) + failed.applyAsDouble(i)
                 : i -> (i + 1 < series.size()

@@ -10,10 +10,10 @@ import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.Traits;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
-import dev.drydock.record.course.MachineLoads;
 import dev.drydock.report.chart.Lanes;
 import dev.drydock.report.chart.Refusals;
 import dev.drydock.report.course.CourseFigure;
+import dev.drydock.report.course.MeasureSources;
 import dev.drydock.report.figure.Chart;
 import dev.drydock.report.figure.Labels;
 import dev.drydock.report.figure.Line;
@@ -43,8 +43,6 @@ final class Timelines {
     /** First words of the measures, other than losses and periods, that show in the clients' results or the nodes' roles. */
     private static final List<String> OF_RESULTS =
             List.of("errors", "outage", "recovered", "recovery", "goodput", "throughput", "leaderless", "elections");
-
-    private static final List<String> OF_REPLICAS = List.of("replicas", "serving", "available", "degraded", "rollout");
 
     /** The lines of one plot, before its axis is known. */
     private record Quantity(String title, Measure.Unit unit, List<Line> lines) {}
@@ -123,12 +121,7 @@ final class Timelines {
         return measure.owner().isEmpty()
                 && (measure.is(Traits.Kind.PERIOD)
                         || measure.is(Traits.Kind.LOSS)
-                        || OF_RESULTS.stream().anyMatch(name -> isOf(measure, name)));
-    }
-
-    /** Returns true if a measure is a quantity or a statistic of it, as {@code lag.max} is of {@code lag}. */
-    private static boolean isOf(Measure measure, String quantity) {
-        return (measure.plainName() + ".").startsWith(quantity + ".");
+                        || OF_RESULTS.stream().anyMatch(name -> MeasureSources.isAbout(measure, name)));
     }
 
     private static List<Quantity> quantities(RunRecord run, TrialRecord trial, Optional<Measure> measure) {
@@ -162,16 +155,11 @@ final class Timelines {
     }
 
     private static Optional<Quantity> track(TrialRecord trial, Measure measure) {
-        return trial.tracks().stream()
-                .filter(track -> isOf(measure, track.name()) && !MachineLoads.owns(track))
-                .filter(track -> measure.owner().isEmpty() || measure.owner().equals(track.owner()))
-                .findFirst()
-                .map(track -> {
-                    List<Line.Point> points =
-                            steps(track.intervalNanos(), track.values().size(), track.values()::get);
-                    return new Quantity(
-                            track.title(), track.unit(), List.of(line(track.owner(), Look.BLUE, "", points)));
-                });
+        return MeasureSources.track(measure, trial).map(track -> {
+            List<Line.Point> points =
+                    steps(track.intervalNanos(), track.values().size(), track.values()::get);
+            return new Quantity(track.title(), track.unit(), List.of(line(track.owner(), Look.BLUE, "", points)));
+        });
     }
 
     private static Optional<Quantity> replicas(TrialRecord trial, Measure measure) {
@@ -189,7 +177,7 @@ final class Timelines {
                         "Replicas of " + measure.owner(),
                         Measure.Unit.COUNT,
                         List.of(line("Wanted", Look.GREY, "5 2", wanted), line("Serving", Look.BLUE, "", serving))))
-                .filter(any -> !points.isEmpty() && OF_REPLICAS.stream().anyMatch(name -> isOf(measure, name)));
+                .filter(any -> !points.isEmpty() && MeasureSources.isAboutReplicas(measure));
     }
 
     private static Line line(String name, String colour, String dashes, List<Line.Point> points) {
