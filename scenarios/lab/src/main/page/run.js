@@ -39,6 +39,7 @@ class Run {
   /** Counts the starts; only the latest goes on. */
   #turn = 0;
   #current = null;
+  #isStopped = false;
   #styles = null;
 
   constructor(engine, scenario, results, cures) {
@@ -79,6 +80,8 @@ class Run {
     const { text, name, replaced } = this.#scenario;
     const run = { text, name, choices, opened: replaced ? text : this.#scenario.opened, update: replaced ? '' : this.#scenario.update };
     this.#setRunning(true);
+    this.#isStopped = false;
+    this.#results.beginInterim(run, this.#scenario.title);
     show('results', { focus: narrow.matches && !bySlider });
     // If the worker has died, the check says so.
     this.#engine.call('cancel').catch(() => {});
@@ -108,6 +111,7 @@ class Run {
 
   /** Ends with the number of trials to run instead, if the user wants fewer. */
   async #run(run, { asked, bySlider, isLatest }) {
+    // Again, as the run before may have ended just before it was cancelled.
     this.#results.beginInterim(run, this.#scenario.title);
     const checked = await this.#scenario.check();
     if (!checked || checked.mistakes.length) {
@@ -116,7 +120,7 @@ class Run {
     }
     await this.#cures.close();
     this.#styles ??= document.head.appendChild(make('style', {}, await this.#engine.call('pictureStyles')));
-    if (!isLatest()) {
+    if (!isLatest() || this.#isStopped) {
       return 0;
     }
     const pace = new Pace();
@@ -190,6 +194,7 @@ class Run {
   }
 
   #stopNow() {
+    this.#isStopped = true;
     element('state').textContent = 'Stopping …';
     element('question').hidden = true;
     const patience = setTimeout(() => this.#engine.replace({ kind: 'stopped', message: '' }), 5000);

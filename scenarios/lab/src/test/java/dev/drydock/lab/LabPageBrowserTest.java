@@ -167,11 +167,10 @@ class LabPageBrowserTest {
         assertThat(edge("picture", "top")).isLessThan(768 / 2.0);
 
         // The sliders are those of the typed text, and one of them cancels the run.
-        browser.evaluate("element('editor-tab').focus()");
-        press("ArrowLeft", 37);
+        browser.evaluate("element('editor-tab').dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowLeft' }))");
         await("element('sliders').textContent.includes('Operation rate200/s')");
-        browser.evaluate("document.querySelector('#sliders input').focus()");
-        press("Home", 36);
+        browser.evaluate(
+                "Object.assign(document.querySelector('#sliders input'), { value: 0 }).dispatchEvent(new Event('input'))");
         await(provisional + " && recall().text.includes('poisson: 50/s')");
         assertThat(text("runs")).isEmpty();
 
