@@ -10,7 +10,7 @@ final class HaproxyTable {
             timeout check | balancer.health.active.timeout | MILLIS | e.g. 1s | option httpchk + timeout check %s
             retries | caller.retries.most | COUNT | 3 | retries %s + option redispatch
             option redispatch | caller.retries.elsewhere | OTHER | e.g. true | option redispatch
-            retry-on | caller.retries.on | OTHER | e.g. [failed, timed-out] | | list only the outcomes that you retry
+            retry-on | caller.retries.on | OTHER | e.g. [failed, rejected, timed-out] | retry-on all-retryable-errors + option redispatch | list only the outcomes that you retry
             inter | balancer.health.active.interval | MILLIS | 2s | default-server check inter %s
             fall | balancer.health.active.unhealthyThreshold | LIMIT | 3 | default-server check fall %s
             rise | balancer.health.active.healthyThreshold | LIMIT | 2 | default-server check rise %s

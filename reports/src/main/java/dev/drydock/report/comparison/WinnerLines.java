@@ -30,6 +30,17 @@ public final class WinnerLines {
         if (rows.isEmpty()) {
             return List.of();
         }
+        if (rows.size() > 1
+                && contest.rows().stream()
+                        .filter(row -> !row.isReference())
+                        .allMatch(row -> row.competes()
+                                && row.againstBest()
+                                        .map(pair -> pair.isIdentical())
+                                        .orElse(true))) {
+            return lines(run, contest, rows.getFirst()).stream()
+                    .map(any -> ProxyAdvice.untested(any, rows.getFirst().name(), label))
+                    .toList();
+        }
         Optional<ProxyLines> missing = missing(run, contest, rows.getFirst());
         Row best = rows.stream()
                 .filter(row -> missing(run, contest, row).isEmpty()

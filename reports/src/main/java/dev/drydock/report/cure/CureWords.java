@@ -86,13 +86,23 @@ public final class CureWords {
                 Words.sentence(change(cure.set()) + ", " + effect(cure.shift(), "and") + "the run passed")
                         + (worse.isEmpty() ? "" : " But " + String.join(", and ", worse) + "."),
                 run.command()
-                        + cure.set().stream()
+                        + lastOfEachKey(cure.set()).stream()
                                 .map(setting -> " --set " + CommandLineText.quoted(setting))
                                 .collect(Collectors.joining()),
                 cure.set(),
                 cure.proxyLines().stream()
                         .map(change -> ProxyAdvice.of(change, "", ""))
                         .toList());
+    }
+
+    /** A cure may change the key that selects its variant. */
+    private static List<String> lastOfEachKey(List<String> set) {
+        List<String> kept = new ArrayList<>();
+        for (String setting : set) {
+            kept.removeIf(earlier -> earlier.startsWith(setting.split("=", 2)[0] + "="));
+            kept.add(setting);
+        }
+        return kept;
     }
 
     private Advice none() {

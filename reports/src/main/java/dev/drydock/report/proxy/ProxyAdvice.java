@@ -52,6 +52,14 @@ public record ProxyAdvice(
         return new ProxyAdvice(same.service(), same.proxy(), contender, text, List.of(), List.of());
     }
 
+    /** Says what to do if all contenders had the same result, which favours none. */
+    public static ProxyAdvice untested(ProxyLines any, String contender, String label) {
+        String text = label + "The choice made no difference here. Before you decide on " + any.proxy()
+                + "'s file, check servers.cores of " + any.service()
+                + ", and compare at peak load or with a slow server.";
+        return new ProxyAdvice(any.service(), any.proxy(), contender, text, List.of(), List.of());
+    }
+
     /** Returns the sentence about what has no line. */
     public static String lack(ProxyLines change) {
         return "No setting of " + change.proxy() + " is known to match " + Words.few(change.lacking()) + ".";

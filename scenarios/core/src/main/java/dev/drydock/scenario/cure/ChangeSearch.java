@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * Screens changes, and has those that pass confirmed. A number first takes a large step, because most effects only show then,
- * and is then brought back to a round value with some margin. A change that adds capacity or has side effects waits while the
+ * and is then brought back to a round value with some margin. A change that is extreme, adds capacity or has side effects waits while the
  * budget allows looking for a better one.
  */
 final class ChangeSearch {
@@ -153,7 +153,8 @@ final class ChangeSearch {
     }
 
     private int rank(Lead lead) {
-        return SideEffects.rank(lead.addsCapacity(), SideEffects.of(screen.failure(), lead.rerun()));
+        return 2 * SideEffects.rank(lead.addsCapacity(), SideEffects.of(screen.failure(), lead.rerun()))
+                + (lead.moves().stream().anyMatch(Move::isExtreme) ? 1 : 0);
     }
 
     private void confirmWaiting() {

@@ -1,5 +1,6 @@
 package dev.drydock.scenario.cure;
 
+import dev.drydock.record.Amount;
 import dev.drydock.scenario.search.RoundValues;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,6 +18,9 @@ record Move(Candidate candidate, String value) {
             List.of(new Step(4, 1), new Step(20, 3), new Step(100, 9), new Step(7, 6), new Step(1.7, 5));
 
     private static final List<Step> OF_CAPACITY = List.of(new Step(2, 1), new Step(4, 3), new Step(10, 9));
+
+    /** Only the largest step of a setting exceeds this factor, even after rounding. */
+    private static final double EXTREME = 40;
 
     private record Step(double factor, int delay) {}
 
@@ -67,6 +71,13 @@ record Move(Candidate candidate, String value) {
                                 .mapToObj(moves::get)
                                 .toList()))
                 .toList();
+    }
+
+    boolean isExtreme() {
+        return Amount.parse(value)
+                .flatMap(to -> Amount.parse(candidate.from()).map(from -> to.value() / from.value()))
+                .filter(factor -> factor > EXTREME || factor < 1 / EXTREME)
+                .isPresent();
     }
 
     static RoundValues values(Candidate candidate) {

@@ -128,7 +128,7 @@ final class ServiceKeys {
                 .optional(
                         "ignored",
                         new ListForm<>(Forms.TEXT, true),
-                        "What the real service has, but the scenario leaves out or approximates. It changes no trial, and is named beside every answer. Default: nothing.",
+                        "What the real service has, but the scenario leaves out or approximates. It changes no trial, and is named in a warning. Default: nothing.",
                         "[cookie]",
                         service -> Optional.empty())
                 .optional(

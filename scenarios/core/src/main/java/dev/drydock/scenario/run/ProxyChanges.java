@@ -129,10 +129,15 @@ public final class ProxyChanges {
     }
 
     private void set(String key, String value) {
-        Optional<String> line = table.directiveFor(key).flatMap(row -> row.line(value));
+        // A proxy's line cannot ask to retry what found no server, but it covers the other outcomes.
+        String routed = value.replace(", unrouted]", "]");
+        Optional<String> line = table.directiveFor(key).flatMap(row -> row.line(routed));
         String always = table.implied(key).get(key);
         if (line.isPresent()) {
             add(line.get());
+            if (!routed.equals(value)) {
+                lacking.add(key + "=unrouted");
+            }
         } else if (always != null ? !always.equals(value) : !value.matches("0[s%]?|false") || isKnown(key)) {
             // Names the whole feature if the proxy has no part of it.
             String feature = key;

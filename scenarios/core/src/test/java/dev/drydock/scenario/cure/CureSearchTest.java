@@ -97,6 +97,22 @@ class CureSearchTest {
     }
 
     @Test
+    void anExtremeFactorRanksAfterAnOrdinaryChange() {
+        String key = API + "caller.timeout";
+        Candidate far = new Candidate(key, false, List.of(), "400us", Candidate.Direction.UP, false, 1, false);
+        Candidate plain = Candidate.fixed("other", false, List.of(API + "caller={}"));
+        ScenarioRun run = service(key + "=400us");
+        Findings findings = new Findings();
+
+        new ChangeSearch(screen(run), findings, 2)
+                .run(List.of(
+                        new Move.Planned(1, new Move(far, "40ms"), List.of()),
+                        new Move.Planned(2, new Move(plain, ""), List.of())));
+
+        assertThat(findings.bestFirst()).map(Cures.Cure::set).hasSize(2).first().isEqualTo(plain.set());
+    }
+
+    @Test
     void movesADefaultThatIsNotWritten() {
         assertThat(search(question("05", "duration=5s")).cures().getFirst().set())
                 .containsExactly(API + "balancer.policy.zone-aware.minimumServers=4");

@@ -116,7 +116,17 @@ class ProxyLinesTest {
         assertThat(run.systems()).containsOnlyKeys("nginx");
         assertThat(JsonReport.of(
                         compared("nginx-least-conn,weighted-random", "proxy=nginx", "servers={ count: 2 }"), null))
-                .contains("file as it is");
+                .contains("made no difference")
+                .doesNotContain("file as it is");
+    }
+
+    @Test
+    void anIdleBackupIsNoHeadroom() {
+        ScenarioRun run = service("work=150ms", "servers={ groups: [{ count: 1 }, { count: 1, backup: true }] }");
+
+        assertThat(JsonReport.of(run.run(), null))
+                .contains("busiest server was 100")
+                .doesNotContain("busy on average");
     }
 
     @Test

@@ -246,6 +246,7 @@ public enum RequestKind implements CauseKind {
     HANDSHAKES(", where handshakes were more work than the requests", "connections.connectCost"),
     TOO_SMALL(", which cannot serve all the traffic", "{count key}"),
     UNEXPLAINED(", which was {share} busy on average", ""),
+    BUSIEST(", whose busiest server was {share} busy", "{key}"),
     MOSTLY_IDLE(", although that was only {share} busy", "{limit}"),
     UNEVEN(", where one server was {most} busy and the mean {mean}", "{key}"),
     BESIDE_IDLE(", often while one of its servers was idle", "{key}"),

@@ -23,6 +23,9 @@ final class CrowdingRules {
     /** The load is uneven if the mean utilisation is below this share of the highest. */
     private static final double UNEVEN = 0.7;
 
+    /** From this share of the highest utilisation on, the mean stands for all servers. */
+    private static final double TYPICAL = 0.92;
+
     private CrowdingRules() {}
 
     /** Returns the reason, as a detail of the wait. */
@@ -57,6 +60,14 @@ final class CrowdingRules {
                 ? RequestKind.TOO_SMALL.of(facts.countKey())
                 : RequestKind.UNEXPLAINED.of(Term.share(facts.utilisation()));
         Term otherwise = facts.utilisation() >= Facts.BUSY ? busy(facts) : Facts.ofCapacity(load, facts.countKey());
+        // Backups and servers that are down lower the mean, which would then suggest headroom.
+        if (!service.beyondCapacity
+                && spec.servers().containers().isEmpty()
+                && facts.busiest() >= Facts.BUSY
+                && facts.utilisation() < TYPICAL * facts.busiest()) {
+            otherwise = RequestKind.BUSIEST.of(
+                    Term.share(facts.busiest()), facts.utilisation() >= Facts.BUSY ? facts.countKey() : "");
+        }
         return unknownServers(spec, facts)
                 .or(() -> idleServers(spec, facts, peaks))
                 .orElse(otherwise);
