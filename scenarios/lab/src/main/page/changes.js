@@ -67,8 +67,8 @@ function describeChange({ before, after }) {
 }
 
 function describeChanges(before, after) {
-  // The variant that a slider adds has its value in its name too.
-  const plain = text => text.replace(/\S+ \(yours\):/g, 'yours:');
+  // The variant that a slider adds has its value in its name too. Name it after the swept setting instead.
+  const plain = text => text.trimEnd().replace(/\b(\w+)(: *(?:\{[^\n]*|(?:\n +\S+ \(.*)+\n *) )\S+ \(yours\):/g, '$1$2$1:');
   const changes = [...new Set(changedLines(plain(before), plain(after)).map(describeChange).filter(Boolean))];
   return changes.length > 3 ? [...changes.slice(0, 2), `${changes.length - 2} more changes`] : changes;
 }

@@ -1,7 +1,6 @@
 /* Runs the scenario: progress, the two ways to stop, and the question before a run that would take long. */
-/** Runs longer than this are asked about; during the first trial, when estimates are rough, only much longer ones. */
+/** Runs longer than this are asked about; before their first picture, when estimates are rough, only much longer ones. */
 const LONG_SECONDS = 120;
-const ROUGH_MILLIS = 15000;
 const SHORT_SECONDS = 60;
 
 /** How long the rest will take. The first second does not count: it is slow until the browser has compiled the simulator. */
@@ -125,6 +124,7 @@ class Run {
     }
     const pace = new Pace();
     let fewer = 0;
+    let rough = true;
     let last = { done: 0, all: 0 };
     const choices = { ...run.choices, name: this.#scenario.commandName };
     const result = await this.#engine.run(run.text, choices, true, progress => {
@@ -133,11 +133,11 @@ class Run {
         return;
       }
       if (progress.picture) {
+        rough = false;
         this.#results.showInterim(progress, checked.title);
       }
       const left = pace.left(progress.share, progress.millis);
       this.#showProgress(progress, left);
-      const rough = progress.done === 0 && progress.millis < ROUGH_MILLIS;
       if (!asked && left > LONG_SECONDS * (rough ? 10 : 1)) {
         asked = true;
         this.#engine.call('pause');
@@ -185,11 +185,10 @@ class Run {
         ...fewer < trials ? [answer(`Run ${fewer} ${fewer === 1 ? 'trial' : 'trials'}, about ${spoken(shorter)}`, fewer)] : [],
         answer('Run all', 0), answer('Cancel', null));
       dialog.hidden = false;
-      if (!dialog.offsetParent) {
-        // The results have taken the editor's place.
-        show(narrow.matches ? 'edit' : 'scenarios');
+      // Runs start by themselves, so the user may be typing or moving a slider.
+      if (!document.activeElement?.closest('#sliders, #editor')) {
+        dialog.querySelector('button').focus();
       }
-      dialog.querySelector('button').focus();
     });
   }
 

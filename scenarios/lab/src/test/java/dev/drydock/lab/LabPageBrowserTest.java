@@ -17,6 +17,10 @@ import org.junit.jupiter.api.Test;
 /** Uses the built page as people do: no error, and no request to anywhere. */
 @Tag("browser")
 class LabPageBrowserTest {
+    /** Answers the question before a long run, which a slow machine can bring up. */
+    private static final String RUN_ALL =
+            "document.querySelector('#question:not([hidden]) button:nth-last-child(2)')?.click(),";
+
     private static final Path PAGE = LabTab.PAGE.toAbsolutePath().normalize();
 
     private static Browser browser;
@@ -79,7 +83,7 @@ class LabPageBrowserTest {
     }
 
     private static void awaitRun(int number) throws Exception {
-        await("element('standing').textContent.startsWith('Run " + number
+        await(RUN_ALL + " element('standing').textContent.startsWith('Run " + number
                 + "') && document.querySelector('#sliders input')");
     }
 
@@ -160,7 +164,7 @@ class LabPageBrowserTest {
                 + " document.execCommand('insertText', false, '{ scenario: Pasted, duration: 10s, expect: [linearizable],"
                 + " nodes: { group: { protocol: raft, count: 3 } }, workload: { arrivals: { poisson: 200/s } } }')");
         browser.evaluate("document.getElementById('trials').value = 100000; document.getElementById('run').click()");
-        String provisional = "document.querySelector('#question:not([hidden]) button:nth-last-child(2)')?.click(),"
+        String provisional = RUN_ALL
                 + " element('standing').textContent.startsWith('Provisional') && document.querySelector('#picture svg')";
         await(provisional);
         assertThat(text("answer")).isEmpty();
