@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param key its path in a service, such as {@code caller.timeout}
  * @param byDefault what applies if the file leaves it out, as a scenario writes it
  * @param example a value for hints, as a scenario writes it
- * @param form how it stands in the proxy's file, with {@code %s} for the value, or else only for the example;
+ * @param form how it is written in the proxy's file, with {@code %s} for the value, or else only for the example;
  *     {@code +} separates lines; empty if it is never written
  * @param note what a hint adds; may be empty
  */

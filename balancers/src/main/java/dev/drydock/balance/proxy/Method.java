@@ -5,7 +5,7 @@ package dev.drydock.balance.proxy;
  *
  * @param name what the proxy calls it, such as {@code leastconn}
  * @param policy the name of Drydock's policy
- * @param line how it stands in the proxy's file; empty if it applies when the file names no method
+ * @param line how it is written in the proxy's file; empty if it applies when the file names no method
  */
 public record Method(String name, String policy, Match match, String line) {
     /** How well a policy models the method. */

@@ -49,7 +49,7 @@ class OrchestratorSettingsTest {
             probes: { readiness: { period: ? } }                      | 500ms     | 1s       | period is simulated, but Kubernetes refuses parts of a second
             probes: { liveness: { timeout: ? } }                      | 1.5s      | 2000ms   | parts of a second
             grace: ?                                                  | 100ms     | 0        | parts of a second
-            autoscale: { max: 2, cpu: 50%, stabiliseDown: ? }         | 61m       | 1h       | at most 1h
+            autoscale: { max: 2, cpu: 50%, stabiliseDown: ? }         | 3601s     | 1h       | at most 1h
             autoscale: { max: 2, cpu: ? }                             | 0.4%      | 1%       | at least 1%
             kind: ?, autoscale: { max: 2, cpu: 50% }                  | global    | stateful | scales only replicated and stateful
             minReady: ?                                               | 10m       | 599s     | not longer than minReady
