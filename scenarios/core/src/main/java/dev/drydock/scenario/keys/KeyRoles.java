@@ -37,7 +37,7 @@ public final class KeyRoles {
         in("services.NAME.")
                 .are(SETTING, "balancer caller callOrder holdsCore calls.caller fanOut.cancel")
                 .are(EXPERIMENT, "measured")
-                .are(WORLD, "traffic work workPer fanOut calls ignored")
+                .are(WORLD, "traffic work workPer fanOut calls ignored proxy")
                 .are(SAFETY, "fanOut.need calls.need");
         in(
                         "services.NAME.servers.",

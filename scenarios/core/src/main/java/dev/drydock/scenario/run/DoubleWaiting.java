@@ -51,7 +51,8 @@ final class DoubleWaiting {
 
     /** Returns the file of the work, unless the user has confirmed with {@code column: work} that it is work. */
     private static Optional<String> file(ScenarioRun run, ServiceSpec service) {
-        Optional<YamlValue> at = Optional.of(run.text().document(run.settings()).root());
+        Optional<YamlValue> at =
+                Optional.of(run.text().unmodelled(run.settings()).root());
         for (String key : List.of("services", service.name(), "work", "empirical")) {
             at = at.flatMap(value -> value.under(key));
         }
