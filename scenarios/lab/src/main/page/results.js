@@ -140,6 +140,9 @@ class Results {
   /** The picture is HTML from the simulator, which has escaped the scenario's texts. */
   #draw(picture, standing) {
     element('picture').innerHTML = picture;
+    // A narrow page has room for one chart above the sliders, so the variant that they change comes first.
+    const own = [...element('picture').querySelectorAll('.narrow svg')].find(chart => chart.textContent.includes('(yours)'));
+    own?.parentElement.prepend(own);
     element('picture').classList.remove('outdated');
     element('standing').textContent = standing;
   }
