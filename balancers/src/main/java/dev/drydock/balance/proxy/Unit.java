@@ -92,7 +92,8 @@ public enum Unit {
         int end = 0;
         while (text.length() < 50 && part.find() && part.start() == end) {
             String unit = !part.group(2).isEmpty() ? part.group(2) : this == MILLIS ? "ms" : "s";
-            sum = sum.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf((long) NANOS[TIMES.indexOf(unit)])));
+            sum = sum.add(
+                    new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf((long) NANOS[TIMES.indexOf(unit)])));
             end = part.end();
         }
         return end > 0 && end == text.length() && sum.doubleValue() < 3.2e18
