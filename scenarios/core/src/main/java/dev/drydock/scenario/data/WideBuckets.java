@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
+import org.apache.commons.math3.util.FastMath;
 
 /**
  * Estimates percentiles within wide buckets. Even spreading overstates the tail, so they are interpolated on a Weibull plot, which is exact for exponential times.
@@ -46,7 +47,7 @@ record WideBuckets(SortedMap<Double, Double> shares, boolean hasMean) {
             highs[i] = all.get(bucket).nanos();
             if (from.below() < to.below()) {
                 double along = (plotted(share) - plotted(from.below())) / (plotted(to.below()) - plotted(from.below()));
-                double time = from.nanos() * StrictMath.pow(to.nanos() / from.nanos(), along);
+                double time = from.nanos() * FastMath.pow(to.nanos() / from.nanos(), along);
                 nanos[i] = Math.clamp(time, lows[i], highs[i]);
             }
         }
@@ -57,6 +58,6 @@ record WideBuckets(SortedMap<Double, Double> shares, boolean hasMean) {
     }
 
     private static double plotted(double share) {
-        return StrictMath.log(-StrictMath.log(1 - share));
+        return FastMath.log(-FastMath.log(1 - share));
     }
 }

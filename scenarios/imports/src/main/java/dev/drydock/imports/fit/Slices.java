@@ -7,6 +7,7 @@ import java.util.function.IntToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.apache.commons.math3.util.FastMath;
 
 /** A distribution of times as the means of its slices between fixed percentiles, in seconds. */
 final class Slices {
@@ -77,8 +78,7 @@ final class Slices {
 
     /** Returns the root mean square of the relative differences. A slice counts by its share of the total time. */
     double distance(Slices other) {
-        return Math.sqrt(average(i -> means[i] * StrictMath.pow(StrictMath.log(other.means[i] / means[i]), 2))
-                / mean());
+        return Math.sqrt(average(i -> means[i] * FastMath.pow(FastMath.log(other.means[i] / means[i]), 2)) / mean());
     }
 
     private static double average(IntToDoubleFunction value) {

@@ -4,6 +4,7 @@ import dev.drydock.imports.draft.Settings;
 import dev.drydock.scenario.TimeShape;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.commons.math3.util.FastMath;
 
 /** A distribution of work, and how a scenario writes it, to three digits. */
 record Work(TimeShape shape, String yaml) {
@@ -30,7 +31,7 @@ record Work(TimeShape shape, String yaml) {
         if (Math.abs(cv2 - 1) < 0.15) {
             all.add(new Work(new TimeShape.Exponential(mean), "{ exponential: " + time + " }"));
         }
-        double sigma = Math.sqrt(StrictMath.log(1 + cv2));
+        double sigma = Math.sqrt(FastMath.log(1 + cv2));
         all.add(of(new TimeShape.LognormalOfMean(mean, sigma), "lognormal", time, "sigma", sigma));
         all.add(of(new TimeShape.Gamma(mean, cv2), "gamma", time, "cv2", cv2));
         if (cv2 > 1) {

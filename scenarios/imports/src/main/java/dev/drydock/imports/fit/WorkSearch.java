@@ -1,6 +1,7 @@
 package dev.drydock.imports.fit;
 
 import java.util.Optional;
+import org.apache.commons.math3.util.FastMath;
 
 /**
  * The work that comes closest to a latency. The search assumes no distribution: it simulates, corrects each slice of the work by the error of the latency, and repeats.
@@ -29,14 +30,14 @@ record WorkSearch(Rig rig, Slices wanted, Slices work, double error) {
             if (wanted.distance(latency) < best.error) {
                 best = new WorkSearch(rig, wanted, work, wanted.distance(latency));
             }
-            double off = StrictMath.log(wanted.mean() / latency.mean());
+            double off = FastMath.log(wanted.mean() / latency.mean());
             damping *= off * before < 0 && Math.abs(off) > Math.max(0.05, Math.abs(before) / 2) ? 0.5 : 1;
             before = off;
             // A step of Newton's method, with the slope that the formula of Pollaczek and Khinchine gives.
             double mean = work.mean();
             double slope =
                     (mean + result.get().waiting() * (1 + 1 / (1 - Math.min(MOST_BUSY, mean / full)))) / latency.mean();
-            double next = mean * StrictMath.exp(Math.clamp(damping * off / slope, -0.7, 0.7));
+            double next = mean * FastMath.exp(Math.clamp(damping * off / slope, -0.7, 0.7));
             work = work.reshaped(
                             latency,
                             wanted,
