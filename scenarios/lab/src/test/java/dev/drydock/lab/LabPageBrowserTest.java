@@ -41,6 +41,7 @@ class LabPageBrowserTest {
     /** Opens the page as for the first time: it remembers what was typed. */
     @BeforeEach
     void open() throws Exception {
+        resize(1024, 768);
         browser.open(PAGE);
         browser.evaluate("localStorage.clear()");
         browser.open(PAGE);
@@ -146,7 +147,6 @@ class LabPageBrowserTest {
 
     @Test
     void settingsComeFirstAndARunShowsItsFirstTrialWhileItGoesOn() throws Exception {
-        resize(1024, 768);
         await("document.querySelector('.cm-unfold')");
 
         assertThat(text("about")).contains("How long is a group");

@@ -137,7 +137,9 @@ class SiteBrowserTest {
         open(site.page("index.html"), DESK, "light");
         browser.open(URI.create(browser.evaluate("new URL('../lab.html#/idle-consumers', location).href")
                 .asString()));
-        browser.await("element('answer').textContent && document.querySelector('#sliders input')");
+        // A slow machine brings up the question before a long run.
+        browser.await("(document.querySelector('#question:not([hidden]) button:nth-last-child(2)')?.click(),"
+                + " element('answer').textContent && document.querySelector('#sliders input'))");
 
         assertThat(findings()).isEmpty();
         assertThat(Path.of(URI.create(browser.evaluate("element('manual').href").asString())))
