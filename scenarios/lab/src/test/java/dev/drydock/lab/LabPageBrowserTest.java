@@ -43,7 +43,9 @@ class LabPageBrowserTest {
     void open() throws Exception {
         resize(1024, 768);
         browser.open(PAGE);
-        browser.evaluate("localStorage.clear()");
+        browser.evaluate("localStorage.clear(); sessionStorage.clear()");
+        // A reload would return to the results, and run the scenario again.
+        browser.open(URI.create("about:blank"));
         browser.open(PAGE);
         await("document.getElementById('verdict').textContent === 'Valid'");
         browser.evaluate("document.querySelector('nav [data-view=scenarios]').click()");
@@ -155,6 +157,10 @@ class LabPageBrowserTest {
                                 + " line.textContent.includes('electionTimeout')).getBoundingClientRect().bottom"
                                 + " < document.getElementById('editor').getBoundingClientRect().bottom")
                         .asBoolean())
+                .as(
+                        "%s",
+                        browser.evaluate(
+                                "[...element('edit').children].map(part => part.id + ' ' + part.offsetHeight)"))
                 .isTrue();
         browser.evaluate("document.querySelector('.cm-unfold').click()");
         assertThat(text("editor")).contains("How long is a group");
