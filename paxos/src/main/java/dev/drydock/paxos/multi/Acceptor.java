@@ -19,17 +19,16 @@ import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Reply;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** The acceptor: phases 1b and 2b ("Paxos Made Simple", section 2.2). */
 final class Acceptor {
-    private final MultiPaxosOptions options;
+    private final LeaseGrants leases;
     private final Transitions transitions;
     private final Learner learner;
     private final Batches batches;
 
     Acceptor(MultiPaxosOptions options, Transitions transitions, Learner learner) {
-        this.options = options;
+        this.leases = new LeaseGrants(options);
         this.transitions = transitions;
         this.learner = learner;
         this.batches = new Batches(options);
@@ -50,9 +49,9 @@ final class Acceptor {
             refuse(state, from, request.ballot(), effects);
             return state;
         }
-        if (leaseForbids(state, request)) {
-            effects.explain(
-                    () -> MultiPaxosReasons.leaseForbids(request, state.lease().orElseThrow()));
+        if (LeaseGrants.forbids(state, request.ballot(), request.takesOver())) {
+            effects.explain(() -> MultiPaxosReasons.leaseForbids(
+                    request.ballot(), state.lease().orElseThrow()));
             return state.withHeard(request.ballot());
         }
         MultiPaxosState promised = state;
@@ -101,16 +100,6 @@ final class Acceptor {
     }
 
     /**
-     * Whether another node's lease forbids the promise. Only a candidate that the leader itself has asked to take over
-     * may lead before the lease ends.
-     */
-    private static boolean leaseForbids(MultiPaxosState state, Prepare request) {
-        return state.lease().isPresent()
-                && state.lease().get().proposer() != request.ballot().proposer()
-                && !state.lease().get().equals(request.takesOver());
-    }
-
-    /**
      * If an acceptor receives an accept request for a proposal numbered n, it accepts the proposal unless it has already
      * responded to a prepare request having a number greater than n (phase 2b).
      */
@@ -141,13 +130,7 @@ final class Acceptor {
             promised = state.withPromised(ballot);
         }
         answerOperator(state, from, effects);
-        MultiPaxosState following = transitions.follow(state, promised, from, effects);
-        if (options.reads() != ReadMode.LEASE) {
-            return following;
-        }
-        long lease = options.leaderTimeout().minNanos();
-        effects.setTimer(MultiPaxosTimer.LEASE, lease, lease);
-        return following.withLease(Optional.of(ballot));
+        return leases.grant(transitions.follow(state, promised, from, effects), effects);
     }
 
     /** Answers the operator that requested a leadership transfer from this node, once there is a new leader. */
@@ -212,11 +195,5 @@ final class Acceptor {
             patience = learner.patience();
         }
         return state.withRole(follower.heard(request.decided()).waiting(patience));
-    }
-
-    /** Ends the lease that this acceptor granted. */
-    MultiPaxosState onLeaseTimeout(MultiPaxosState state, Effects<MultiPaxosMessage> effects) {
-        effects.explain(MultiPaxosReasons::leaseEnds);
-        return state.withLease(Optional.empty());
     }
 }

@@ -44,7 +44,7 @@ final class Campaigns {
         return switch (state.role()) {
             case Follower follower when !follower.acceptor() -> askNextAcceptor(state, follower, effects);
             case Follower follower
-            when leaseHolds(state) -> {
+            when LeaseGrants.isHeldAgainst(state, state.self().number()) -> {
                 effects.explain(MultiPaxosReasons::leaseHolds);
                 transitions.restartLeaderTimer(effects);
                 yield state;
@@ -70,12 +70,6 @@ final class Campaigns {
         giveUpHandover(state, effects);
         transitions.restartLeaderTimer(effects);
         return state.withRole(follower.handingOver(Optional.empty()).askedAgain());
-    }
-
-    private static boolean leaseHolds(MultiPaxosState state) {
-        return state.lease()
-                .filter(ballot -> ballot.proposer() != state.self().number())
-                .isPresent();
     }
 
     /**

@@ -108,7 +108,7 @@ public final class MultiPaxos implements Protocol<MultiPaxosState, MultiPaxosMes
     private MultiPaxosState onTimeout(
             MultiPaxosState state, MultiPaxosTimer timer, Effects<MultiPaxosMessage> effects) {
         return switch (timer) {
-            case LEASE -> acceptor.onLeaseTimeout(state, effects);
+            case LEASE -> LeaseGrants.onTimeout(state, effects);
             case BATCH -> state.role() instanceof Leader leader ? leading.closeBatch(state, leader, effects) : state;
             case OWN_ROW ->
                 state.role() instanceof Leader leader ? leading.onOwnRowTimeout(state, leader, effects) : state;

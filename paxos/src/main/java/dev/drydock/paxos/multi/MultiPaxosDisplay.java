@@ -179,7 +179,7 @@ final class MultiPaxosDisplay implements Display<MultiPaxosState, MultiPaxosMess
     }
 
     private static String lease(Ballot holder) {
-        return holder.equals(Ballot.NONE) ? "perhaps granted before the restart" : "granted to n" + holder.proposer();
+        return "granted to n" + holder.proposer();
     }
 
     private static Entry entry(Log log, long slot) {

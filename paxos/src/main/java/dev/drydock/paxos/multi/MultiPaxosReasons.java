@@ -61,11 +61,9 @@ final class MultiPaxosReasons {
                 + ", which is no longer a member, and sends it the decisions that say so";
     }
 
-    static String leaseForbids(Prepare request, Ballot holder) {
-        return "does not answer ballot " + request.ballot() + ": "
-                + (holder.equals(Ballot.NONE)
-                        ? "it may have granted a lease before it restarted"
-                        : "n" + holder.proposer() + " has a lease, during which nobody else may become leader");
+    static String leaseForbids(Ballot ballot, Ballot holder) {
+        return "does not answer ballot " + ballot + ": n" + holder.proposer()
+                + " may have a lease, during which no other node may become leader";
     }
 
     static String accepts(MultiPaxosState state, NodeId from, Accept request) {

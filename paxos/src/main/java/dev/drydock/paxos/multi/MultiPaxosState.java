@@ -23,8 +23,7 @@ import java.util.Optional;
  * @param configurations the acceptors of the next slot and of later ones, as recorded in {@code log}
  * @param snapshots persistent: the snapshots that replace trimmed slots
  * @param incoming volatile: the received part of a snapshot
- * @param lease volatile: the ballot whose leader holds a lease from this acceptor; {@link Ballot#NONE} if it cannot
- *     know, because it has just started
+ * @param lease volatile: the ballot whose leader holds a lease from this acceptor, or may hold one from before a restart
  * @param role volatile: the node's role, with the state that only this role needs
  */
 @RecordBuilder

@@ -56,7 +56,8 @@ final class Recovery {
                 Follower.leaderless(acceptor));
         effects.note(new Note.RoleChanged(state.role().kind(), replay.promised.round()));
         transitions.restartLeaderTimer(effects);
-        return start.journal().isEmpty() ? state : assumeForgottenLease(state, effects);
+        // It may have granted a lease just before it crashed. Its reply had waited until the promise was durable.
+        return new LeaseGrants(options).grant(state, effects);
     }
 
     /** Executes the chosen commands again, starting from the snapshot. */
@@ -75,18 +76,6 @@ final class Recovery {
             }
         }
         return configurations.from(replay.log.decided() + 1);
-    }
-
-    /**
-     * Behaves for the length of a lease as if one had been granted, since this may have happened just before a crash.
-     */
-    private MultiPaxosState assumeForgottenLease(MultiPaxosState state, Effects<MultiPaxosMessage> effects) {
-        if (options.reads() != ReadMode.LEASE) {
-            return state;
-        }
-        long lease = options.leaderTimeout().minNanos();
-        effects.setTimer(MultiPaxosTimer.LEASE, lease, lease);
-        return state.withLease(Optional.of(Ballot.NONE));
     }
 
     /** Rebuilds the state from the records, one after the other. */
