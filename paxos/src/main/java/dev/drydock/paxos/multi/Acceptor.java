@@ -45,13 +45,7 @@ final class Acceptor {
             effects.explain(() -> MultiPaxosReasons.wasRemoved(from));
             return learner.onCatchUp(state, from, new CatchUp(request.firstSlot(), 0, 0), effects);
         }
-        if (state.promisedBallot().isAfter(request.ballot())) {
-            refuse(state, from, request.ballot(), effects);
-            return state;
-        }
-        if (LeaseGrants.forbids(state, request.ballot(), request.takesOver())) {
-            effects.explain(() -> MultiPaxosReasons.leaseForbids(
-                    request.ballot(), state.lease().orElseThrow()));
+        if (!admits(state, from, request.ballot(), request.takesOver(), effects)) {
             return state.withHeard(request.ballot());
         }
         MultiPaxosState promised = state;
@@ -81,6 +75,24 @@ final class Acceptor {
     }
 
     /**
+     * Whether the acceptor may take part in a ballot, in either phase: an Accept implies a promise too. It refuses a ballot
+     * below its promise, and ignores one that a lease forbids.
+     */
+    private static boolean admits(
+            MultiPaxosState state, NodeId from, Ballot ballot, Ballot takesOver, Effects<MultiPaxosMessage> effects) {
+        if (state.promisedBallot().isAfter(ballot)) {
+            refuse(state, from, ballot, effects);
+            return false;
+        }
+        if (LeaseGrants.forbids(state, ballot, takesOver)) {
+            effects.explain(
+                    () -> MultiPaxosReasons.leaseForbids(ballot, state.lease().orElseThrow()));
+            return false;
+        }
+        return true;
+    }
+
+    /**
      * Refuses a ballot, once the promise of the higher one is durable. If refusals were sent sooner, two nodes whose
      * disks are slower than their timers could preempt each other for ever, each before its own promise is of any use
      * ("Paxos Made Simple", section 2.4, on progress).
@@ -104,9 +116,8 @@ final class Acceptor {
      * responded to a prepare request having a number greater than n (phase 2b).
      */
     MultiPaxosState onAccept(MultiPaxosState state, NodeId from, Accept request, Effects<MultiPaxosMessage> effects) {
-        if (state.promisedBallot().isAfter(request.ballot())) {
-            refuse(state, from, request.ballot(), effects);
-            return state;
+        if (!admits(state, from, request.ballot(), Ballot.NONE, effects)) {
+            return state.withHeard(request.ballot());
         }
         effects.explain(() -> MultiPaxosReasons.accepts(state, from, request));
         MultiPaxosState accepting = followLeader(state, from, request.ballot(), effects);
