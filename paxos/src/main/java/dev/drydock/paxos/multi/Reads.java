@@ -10,7 +10,6 @@ import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Reply;
 import dev.drydock.protocol.collection.PendingReads;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -24,11 +23,13 @@ final class Reads {
     private final MultiPaxosOptions options;
     private final QuorumSystem quorums;
     private final Replication replication;
+    private final LeaseGrants leases;
 
     Reads(MultiPaxosOptions options, Replication replication) {
         this.options = options;
         this.quorums = options.quorums();
         this.replication = replication;
+        this.leases = new LeaseGrants(options);
     }
 
     /** Whether a read must take a slot. */
@@ -129,7 +130,7 @@ final class Reads {
         Leader latest = leader.withLease(leader.lease().read(nanos));
         MultiPaxosState read = state;
         if (latest.lease().heartbeatDue()) {
-            read = state.withLease(Optional.of(state.promisedBallot()));
+            read = leases.grant(state, effects);
             latest = heartbeat(read, latest, effects);
         }
         boolean serves = latest.lease().held() && knowsWhatWasChosen(read, latest) && !needsLog(read, latest);
@@ -153,10 +154,7 @@ final class Reads {
             return replication.sendHeartbeats(
                     state, leader.withLease(leader.lease().withHeartbeatDue(false)), effects);
         }
-        effects.setTimer(
-                MultiPaxosTimer.LEASE,
-                options.leaderTimeout().minNanos(),
-                options.leaderTimeout().minNanos());
+
         Leader asked = leader.withProgress(leader.progress()
                 .map((peer, progress) -> replication
                         .sendHeartbeat(state, peer, progress, effects)
