@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 
 /**
  * Linearizable reads without a slot. A read is safe under two conditions. First, the leader knows everything chosen
- * before it began to lead: all values found by phase 1 are chosen and executed. Second, no other node can have led
+ * before it began to lead: see {@link Leader#mayServe}. Second, no other node can have led
  * since then. Another leader needs a phase-1 quorum, and a phase-2 quorum, which meets every phase-1 quorum, confirms
  * that it has promised no other node: by a reply since the read arrived, or by a lease. This argument needs a single
  * set of acceptors, so reads take a slot while members change.
@@ -71,7 +71,7 @@ final class Reads {
                         () -> LeaderReasons.answersReads(pending.underWay().size()));
                 pending.underWay().toList().forEach(effects::read);
                 latest = latest.withRole(leader.withReads(pending.endRound()));
-            } else if (pending.waiting().isEmpty() || !knowsWhatWasChosen(latest, leader)) {
+            } else if (pending.waiting().isEmpty() || !leader.mayServe(latest.decided(), quorums)) {
                 return latest;
             } else if (needsLog(latest, leader)) {
                 return throughTheLog(latest, leader, leading, effects);
@@ -83,10 +83,6 @@ final class Reads {
             }
         }
         return latest;
-    }
-
-    private static boolean knowsWhatWasChosen(MultiPaxosState state, Leader leader) {
-        return state.decided() >= leader.recoveredSlot();
     }
 
     private boolean confirmed(MultiPaxosState state, Predicate<NodeId> confirms) {
@@ -133,7 +129,7 @@ final class Reads {
             read = leases.grant(state, effects);
             latest = heartbeat(read, latest, effects);
         }
-        boolean serves = latest.lease().held() && knowsWhatWasChosen(read, latest) && !needsLog(read, latest);
+        boolean serves = latest.lease().held() && latest.mayServe(read.decided(), quorums) && !needsLog(read, latest);
         if (serves) {
             List<ClientRequest> waiting = latest.reads().waiting().toList();
             if (!waiting.isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.drydock.paxos.multi.role;
 
 import dev.drydock.paxos.multi.membership.Configurations;
+import dev.drydock.paxos.quorum.QuorumSystem;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Role;
@@ -124,6 +125,17 @@ public record Leader(
     /** Returns this leader with acceptances that are durable up to a slot, and being written up to another. */
     public Leader withDurable(long durable, long awaited) {
         return with().durableSlot(durable).awaitedSlot(awaited).build();
+    }
+
+    /**
+     * Whether it knows all that earlier ballots can have chosen, so that a new command would follow it: phase 1 covers all
+     * known acceptors, and the values that it found are chosen and executed. Until then the leader's state may be outdated,
+     * and it must not act on it.
+     *
+     * @param decided the last slot up to which the node knows all chosen values
+     */
+    public boolean mayServe(long decided, QuorumSystem quorums) {
+        return decided >= recoveredSlot && decided >= phase1.decided() && phase1.covers(configurations, quorums);
     }
 
     /** Whether a confirmation from the disk is pending. */
