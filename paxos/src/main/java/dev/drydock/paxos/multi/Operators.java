@@ -70,7 +70,7 @@ final class Operators {
     }
 
     private Optional<String> objection(MultiPaxosState state, Leader leader, List<NodeId> wanted) {
-        if (state.decided() < leader.recoveredSlot()) {
+        if (leader.operator().change().isEmpty() && !leader.mayServe(state.decided(), quorums)) {
             return Optional.of("the leader does not know yet what its predecessors have done; ask again");
         }
         if (wanted.isEmpty()) {
