@@ -51,10 +51,11 @@ final class Coordinating {
                 .next(self);
         long firstUndecided = state.log().decided().firstUndecided();
         effects.explain(() -> FastReasons.starts(ballot, firstUndecided));
-        state.group().broadcast(new Prepare(ballot, firstUndecided), effects);
-        // The node's own promise must be durable before anything is proposed in the ballot, so that the ballot is never
-        // used twice.
+        // Prepare waits until the node's own promise is durable, so that no ballot is prepared twice. A promise reports
+        // only
+        // the slots from firstUndecided on, and after a crash that slot can be an earlier one.
         effects.persist(new PromisedBallot(ballot));
+        state.group().broadcast(new Prepare(ballot, firstUndecided), effects);
         effects.notifyPersisted(WriteToken.ofPromise(ballot));
         coordinatorChanges.awaitCoordinator(effects);
         effects.note(new Note.RoleChanged(Role.CANDIDATE, ballot.round()));
