@@ -36,7 +36,7 @@ final class Elections {
     /** If the election timeout elapses, start a new election (§5.2), with pre-vote only if it could be won. */
     RaftState onElectionTimeout(RaftState state, Effects<RaftMessage> effects) {
         if (state.role() instanceof Follower follower && follower.hearsLeader()) {
-            return transitions.awaitRandomPart(state, follower, effects);
+            return transitions.awaitRandomPart(state, effects);
         }
         if (!state.mayStand()) {
             effects.explain(() -> "starts no election: " + ElectionReasons.barred(state));

@@ -46,7 +46,7 @@ final class Recovery {
             effects.explain(() -> "ignores candidates for a while after its restart: a leader may rely on that"
                     + " (Raft dissertation §6.4.1)");
             transitions.awaitLeader(effects);
-            return state.withRole(Follower.LEADERLESS.withHearsLeader(true));
+            return state.withRole(Follower.BOUND);
         }
         transitions.restartElectionTimer(effects);
         return state;

@@ -55,11 +55,16 @@ final class Transitions {
     /**
      * Becomes a follower. If the term is new, there is no vote in it yet; the caller must persist the term. The leader
      * of the term is not confirmed, but may be known from elsewhere, as a hint for clients.
+     *
+     * <p>A follower that hears from a leader keeps ignoring candidates, even in a later term, because that leader's lease
+     * may count on it. Only {@link #released} ends that.
      */
     RaftState toFollower(RaftState state, long term, Optional<NodeId> hint, Effects<RaftMessage> effects) {
         Optional<NodeId> vote = term > state.currentTerm() ? Optional.empty() : state.votedFor();
         redirectReads(state, hint, effects);
-        RaftState following = become(state.withTermAndVote(term, vote), state, Follower.LEADERLESS, effects);
+        boolean hears = state.role() instanceof Follower follower && follower.hearsLeader();
+        RaftState following =
+                become(state.withTermAndVote(term, vote), state, hears ? Follower.BOUND : Follower.LEADERLESS, effects);
         if (state.role() instanceof Leader leader) {
             Batching.redirect(leader.tasks(), hint, effects);
             effects.cancelTimer(RaftTimer.HEARTBEAT);
@@ -67,7 +72,7 @@ final class Transitions {
             effects.cancelTimer(RaftTimer.CATCH_UP);
             effects.cancelTimer(RaftTimer.TRANSFER);
             restartElectionTimer(effects);
-        } else if (options.ticks() && term > state.currentTerm()) {
+        } else if (options.ticks() && term > state.currentTerm() && !hears) {
             restartElectionTimer(effects);
         }
         return following;
@@ -172,7 +177,7 @@ final class Transitions {
     }
 
     /** Accepts candidates again, because the minimum election timeout has passed without a message from the leader. */
-    RaftState awaitRandomPart(RaftState state, Follower follower, Effects<RaftMessage> effects) {
+    RaftState awaitRandomPart(RaftState state, Effects<RaftMessage> effects) {
         effects.explain(
                 () -> (options.watchConnections() ? "has lost its leader" : "has not heard its leader for a while")
                         + ": it listens to candidates again, and starts an election after a "
@@ -186,9 +191,15 @@ final class Transitions {
             // Its role stays the same, but it stops serving.
             effects.note(new Note.RoleChanged(state.kind(), state.currentTerm()));
         }
-        return options.watchConnections()
-                ? toFollower(state, state.currentTerm(), Optional.empty(), effects)
-                : state.withRole(follower.withHearsLeader(false));
+        RaftState free = released(state);
+        return options.watchConnections() ? toFollower(free, state.currentTerm(), Optional.empty(), effects) : free;
+    }
+
+    /** Lets a follower heed candidates again: its timer has ended, or no lease can forbid the election. */
+    static RaftState released(RaftState state) {
+        return state.role() instanceof Follower follower && follower.hearsLeader()
+                ? state.withRole(follower.withHearsLeader(false))
+                : state;
     }
 
     void restartCatchUpTimer(Effects<RaftMessage> effects) {

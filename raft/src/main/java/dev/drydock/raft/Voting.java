@@ -50,7 +50,9 @@ final class Voting {
             return state;
         }
         boolean newTerm = request.term() > state.currentTerm();
-        RaftState voter = newTerm ? transitions.toFollower(state, request.term(), Optional.empty(), effects) : state;
+        RaftState voter = newTerm
+                ? transitions.toFollower(Transitions.released(state), request.term(), Optional.empty(), effects)
+                : state;
         if (newTerm && !(state.role() instanceof Follower)) {
             effects.explain(() -> ElectionReasons.laterTerm(state, request.term()));
         }

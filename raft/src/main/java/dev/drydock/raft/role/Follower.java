@@ -24,6 +24,9 @@ public record Follower(Optional<NodeId> leader, boolean hearsLeader, long durabl
     /** A follower that knows of no leader. */
     public static final Follower LEADERLESS = new Follower(Optional.empty(), false, 0, FollowerReads.NONE);
 
+    /** A follower that knows of no leader in its term, but must still ignore candidates for an earlier one. */
+    public static final Follower BOUND = new Follower(Optional.empty(), true, 0, FollowerReads.NONE);
+
     /** Returns a follower that has just received a message from this leader. */
     public static Follower of(NodeId leader, boolean hearsLeader) {
         return new Follower(Optional.of(leader), hearsLeader, 0, FollowerReads.NONE);
