@@ -7,6 +7,7 @@ import dev.drydock.protocol.Reply;
 import dev.drydock.protocol.TimeRange;
 import dev.drydock.protocol.WriteToken;
 import dev.drydock.raft.RaftRecord.TermAndVote;
+import dev.drydock.raft.read.ReadMode;
 import dev.drydock.raft.role.Candidate;
 import dev.drydock.raft.role.Follower;
 import dev.drydock.raft.role.Leader;
@@ -101,6 +102,12 @@ final class Transitions {
         }
         awaitLeader(effects);
         Follower follower = (Follower) following.role();
+        if (options.reads() == ReadMode.LEASE && follower.durableIndex() == 0) {
+            // Any reply renews the lease, which the node can honour after a crash only if its term is durable. It knows
+            // that
+            // once a write of this term is confirmed.
+            effects.awaitPersisted();
+        }
         boolean hears = options.followersTrackLeader();
         boolean known = follower.leader().isPresent() && follower.leader().get().equals(leader);
         if (!known) {
