@@ -138,7 +138,7 @@ public final class Raft implements Protocol<RaftState, RaftMessage> {
     private RaftState onClock(RaftState state, long nanos, Effects<RaftMessage> effects) {
         return state.role() instanceof Leader leader
                 ? leases.onClock(state, leader, nanos, effects)
-                : Rejoining.onClock(state, nanos, effects);
+                : Rejoining.onNonce(state, nanos, effects);
     }
 
     /** Reports a change of role when a node becomes a member or stops being one while its Raft role stays the same. */

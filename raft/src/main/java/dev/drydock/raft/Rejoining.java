@@ -47,8 +47,8 @@ import java.util.Optional;
  *       promotions of the first time, but they carry the old mark and prove nothing.
  * </ul>
  *
- * <p>The mark is a reading of X's clock. It only has to differ from X's earlier marks. A position in the leader's log or
- * messages would not do, because an old message may arrive again after the next corruption.
+ * <p>The mark is a nonce from X's driver. X cannot derive one itself: its clock may repeat a reading, and a position in
+ * the leader's log or messages would not do, because an old message may arrive again after the next corruption.
  *
  * <p>If a majority of the voters are in doubt, no leader can be elected. This is intended: entries that they
  * acknowledged may be lost.
@@ -65,23 +65,23 @@ final class Rejoining {
         return with(state, Optional.of(Doubt.UNMARKED));
     }
 
-    /** Reads the clock to create the doubt's mark, if it has none yet. For every start in doubt. */
+    /** Draws a nonce for the doubt's mark, if it has none yet. For every start in doubt. */
     static void requestMark(RaftState state, Effects<RaftMessage> effects) {
         if (state.membership().doubt().equals(Optional.of(Doubt.UNMARKED))) {
-            effects.readClock();
+            effects.drawNonce();
         }
     }
 
     /**
      * Sets the doubt's mark. If a crash loses it, the next start chooses another; nothing has relied on the lost one.
      */
-    static RaftState onClock(RaftState state, long nanos, Effects<RaftMessage> effects) {
+    static RaftState onNonce(RaftState state, long nonce, Effects<RaftMessage> effects) {
         if (!state.membership().doubt().equals(Optional.of(Doubt.UNMARKED))) {
             effects.explain(() -> "no longer needs its clock: it has stepped down");
             return state;
         }
-        effects.explain(() -> "marks its doubt with the time, so that the others can tell it from an earlier one");
-        Optional<Doubt> marked = Optional.of(Doubt.marked(nanos));
+        effects.explain(() -> "marks its doubt with a new number, so that the others can tell it from an earlier one");
+        Optional<Doubt> marked = Optional.of(Doubt.marked(nonce));
         effects.persist(new DoubtChanged(marked));
         return with(state, marked);
     }

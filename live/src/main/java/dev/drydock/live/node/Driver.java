@@ -20,6 +20,7 @@ import dev.drydock.protocol.RequestId;
 import dev.drydock.protocol.Start;
 import dev.drydock.protocol.TimerName;
 import dev.drydock.record.TraceEvent.What;
+import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -245,6 +246,11 @@ final class Driver<S, M extends Message> {
         @Override
         public void readClock() {
             following.add(new Input.ClockReading<>(components.clock().read(System.nanoTime())));
+        }
+
+        @Override
+        public void drawNonce() {
+            following.add(new Input.ClockReading<>(new SecureRandom().nextLong()));
         }
 
         @Override

@@ -6,8 +6,8 @@ import java.util.OptionalLong;
 /**
  * Indicates that a node's journal was corrupt, so that it may have forgotten votes and entries that others rely on.
  *
- * @param mark the node's own mark for this corruption, different for each: its clock's reading soon after the start
- *     that found the corruption; empty until the clock has been read
+ * @param mark the node's own mark for this corruption, different for each: a nonce, drawn at the start that found
+ *     the corruption; empty until the nonce has arrived
  */
 public record Doubt(OptionalLong mark) {
     /** A doubt that has no mark yet. */

@@ -86,6 +86,14 @@ public interface Effects<M extends Message> {
     /** Requests an {@link Input.ClockReading}. */
     void readClock();
 
+    /**
+     * Requests an {@link Input.ClockReading} that holds a nonce instead of a time: a number that this node has never been
+     * given before, even if it has lost its journal since. A driver that does not override this reads the clock.
+     */
+    default void drawNonce() {
+        readClock();
+    }
+
     /** Records a note for traces, timelines and reports. */
     void note(Note note);
 

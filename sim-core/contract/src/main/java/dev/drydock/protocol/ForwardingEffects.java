@@ -88,6 +88,11 @@ public class ForwardingEffects<M extends Message> implements Effects<M> {
     }
 
     @Override
+    public void drawNonce() {
+        effects.drawNonce();
+    }
+
+    @Override
     public void note(Note note) {
         effects.note(note);
     }

@@ -27,7 +27,8 @@ public sealed interface Input<M extends Message> {
     record SnapshotTaken<M extends Message>(long token, Bytes snapshot) implements Input<M> {}
 
     /**
-     * The reading of this node's own clock that {@link Effects#readClock} requested.
+     * The reading of this node's own clock that {@link Effects#readClock} requested, or the nonce of {@link
+     * Effects#drawNonce}.
      *
      * @param nanos nanoseconds since an epoch that only this node uses; the clock drifts and may jump in either
      *     direction

@@ -254,6 +254,13 @@ public final class NodeEffects<M extends Message> implements Effects<M> {
     }
 
     @Override
+    public void drawNonce() {
+        if (haltReason == null) {
+            world.drawNonce();
+        }
+    }
+
+    @Override
     public void setTimer(TimerName timer, long minNanos, long maxNanos) {
         if (haltReason == null) {
             world.setTimer(timer, minNanos, maxNanos);

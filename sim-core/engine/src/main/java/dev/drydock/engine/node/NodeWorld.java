@@ -58,6 +58,9 @@ public interface NodeWorld<M extends Message> {
     /** Passes a reading of its clock to the node after the current step. */
     void readClock();
 
+    /** Passes a nonce to the node after the current step; see {@link dev.drydock.protocol.Effects#drawNonce}. */
+    void drawNonce();
+
     /** Starts a timer; see {@link dev.drydock.protocol.Effects#setTimer}. */
     void setTimer(TimerName timer, long minNanos, long maxNanos);
 

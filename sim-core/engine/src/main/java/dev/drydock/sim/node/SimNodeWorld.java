@@ -36,6 +36,7 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
     private final Tracing tracing;
     private final NodeProcessor processor;
     private final Replicas replicas;
+    private long nonces;
 
     SimNodeWorld(
             SimNode<?, M> node,
@@ -158,6 +159,11 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
     @Override
     public void readClock() {
         steps.scheduleNext(null);
+    }
+
+    @Override
+    public void drawNonce() {
+        follow(new Input.ClockReading<>(++nonces));
     }
 
     @Override

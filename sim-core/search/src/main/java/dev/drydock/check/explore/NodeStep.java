@@ -80,6 +80,7 @@ final class NodeStep<S, M extends Message> implements NodeWorld<M> {
     private RequestId asked;
 
     private boolean crashed;
+    private int nonces;
     private Role role;
     private Bytes store;
     private boolean storeChanged;
@@ -124,6 +125,7 @@ final class NodeStep<S, M extends Message> implements NodeWorld<M> {
         state = node.state();
         role = node.role();
         crashed = node.crashed();
+        nonces = node.nonces();
         store = node.store();
         disk = node.disk();
         timers.addAll(node.timers());
@@ -186,7 +188,8 @@ final class NodeStep<S, M extends Message> implements NodeWorld<M> {
                 disk,
                 List.copyOf(writes),
                 List.copyOf(ready),
-                crashed);
+                crashed,
+                nonces);
     }
 
     private void restart() {
@@ -351,6 +354,11 @@ final class NodeStep<S, M extends Message> implements NodeWorld<M> {
     public void readClock() {
         deeds |= READS_CLOCK;
         ready.add(new Input.ClockReading<>(0));
+    }
+
+    @Override
+    public void drawNonce() {
+        ready.add(new Input.ClockReading<>(- ++nonces));
     }
 
     @Override

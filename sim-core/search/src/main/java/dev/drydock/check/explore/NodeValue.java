@@ -25,6 +25,7 @@ import java.util.List;
  * @param writes the unfinished ones, oldest first
  * @param ready inputs that wait for the next sync, but for no write
  * @param crashed whether it is down after a crash, and not because it has halted
+ * @param nonces number of nonces that it has drawn
  */
 record NodeValue<S>(
         int number,
@@ -35,7 +36,8 @@ record NodeValue<S>(
         Disk disk,
         List<Write> writes,
         List<Input<?>> ready,
-        boolean crashed) {
+        boolean crashed,
+        int nonces) {
 
     /** What the next start finds. */
     record Disk(List<JournalRecord> records, Start.Condition condition) {
@@ -72,7 +74,7 @@ record NodeValue<S>(
 
     /** Returns a node that has never started. */
     static <S> NodeValue<S> fresh(int number) {
-        return new NodeValue<>(number, null, null, List.of(), null, Disk.EMPTY, List.of(), List.of(), false);
+        return new NodeValue<>(number, null, null, List.of(), null, Disk.EMPTY, List.of(), List.of(), false, 0);
     }
 
     boolean isUp() {

@@ -54,6 +54,7 @@ public final class GroupNode<S, M extends Message> {
     private final List<Sent<M>> heldBack = new ArrayList<>();
     private final NodeEffects<M> gate = new NodeEffects<>(new World());
     private Ledger ledger;
+    private long nonces;
     private Optional<S> state = Optional.empty();
     private Optional<String> halted = Optional.empty();
     private Optional<Note.RoleChanged> role = Optional.empty();
@@ -351,6 +352,13 @@ public final class GroupNode<S, M extends Message> {
         @Override
         public void readClock() {
             asked.add(() -> new Input.ClockReading<>(clockNanos()));
+        }
+
+        @Override
+        public void drawNonce() {
+            // Negative, since the group may continue a trial, whose nonces are positive.
+            Input<M> nonce = new Input.ClockReading<>(- ++nonces);
+            asked.add(() -> nonce);
         }
 
         @Override

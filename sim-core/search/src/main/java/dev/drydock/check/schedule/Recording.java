@@ -79,6 +79,8 @@ public final class Recording {
         final List<Flight> incoming = new ArrayList<>();
         final Deque<Write> writes = new ArrayDeque<>();
         final List<Awaited> awaited = new ArrayList<>();
+        /** Number of the awaited clock readings that hold a nonce. */
+        int nonces;
     }
 
     /**
@@ -152,6 +154,10 @@ public final class Recording {
             case Input.Persisted<M> persisted -> causeOf(node, input, persisted.token());
             case Input.SnapshotTaken<M> taken -> causeOf(node, input, taken.token());
             case Input.ClockReading<M> reading -> {
+                if (node(node).nonces > 0) {
+                    node(node).nonces--;
+                    yield causeOf(node, input, 0);
+                }
                 Cause asking = causeOf(node, input, 0);
                 asking.reading = Optional.of(new Step.Reading(node, now.getAsLong(), reading.nanos()));
                 readsClocks = true;
@@ -175,6 +181,7 @@ public final class Recording {
     public void crashed(int number) {
         node(number).writes.clear();
         node(number).awaited.clear();
+        node(number).nonces = 0;
         add(new Action.Crash(number));
     }
 
@@ -314,6 +321,13 @@ public final class Recording {
             public void readClock() {
                 node.awaited.add(new Awaited(Input.ClockReading.class, 0, cause));
                 super.readClock();
+            }
+
+            @Override
+            public void drawNonce() {
+                node.awaited.add(new Awaited(Input.ClockReading.class, 0, cause));
+                node.nonces++;
+                super.drawNonce();
             }
         };
     }
