@@ -28,6 +28,8 @@ final class LeaderConnections<S> extends Entity implements NodeObserver<S> {
     private final NodeObserver<S> next;
     private final boolean[] leads;
     private final int[] leaderOf;
+    /** The latest role of each node; null before its first. */
+    private final Note.RoleChanged[] reported;
 
     /** Both are null unless nodes serve only in a quorum. */
     private TimerName quorumTimer;
@@ -42,6 +44,7 @@ final class LeaderConnections<S> extends Entity implements NodeObserver<S> {
         this.next = next;
         this.leads = new boolean[around.nodes().size()];
         this.leaderOf = new int[leads.length];
+        this.reported = new Note.RoleChanged[leads.length];
         Arrays.fill(leaderOf, NOBODY);
     }
 
@@ -64,7 +67,10 @@ final class LeaderConnections<S> extends Entity implements NodeObserver<S> {
     @Override
     public void noted(int node, Note note) {
         if (note instanceof Note.RoleChanged changed) {
-            changeRole(node, changed.role() == Role.LEADER);
+            if (!keepsLeader(reported[node], changed)) {
+                changeRole(node, changed.role() == Role.LEADER);
+            }
+            reported[node] = changed;
         } else if (note instanceof Note.LeaderKnown known) {
             // The message may have been under way when its sender crashed.
             leaderOf[node] = known.leader().number() - 1;
@@ -88,6 +94,19 @@ final class LeaderConnections<S> extends Entity implements NodeObserver<S> {
             checkQuorum(node, node);
         }
         next.became(node, kind, why);
+    }
+
+    /** Whether a node only gains or loses its vote, which does not affect its connection. */
+    private static boolean keepsLeader(Note.RoleChanged before, Note.RoleChanged after) {
+        return before != null
+                && before.term() == after.term()
+                && before.role() != after.role()
+                && follows(before.role())
+                && follows(after.role());
+    }
+
+    private static boolean follows(Role role) {
+        return role == Role.FOLLOWER || role == Role.LEARNER;
     }
 
     private void changeRole(int node, boolean leading) {
