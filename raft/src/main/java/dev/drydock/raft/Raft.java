@@ -257,7 +257,7 @@ public final class Raft implements Protocol<RaftState, RaftMessage> {
             return state;
         }
         if (request.command() instanceof Administration command) {
-            return onAdministration(state, leader, request.id(), command, effects);
+            return reads.advance(onAdministration(state, leader, request.id(), command, effects), effects);
         }
         Optional<Handover> handover = leader.tasks().handover();
         if (handover.isPresent() && !readOnly) {
@@ -285,7 +285,7 @@ public final class Raft implements Protocol<RaftState, RaftMessage> {
             return switch (timer) {
                 case HEARTBEAT -> onHeartbeatTimeout(state, leader, effects);
                 case CHECK_QUORUM -> checkQuorum(state, leader, effects);
-                case CATCH_UP -> reconfiguration.onCatchUpTimeout(state, leader, effects);
+                case CATCH_UP -> reads.advance(reconfiguration.onCatchUpTimeout(state, leader, effects), effects);
                 case TRANSFER -> transfer.onTimeout(state, leader, effects);
                 case BATCH -> replication.onBatchTimeout(state, leader, effects);
                 case ELECTION -> ignore(state, timer, effects);

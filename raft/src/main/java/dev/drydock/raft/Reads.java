@@ -1,9 +1,11 @@
 package dev.drydock.raft;
 
+import dev.drydock.protocol.Administration;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Effects;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Reply;
+import dev.drydock.protocol.RequestId;
 import dev.drydock.protocol.collection.NodeMap;
 import dev.drydock.protocol.collection.PendingReads;
 import dev.drydock.protocol.collection.SharedList;
@@ -64,6 +66,13 @@ final class Reads {
         return advance(state.withRole(leader.withReads(leader.reads().with(read))), effects);
     }
 
+    /** Queues the answer to an operator whose wish is already true; {@link #advance} confirms it like a read. */
+    static Leader confirm(Leader leader, RequestId request, Effects<RaftMessage> effects) {
+        effects.explain(
+                () -> "has nothing to change, and tells the operator so once a majority confirms that it still leads");
+        return leader.withReads(leader.reads().with(new ReadRequest.OfOperator(request)));
+    }
+
     /** Answers confirmed reads and starts the next round if reads are waiting. */
     RaftState advance(RaftState state, Effects<RaftMessage> effects) {
         RaftState latest = state;
@@ -109,6 +118,8 @@ final class Reads {
         for (int place = 0; place < reads.size(); place++) {
             switch (reads.get(place)) {
                 case ReadRequest.OfClient(ClientRequest request) -> effects.read(request);
+                case ReadRequest.OfOperator(RequestId request) ->
+                    effects.reply(request, new Reply.Answered(new Administration.Done()));
                 case ReadRequest.OfFollower(NodeId follower, var ids) ->
                     effects.send(follower, new ReadIndexReply(state.currentTerm(), ids, state.commitIndex()));
             }
@@ -128,6 +139,8 @@ final class Reads {
         for (int place = 0; place < reads.size(); place++) {
             if (reads.get(place) instanceof ReadRequest.OfClient(ClientRequest request)) {
                 effects.reply(request.id(), new Reply.NotLeader(hint));
+            } else if (reads.get(place) instanceof ReadRequest.OfOperator(RequestId request)) {
+                effects.reply(request, new Reply.NotLeader(hint));
             }
         }
     }

@@ -34,9 +34,7 @@ final class Transfer {
     RaftState onRequest(
             RaftState state, Leader leader, RequestId request, Optional<NodeId> wanted, Effects<RaftMessage> effects) {
         if (wanted.equals(Optional.of(state.self()))) {
-            effects.explain(() -> "has nothing to hand over: it leads already");
-            effects.reply(request, new Reply.Answered(new Administration.Done()));
-            return state;
+            return state.withRole(Reads.confirm(leader, request, effects));
         }
         Optional<Handover> underWay = leader.tasks().handover();
         Optional<NodeId> to = wanted.or(() -> bestPrepared(state, leader));

@@ -147,7 +147,10 @@ final class LeaderReasons {
                         + window + " slots after the one where it is chosen" + PAPER + "3)";
     }
 
-    static String hasNewMembers() {
+    static String answersOperator(boolean changed) {
+        if (!changed) {
+            return "tells the operator that it leads: a phase-2 quorum has confirmed that";
+        }
         return "tells the operator that the change of members is complete:"
                 + " a phase-2 quorum of the new members knows all that the old ones have chosen";
     }

@@ -12,6 +12,7 @@ import dev.drydock.protocol.Effects;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Reply;
 import dev.drydock.protocol.RequestId;
+import dev.drydock.protocol.collection.NodeMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -49,9 +50,15 @@ final class Operators {
         boolean proposed = leader.operator().change().isPresent()
                 || state.configurations().latest().members().equals(wanted);
         effects.explain(() -> LeaderReasons.changesMembers(wanted, proposed, window));
-        Leader asked = leader.withOperator(leader.operator().asking(request.id(), wanted));
+        Leader asked = waiting(leader, request.id(), Optional.of(wanted));
         return state.withRole(
                 proposed ? asked : asked.withBacklog(asked.backlog().with(new Value.Reconfiguration(wanted))));
+    }
+
+    private static Leader waiting(Leader leader, RequestId request, Optional<List<NodeId>> members) {
+        NodeMap<Long> sent = NodeMap.of(leader.peers(), 0L)
+                .map((peer, none) -> leader.progressOf(peer).sent());
+        return leader.withOperator(leader.operator().asking(request, members, sent));
     }
 
     /** Returns the requested members, in ascending order. */
@@ -85,13 +92,19 @@ final class Operators {
     /** Takes whatever steps of the requested changes are possible. */
     MultiPaxosState proceed(MultiPaxosState state, Leader leader, Effects<MultiPaxosMessage> effects) {
         boolean nothingToDo =
-                leader.operator().change().isEmpty() && state.configurations().include(state.self());
+                leader.operator().waiting().isEmpty() && state.configurations().include(state.self());
         if (nothingToDo || !state.configurations().settled() || !mayForgetOldAcceptors(state, leader)) {
             return state;
         }
         Leader latest = leader;
-        if (leader.operator().change().equals(Optional.of(state.configurations().current()))) {
-            effects.explain(LeaderReasons::hasNewMembers);
+        List<NodeId> members = state.configurations().current();
+        if (!leader.operator().waiting().isEmpty()
+                && leader.operator().change().orElse(members).equals(members)) {
+            if (!isConfirmed(state, leader)) {
+                return state;
+            }
+            effects.explain(() ->
+                    LeaderReasons.answersOperator(leader.operator().change().isPresent()));
             effects.awaitPersisted();
             for (RequestId request : leader.operator().waiting()) {
                 effects.reply(request, DONE);
@@ -101,6 +114,18 @@ final class Operators {
         return state.configurations().include(state.self())
                 ? state.withRole(latest)
                 : stepDownAfterRemoval(state.withRole(latest), latest, effects);
+    }
+
+    /**
+     * Whether a phase-2 quorum has followed the leader since the requests arrived. A request that needs no change would
+     * otherwise get its answer from a deposed leader too.
+     */
+    private boolean isConfirmed(MultiPaxosState state, Leader leader) {
+        NodeMap<Long> before = leader.operator().sentBefore();
+        return quorums.isPhase2Quorum(
+                state.configurations().current(),
+                node -> node.equals(state.self())
+                        || leader.progressOf(node).answered() > before.get(node).orElse(leader.sequence()));
     }
 
     /**
@@ -139,9 +164,8 @@ final class Operators {
             return state;
         }
         if (heir.get().equals(state.self())) {
-            effects.explain(() -> "leads already, as the operator wishes");
-            effects.reply(request, DONE);
-            return state;
+            effects.explain(() -> "leads already, and tells the operator so once a quorum confirms it");
+            return state.withRole(waiting(leader, request, Optional.empty()));
         }
         if (leader.operator().handover().isPresent()) {
             effects.explain(() -> LeaderReasons.refuses("the leadership is being handed over already"));
