@@ -283,7 +283,7 @@ public final class Raft implements Protocol<RaftState, RaftMessage> {
     private RaftState onTimeout(RaftState state, RaftTimer timer, Effects<RaftMessage> effects) {
         if (state.role() instanceof Leader leader) {
             return switch (timer) {
-                case HEARTBEAT -> onHeartbeatTimeout(state, leader, effects);
+                case HEARTBEAT -> onHeartbeatTimeout(state, PreferredLeaders.onHeartbeat(leader), effects);
                 case CHECK_QUORUM -> checkQuorum(state, leader, effects);
                 case CATCH_UP -> reads.advance(reconfiguration.onCatchUpTimeout(state, leader, effects), effects);
                 case TRANSFER -> transfer.onTimeout(state, leader, effects);

@@ -11,7 +11,6 @@ import dev.drydock.raft.replication.Progress;
 import dev.drydock.raft.role.Leader;
 import dev.drydock.raft.role.LeaderTasks;
 import dev.drydock.raft.role.LeaderTasks.Handover;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -22,13 +21,11 @@ import java.util.Optional;
  */
 final class Transfer {
     private final Transitions transitions;
-    private final List<NodeId> preferred;
-    private final PermanentLearners permanent;
+    private final PreferredLeaders preferred;
 
     Transfer(RaftOptions options, Transitions transitions) {
         this.transitions = transitions;
-        this.preferred = RaftOptions.nodes(options.preferredLeaders());
-        this.permanent = PermanentLearners.of(options);
+        this.preferred = new PreferredLeaders(options);
     }
 
     RaftState onRequest(
@@ -106,7 +103,7 @@ final class Transfer {
                 .request()
                 .ifPresent(request -> effects.reply(
                         request, new Reply.Refused(to + " did not take over within an election timeout")));
-        LeaderTasks rest = leader.tasks().withHandover(Optional.empty()).declinedBy(to);
+        LeaderTasks rest = preferred.afterFailure(leader.tasks().withHandover(Optional.empty()), to);
         return state.withRole(leader.withTasks(rest));
     }
 
@@ -123,20 +120,14 @@ final class Transfer {
         }
     }
 
-    /** Transfers the leadership to a preferred node that has just replied and holds all committed entries. */
+    /** Transfers the leadership to a preferred node that has just replied, if it has caught up. */
     RaftState transferToPreferred(RaftState state, NodeId from, Effects<RaftMessage> effects) {
-        int rank = preferred.indexOf(from);
-        if (rank < 0 || !(state.role() instanceof Leader leader)) {
+        if (!(state.role() instanceof Leader leader) || !preferred.isWanted(state, leader, from)) {
             return state;
         }
-        int own = preferred.indexOf(state.self());
-        boolean fit = (own < 0 || rank < own)
-                && permanent.isOtherwiseIdle(state.configuration(), leader.tasks())
-                && !leader.tasks().declined().contains(from)
-                && state.configuration().isVoter(from)
-                && Reconfiguration.mayAppend(state)
-                && leader.progress().get(from).map(Progress::matchIndex).orElse(0L) >= state.commitIndex();
-        return fit ? begin(state, leader, new Handover(from, Optional.empty(), false), effects) : state;
+        return preferred.hasCaughtUp(state, leader, from)
+                ? begin(state, leader, new Handover(from, Optional.empty(), false), effects)
+                : state;
     }
 
     /** Asks the most up-to-date voter to start an election at once, because this leader is no longer a member. */

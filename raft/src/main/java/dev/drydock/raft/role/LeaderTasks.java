@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param change the membership change that an operator has requested
  * @param handover the leadership transfer in progress
  * @param watches the nodes that need special tracking, in no particular order
- * @param declined the nodes that did not take over when asked; they are asked again only if an operator requests it
+ * @param successors the preferred nodes that it waits for, in no particular order
  * @param lastRemoved the highest message number used for a node that was removed in this term; a node that returns gets
  *     higher numbers, so that its old replies cannot be mistaken for new ones
  * @param batch the writes that wait for others, and are not in the log yet
@@ -26,7 +26,7 @@ public record LeaderTasks(
         Optional<MemberChange> change,
         Optional<Handover> handover,
         List<Watch> watches,
-        List<NodeId> declined,
+        List<Successor> successors,
         long lastRemoved,
         SharedList<LogEntry.CommandEntry> batch)
         implements LeaderTasksBuilder.With {
@@ -60,7 +60,7 @@ public record LeaderTasks(
 
     public LeaderTasks {
         watches = List.copyOf(watches);
-        declined = List.copyOf(declined);
+        successors = List.copyOf(successors);
     }
 
     /** Whether no task waits for other nodes. */
@@ -109,10 +109,19 @@ public record LeaderTasks(
         return withLastRemoved(Math.max(lastRemoved, sent));
     }
 
-    /** Records a node that did not take over. */
-    public LeaderTasks declinedBy(NodeId node) {
-        List<NodeId> more = new ArrayList<>(declined);
-        more.add(node);
-        return withDeclined(more);
+    /** Returns what is tracked about a preferred node. */
+    public Successor successor(NodeId node) {
+        return successors.stream()
+                .filter(each -> each.node().equals(node))
+                .findFirst()
+                .orElse(Successor.of(node));
+    }
+
+    /** Replaces what is tracked about a preferred node. */
+    public LeaderTasks with(Successor changed) {
+        List<Successor> all = new ArrayList<>(successors);
+        all.removeIf(each -> each.node().equals(changed.node()));
+        all.add(changed);
+        return withSuccessors(all);
     }
 }

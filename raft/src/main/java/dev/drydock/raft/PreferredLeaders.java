@@ -1,0 +1,71 @@
+package dev.drydock.raft;
+
+import dev.drydock.protocol.NodeId;
+import dev.drydock.raft.replication.Progress;
+import dev.drydock.raft.role.Leader;
+import dev.drydock.raft.role.LeaderTasks;
+import dev.drydock.raft.role.Successor;
+import java.util.List;
+
+/**
+ * Decides when a leader hands over to a preferred node. A transfer stops writes for up to an election timeout, so the node
+ * must have caught up, and the leader waits ever longer after each failure.
+ */
+final class PreferredLeaders {
+    /** The first pause, in election timeouts. */
+    private static final int FIRST_PAUSE = 4;
+
+    private static final int MOST_DOUBLINGS = 4;
+
+    private final List<NodeId> preferred;
+    private final PermanentLearners permanent;
+    /** The number of heartbeats in the shortest election timeout; at least 1. */
+    private final long timeoutBeats;
+
+    PreferredLeaders(RaftOptions options) {
+        this.preferred = RaftOptions.nodes(options.preferredLeaders());
+        this.permanent = PermanentLearners.of(options);
+        this.timeoutBeats =
+                options.electionTimeout().minNanos() / options.heartbeat().toNanos();
+    }
+
+    /** Whether a node should lead in this leader's place, and nothing else keeps the leader from handing over. */
+    boolean isWanted(RaftState state, Leader leader, NodeId node) {
+        return outranks(node, state.self())
+                && permanent.isOtherwiseIdle(state.configuration(), leader.tasks())
+                && leader.tasks().successor(node).pause() == 0
+                && state.configuration().isVoter(node)
+                && Reconfiguration.mayAppend(state);
+    }
+
+    private boolean outranks(NodeId node, NodeId other) {
+        int rank = preferred.indexOf(node);
+        return rank >= 0 && !preferred.subList(0, rank + 1).contains(other);
+    }
+
+    /** Whether a node holds all committed entries. */
+    boolean hasCaughtUp(RaftState state, Leader leader, NodeId node) {
+        return matchIndex(leader, node) >= state.commitIndex();
+    }
+
+    private static long matchIndex(Leader leader, NodeId node) {
+        return leader.progress().get(node).map(Progress::matchIndex).orElse(0L);
+    }
+
+    /** Starts the pause after a node has not taken over. */
+    LeaderTasks afterFailure(LeaderTasks tasks, NodeId node) {
+        Successor failed = tasks.successor(node);
+        long pause = (FIRST_PAUSE * timeoutBeats) << Math.min(failed.failures(), MOST_DOUBLINGS);
+        return preferred.contains(node) ? tasks.with(failed.failed(pause)) : tasks;
+    }
+
+    /** Counts a heartbeat. */
+    static Leader onHeartbeat(Leader leader) {
+        List<Successor> all = leader.tasks().successors();
+        return all.isEmpty()
+                ? leader
+                : leader.withTasks(leader.tasks()
+                        .withSuccessors(
+                                all.stream().map(Successor::afterHeartbeat).toList()));
+    }
+}
