@@ -43,9 +43,22 @@ final class PreferredLeaders {
         return rank >= 0 && !preferred.subList(0, rank + 1).contains(other);
     }
 
-    /** Whether a node holds all committed entries. */
+    /**
+     * Whether a node holds all committed entries or, like a new member, has finished a round within an election timeout
+     * (dissertation §4.2.1). Under steady writes, a node outside the fastest majority can only do the second.
+     */
     boolean hasCaughtUp(RaftState state, Leader leader, NodeId node) {
-        return matchIndex(leader, node) >= state.commitIndex();
+        Successor round = leader.tasks().successor(node);
+        long matchIndex = matchIndex(leader, node);
+        return matchIndex >= state.commitIndex() || (round.left() > 0 && matchIndex >= round.target());
+    }
+
+    /** Begins a round for a node that has not caught up, unless one is under way. It ends at the leader's last entry. */
+    Leader nextRound(RaftState state, Leader leader, NodeId node) {
+        Successor round = leader.tasks().successor(node);
+        return matchIndex(leader, node) < round.target()
+                ? leader
+                : leader.withTasks(leader.tasks().with(round.inRound(state.log().lastIndex(), timeoutBeats)));
     }
 
     private static long matchIndex(Leader leader, NodeId node) {

@@ -127,7 +127,7 @@ final class Transfer {
         }
         return preferred.hasCaughtUp(state, leader, from)
                 ? begin(state, leader, new Handover(from, Optional.empty(), false), effects)
-                : state;
+                : state.withRole(preferred.nextRound(state, leader, from));
     }
 
     /** Asks the most up-to-date voter to start an election at once, because this leader is no longer a member. */
