@@ -60,6 +60,11 @@ public abstract class ForwardingProvider<S, M extends Message, O extends Record>
     }
 
     @Override
+    public List<Invariant<S>> optionInvariants(O options) {
+        return provider.optionInvariants(options);
+    }
+
+    @Override
     public boolean switchesOff(O options, String invariant) {
         return provider.switchesOff(options, invariant);
     }

@@ -1,6 +1,7 @@
 package dev.drydock.protocol;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -55,6 +56,18 @@ public interface ProtocolProvider<S, M extends Message, O extends Record> {
 
     /** Returns new instances of the invariants that must hold in every run. */
     List<Invariant<S>> invariants();
+
+    /** Returns new instances of all invariants for these options. Override {@link #optionInvariants} instead. */
+    default List<Invariant<S>> invariants(O options) {
+        List<Invariant<S>> all = new ArrayList<>(invariants());
+        all.addAll(optionInvariants(options));
+        return all;
+    }
+
+    /** Returns new instances of further invariants, which need the options, or hold only with some of them. */
+    default List<Invariant<S>> optionInvariants(O options) {
+        return List.of();
+    }
 
     /** Returns true if these options switch off the invariant with this name. A trial then does not report it. */
     default boolean switchesOff(O options, String invariant) {

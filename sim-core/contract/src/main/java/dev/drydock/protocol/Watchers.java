@@ -3,6 +3,7 @@ package dev.drydock.protocol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Shows the states of a run to its invariants. A step goes only to those that {@linkplain Invariant#watches watch}
@@ -50,11 +51,11 @@ public final class Watchers<S> {
                     && (parts == null || watch.isEmpty() || watch.get().parts() == parts);
         }
 
-        void add(int place, Optional<WatchedParts<S>> watch) {
+        void add(int place, Optional<WatchedParts<S>> watch, boolean seesStates) {
             int bit = 1 << (place - first);
             checked |= bit;
             if (watch.isEmpty()) {
-                always |= bit;
+                always |= seesStates ? bit : 0;
                 return;
             }
             parts = watch.get().parts();
@@ -88,18 +89,13 @@ public final class Watchers<S> {
                 last.next = new Neighbours<>(place);
                 last = last.next;
             }
-            last.add(place, watch);
+            last.add(place, watch, !seesEffects(invariants.get(place)));
         }
     }
 
     /** Checks the state of a node that booted or recovered. */
     public void started(NodeId node, S state) {
-        for (Neighbours<S> some = head; some != null; some = some.next) {
-            for (int due = some.checked; due != 0; due &= due - 1) {
-                int place = some.first + Integer.numberOfTrailingZeros(due);
-                report(some, place, node, invariants.get(place).started(node, state));
-            }
-        }
+        checkEach(node, invariant -> invariant.started(node, state));
     }
 
     /** Checks a step of a node. */
@@ -108,6 +104,43 @@ public final class Watchers<S> {
             for (int due = some.due(before, after); due != 0; due &= due - 1) {
                 int place = some.first + Integer.numberOfTrailingZeros(due);
                 report(some, place, node, invariants.get(place).stepped(node, before, after));
+            }
+        }
+    }
+
+    /** Returns true if an invariant looks at the effects of steps instead of their states. */
+    public static boolean seesEffects(Invariant<?> invariant) {
+        return invariant instanceof EffectInvariant || invariant instanceof DurabilityInvariant;
+    }
+
+    /** Checks the effects of a boot or a step; see {@link EffectInvariant#acted}. */
+    public void acted(NodeId node, Optional<Input<?>> input, S state, List<Effect<?>> effects) {
+        checkEach(
+                node,
+                invariant -> invariant instanceof EffectInvariant<S> each
+                        ? each.acted(node, input, state, effects)
+                        : Optional.empty());
+    }
+
+    /** Checks a message that can leave before a record is durable. */
+    public void sentEarly(NodeId node, Message message, JournalRecord record) {
+        checkEach(
+                node,
+                invariant -> invariant instanceof DurabilityInvariant<S> each
+                                && each.makesClaim(message)
+                                && each.reliesOn(message, record)
+                        ? Optional.of(node + " sent " + message.getClass().getSimpleName()
+                                + " without waiting until its record "
+                                + record.getClass().getSimpleName()
+                                + " was durable, so a crash could undo what the message claims")
+                        : Optional.empty());
+    }
+
+    private void checkEach(NodeId node, Function<Invariant<S>, Optional<String>> check) {
+        for (Neighbours<S> some = head; some != null; some = some.next) {
+            for (int due = some.checked; due != 0; due &= due - 1) {
+                int place = some.first + Integer.numberOfTrailingZeros(due);
+                report(some, place, node, check.apply(invariants.get(place)));
             }
         }
     }

@@ -110,7 +110,7 @@ public final class ShortStories {
     }
 
     private static boolean isLaw(TrialSpec spec, String check) {
-        return spec.cluster().orElseThrow().group().protocol().provider().invariants().stream()
+        return spec.cluster().orElseThrow().group().protocol().invariants().stream()
                 .anyMatch(law -> law.name().equals(check));
     }
 

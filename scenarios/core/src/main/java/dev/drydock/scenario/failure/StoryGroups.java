@@ -74,8 +74,8 @@ public record StoryGroups<S, M extends Message, O extends Record>(ProtocolSpec<S
     @Override
     public Group<S, M> open(int members, int spares) {
         protocol.provider().check(protocol.options(), members);
-        Group<S, M> group =
-                new Group<>(members, protocol.create(), protocol.provider().invariants(), this, style);
+        Group<S, M> group = new Group<>(
+                members, protocol.create(), protocol.provider().invariants(protocol.options()), this, style);
         for (int spare = 0; spare < spares; spare++) {
             group.addSpare();
         }

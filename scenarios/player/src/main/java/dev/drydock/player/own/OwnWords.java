@@ -117,7 +117,7 @@ final class OwnWords<S, M extends Message, O extends Record> implements Words<S,
         Group<S, M> group = new Group<>(
                 members,
                 watched(spec.create()),
-                spec.provider().invariants(),
+                spec.provider().invariants(spec.options()),
                 this,
                 ClientStyle.of(spec.provider(), spec.options()));
         protocol = spec;

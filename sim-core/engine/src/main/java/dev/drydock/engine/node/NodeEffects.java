@@ -5,6 +5,7 @@ import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Effects;
 import dev.drydock.protocol.Hosting;
 import dev.drydock.protocol.Input;
+import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.KeyValueCommand;
 import dev.drydock.protocol.KeyValueStore;
@@ -17,6 +18,7 @@ import dev.drydock.protocol.Result;
 import dev.drydock.protocol.Sessions;
 import dev.drydock.protocol.StateMachine;
 import dev.drydock.protocol.TimerName;
+import dev.drydock.protocol.Watchers;
 import java.util.List;
 import java.util.Optional;
 
@@ -49,6 +51,9 @@ public final class NodeEffects<M extends Message> implements Effects<M> {
 
     private String haltReason;
 
+    /** Null unless an invariant looks at effects. */
+    private EffectWatch watch;
+
     /** Creates the effects of a node that has not started; call {@link #reset} before the first step. */
     public NodeEffects(NodeWorld<M> world) {
         this.world = world;
@@ -60,7 +65,24 @@ public final class NodeEffects<M extends Message> implements Effects<M> {
         sessions = new Sessions(machine, SESSIONS);
         defers = false;
         written = 0;
+        if (watch != null) {
+            watch.reset();
+        }
         endStep();
+    }
+
+    /** Collects what these invariants need to know about effects, for {@link #seen}. */
+    public void watchFor(List<? extends Invariant<?>> invariants) {
+        watch = invariants.stream().anyMatch(Watchers::seesEffects) ? new EffectWatch(invariants) : null;
+    }
+
+    /**
+     * Returns what invariants must see of the step that has just run; null if there is nothing. Call it after every step.
+     *
+     * @param input null for a boot
+     */
+    public SeenEffects seen(Input<M> input) {
+        return watch == null ? null : watch.endStep(input);
     }
 
     /**
@@ -72,9 +94,16 @@ public final class NodeEffects<M extends Message> implements Effects<M> {
         defers = machine instanceof KeyValueStore;
     }
 
-    /** Continues after a {@link #reset} as a node whose last write has this number, and which holds nothing back. */
-    public void continueAfter(long write) {
-        written = write;
+    /**
+     * Continues after a {@link #reset} with one more unfinished write, for which nothing is held back. Writes count from 1.
+     *
+     * @param appended its records; none for a checkpoint
+     */
+    public void continueWriting(List<JournalRecord> appended) {
+        written++;
+        if (watch != null) {
+            appended.forEach(record -> watch.appends(written, record, 0));
+        }
     }
 
     /** Returns the state machine with its sessions, as {@link #restore} takes them. */
@@ -144,7 +173,11 @@ public final class NodeEffects<M extends Message> implements Effects<M> {
     @Override
     public void persist(JournalRecord record) {
         if (haltReason == null) {
-            wrote(world.append(record));
+            long number = world.append(record);
+            if (watch != null) {
+                watch.appends(number, record, world.durable());
+            }
+            wrote(number);
         }
     }
 
@@ -190,6 +223,9 @@ public final class NodeEffects<M extends Message> implements Effects<M> {
 
     @Override
     public void send(NodeId to, M message) {
+        if (watch != null && haltReason == null) {
+            watch.sends(to, message, Math.max(awaited, world.durable()));
+        }
         if (haltReason == null && awaited == 0) {
             world.send(to, message);
         } else {
@@ -263,6 +299,9 @@ public final class NodeEffects<M extends Message> implements Effects<M> {
     @Override
     public void setTimer(TimerName timer, long minNanos, long maxNanos) {
         if (haltReason == null) {
+            if (watch != null) {
+                watch.setsTimer(timer, minNanos, maxNanos);
+            }
             world.setTimer(timer, minNanos, maxNanos);
         }
     }
@@ -270,6 +309,9 @@ public final class NodeEffects<M extends Message> implements Effects<M> {
     @Override
     public void cancelTimer(TimerName timer) {
         if (haltReason == null) {
+            if (watch != null) {
+                watch.cancelsTimer(timer);
+            }
             world.cancelTimer(timer);
         }
     }

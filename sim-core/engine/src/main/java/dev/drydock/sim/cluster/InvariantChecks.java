@@ -1,5 +1,6 @@
 package dev.drydock.sim.cluster;
 
+import dev.drydock.engine.node.SeenEffects;
 import dev.drydock.engine.node.Witness;
 import dev.drydock.protocol.GroupInvariant;
 import dev.drydock.protocol.Invariant;
@@ -66,6 +67,17 @@ final class InvariantChecks<S> {
         try {
             if (!abandoned) {
                 watchers.stepped(nodes.get(node), before, after);
+            }
+        } catch (RuntimeException thrown) {
+            abandon(thrown);
+        }
+    }
+
+    void acted(long nanos, int node, SeenEffects seen, S state) {
+        now = nanos;
+        try {
+            if (!abandoned) {
+                seen.showTo(watchers, nodes.get(node), state);
             }
         } catch (RuntimeException thrown) {
             abandon(thrown);

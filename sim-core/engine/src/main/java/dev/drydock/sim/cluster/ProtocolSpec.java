@@ -37,7 +37,7 @@ public record ProtocolSpec<S, M extends Message, O extends Record>(ProtocolProvi
 
     /** Returns new instances of the invariants that the options leave on. */
     public List<Invariant<S>> invariants() {
-        return provider.invariants().stream()
+        return provider.invariants(options).stream()
                 .filter(law -> !provider.switchesOff(options, law.name()))
                 .toList();
     }

@@ -1,6 +1,7 @@
 package dev.drydock.sim.node;
 
 import dev.drydock.engine.node.NodeEffects;
+import dev.drydock.engine.node.SeenEffects;
 import dev.drydock.engine.node.guest.GuestMessage;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Input;
@@ -14,6 +15,7 @@ import dev.drydock.record.TraceEvent.What;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.disk.Disk;
 import dev.drydock.sim.trace.Tracing;
+import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 
 /** Gives the inputs of a node to its protocol, and carries out the effects. */
@@ -38,6 +40,9 @@ final class NodeSteps<S, M extends Message> {
     private final NodeTimers<M> timers;
     private final IntFunction<StateMachine> machines;
     private final Replicas replicas;
+
+    /** Gets the effects that invariants must see, with the state after them; null if there are no such invariants. */
+    BiConsumer<SeenEffects, S> checks;
 
     private S state;
     private boolean booting;
@@ -102,6 +107,7 @@ final class NodeSteps<S, M extends Message> {
         booting = false;
         String reason = endStep();
         events.booted(start, state, reason != null);
+        check(null, reason);
         haltIf(reason);
     }
 
@@ -199,7 +205,15 @@ final class NodeSteps<S, M extends Message> {
         String reason = endStep();
         // Also if the node halts in this step: the effects before the halt are on their way.
         events.stepped(input, before, state);
+        check(input, reason);
         haltIf(reason);
+    }
+
+    private void check(Input<M> input, String haltReason) {
+        SeenEffects seen = effects.seen(input);
+        if (seen != null && haltReason == null) {
+            checks.accept(seen, state);
+        }
     }
 
     private void panic(RuntimeException thrown) {

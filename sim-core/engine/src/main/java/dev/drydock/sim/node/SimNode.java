@@ -2,6 +2,8 @@ package dev.drydock.sim.node;
 
 import dev.drydock.engine.node.NodeClock;
 import dev.drydock.engine.node.NodeMoment;
+import dev.drydock.engine.node.SeenEffects;
+import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.NodeId;
@@ -17,6 +19,7 @@ import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -155,6 +158,12 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
     public NodeWaits observe(RequestObserver observer) {
         steps.waits = new NodeWaits(simulation, this, processor, observer);
         return steps.waits;
+    }
+
+    /** Passes the effects that these invariants must see to a check, with the state after them. Call it before the boot. */
+    public void checkEffects(List<Invariant<S>> invariants, BiConsumer<SeenEffects, S> check) {
+        steps.effects.watchFor(invariants);
+        steps.checks = check;
     }
 
     /** Returns what its work has waited for; null unless it is {@linkplain #observe observed}. */

@@ -3,6 +3,7 @@ package dev.drydock.check.explore;
 import dev.drydock.check.schedule.Channels;
 import dev.drydock.check.schedule.ClientStyle;
 import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
@@ -15,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Searches all states that a group can reach within bounds.
@@ -28,6 +30,9 @@ import java.util.function.Predicate;
  */
 public final class Explorer<S, M extends Message> {
     final ProtocolProvider<S, M, ?> provider;
+    /** Returns new instances of the invariants for the options. */
+    final Supplier<List<Invariant<S>>> invariants;
+
     final Protocol<S, M> protocol;
     final List<SearchGoal<S>> goals;
     final ClientStyle style;
@@ -42,9 +47,14 @@ public final class Explorer<S, M extends Message> {
     private final IntConsumer checkMembers;
 
     private Explorer(
-            ProtocolProvider<S, M, ?> provider, Protocol<S, M> protocol, ClientStyle style, IntConsumer checkMembers) {
+            ProtocolProvider<S, M, ?> provider,
+            Protocol<S, M> protocol,
+            Supplier<List<Invariant<S>>> invariants,
+            ClientStyle style,
+            IntConsumer checkMembers) {
         this.style = style;
         this.provider = provider;
+        this.invariants = invariants;
         this.protocol = protocol;
         this.checkMembers = checkMembers;
         goals = new ArrayList<>(provider.searchGoals());
@@ -62,6 +72,7 @@ public final class Explorer<S, M extends Message> {
         return new Explorer<>(
                 provider,
                 provider.create(options),
+                () -> provider.invariants(options),
                 ClientStyle.of(provider, options),
                 members -> provider.check(options, members));
     }
@@ -114,11 +125,11 @@ public final class Explorer<S, M extends Message> {
             throw new InputException("a compare-and-set needs a value to expect, so writes must be at least 1, not 0");
         }
         bounds = bounds.with(Switch.PROGRESS, bounds.has(Switch.PROGRESS) && bounds.get(Bound.WRITES) > 0);
-        List<Observer<S>> observers = new ArrayList<>(InvariantObserver.of(provider::invariants));
+        List<Observer<S>> observers = new ArrayList<>(InvariantObserver.of(invariants));
         observers.add(new Observer.OfClients<>(style));
         reductions = new Reductions(bounds);
         Assessment assessment =
-                new Assessment(provider.invariants(), goals, bounds, reductions, style, progressCoversReads());
+                new Assessment(invariants.get(), goals, bounds, reductions, style, progressCoversReads());
         Symmetry symmetry = symmetry(assessment);
         while (true) {
             Findings findings = new Findings();

@@ -38,7 +38,7 @@ final class GroupLaws<S, M extends Message> {
         size = task.bounds.nodes();
         mayReadMessages = task.reductions.watchesMessages();
         duplicating = task.channels().duplicating();
-        task.provider.invariants().stream()
+        task.invariants.get().stream()
                 .filter(GroupInvariant.class::isInstance)
                 .forEach(law -> all.add((GroupInvariant<S, M>) law));
         memories = memories();

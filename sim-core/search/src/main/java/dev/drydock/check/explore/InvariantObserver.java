@@ -71,7 +71,8 @@ final class InvariantObserver<S> implements Observer<S> {
     @Override
     public boolean looksAt(Sight<S> sight) {
         if (!(sight instanceof Sight.Stepped<S> step)) {
-            return sight instanceof Sight.Started<S>;
+            return sight instanceof Sight.Started<S>
+                    || (sight instanceof Sight.Acted<S> && unused.stream().anyMatch(Watchers::seesEffects));
         }
         for (Optional<WatchedParts<S>> parts : watched) {
             if (parts.isEmpty() || parts.get().sees(step.before(), step.after())) {
@@ -93,6 +94,8 @@ final class InvariantObserver<S> implements Observer<S> {
                     watchers.started(start.node(), start.state());
                 } else if (sight instanceof Sight.Stepped<S> step) {
                     watchers.stepped(step.node(), step.before(), step.after());
+                } else if (sight instanceof Sight.Acted<S> step) {
+                    step.seen().showTo(watchers, step.node(), step.state());
                 }
                 return broken.isEmpty() ? null : broken.getFirst();
             }

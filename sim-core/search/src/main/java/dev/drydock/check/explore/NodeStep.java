@@ -6,9 +6,11 @@ import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.Ledger;
 import dev.drydock.engine.node.NodeEffects;
 import dev.drydock.engine.node.NodeWorld;
+import dev.drydock.engine.node.SeenEffects;
 import dev.drydock.protocol.Bytes;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Input;
+import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.KeyValueCommand;
 import dev.drydock.protocol.KeyValueResult;
@@ -116,7 +118,13 @@ final class NodeStep<S, M extends Message> implements NodeWorld<M> {
         }
     }
 
-    NodeStep(Protocol<S, M> protocol, ClientStyle style, List<NodeId> members, boolean slowDisks, NodeValue<S> node) {
+    NodeStep(
+            Protocol<S, M> protocol,
+            List<Invariant<S>> invariants,
+            ClientStyle style,
+            List<NodeId> members,
+            boolean slowDisks,
+            NodeValue<S> node) {
         this.style = style;
         this.protocol = protocol;
         this.members = members;
@@ -131,8 +139,9 @@ final class NodeStep<S, M extends Message> implements NodeWorld<M> {
         timers.addAll(node.timers());
         writes = new ArrayList<>(node.writes());
         ready = new ArrayList<>(node.ready());
+        gate.watchFor(invariants);
         resetGate();
-        gate.continueAfter(writes.size());
+        writes.forEach(write -> gate.continueWriting(write.replacesAll() ? List.of() : write.records()));
     }
 
     private void resetGate() {
@@ -200,7 +209,7 @@ final class NodeStep<S, M extends Message> implements NodeWorld<M> {
         if (disk.condition() != Start.Condition.CORRUPT || !gate.halts()) {
             sights.add(new Sight.Started<>(id, state));
         }
-        settle();
+        settle(null);
     }
 
     private void crash() {
@@ -225,15 +234,19 @@ final class NodeStep<S, M extends Message> implements NodeWorld<M> {
             if (state != before) {
                 sights.add(new Sight.Stepped<>(id, before, state));
             }
-            settle();
+            settle((Input<M>) input);
         }
     }
 
-    private void settle() {
+    /** @param input null for a boot */
+    private void settle(Input<M> input) {
+        SeenEffects seen = gate.seen(input);
         if (gate.endStep() != null) {
             deeds |= HALTS;
             crash();
             return;
+        } else if (seen != null) {
+            sights.add(new Sight.Acted<>(id, seen, state));
         }
         for (holding = 0; holding < writes.size(); holding++) {
             gate.release(done + holding + 1L);

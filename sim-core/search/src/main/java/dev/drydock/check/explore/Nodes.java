@@ -3,6 +3,7 @@ package dev.drydock.check.explore;
 import dev.drydock.check.schedule.Envelope;
 import dev.drydock.protocol.Administration;
 import dev.drydock.protocol.ClientRequest;
+import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Protocol;
@@ -44,6 +45,9 @@ final class Nodes<S, M extends Message> {
     private final Map<Node<S>, Node<S>> adopted = new ConcurrentHashMap<>();
     private final Map<Stimulus, Stimulus> adoptedMessages = new ConcurrentHashMap<>();
     private final boolean hasLaws;
+    /** The invariants, only to know which effects they must see. */
+    private final List<Invariant<S>> watching;
+
     /** What the protocol's fields held at first. */
     private final List<Optional<Contents>> fields;
 
@@ -57,6 +61,7 @@ final class Nodes<S, M extends Message> {
         this.lock = lock;
         this.hasLaws = hasLaws;
         this.task = task;
+        watching = hasLaws ? task.invariants.get() : List.of();
         provider = task.provider;
         protocol = task.protocol;
         bounds = task.bounds;
@@ -272,7 +277,7 @@ final class Nodes<S, M extends Message> {
     }
 
     private NodeStep<S, M> stepOf(Node<S> node) {
-        return new NodeStep<>(protocol, task.style, members, bounds.has(Switch.SLOW_DISKS), node.value);
+        return new NodeStep<>(protocol, watching, task.style, members, bounds.has(Switch.SLOW_DISKS), node.value);
     }
 
     private Node<S> intern(NodeValue<S> value) {

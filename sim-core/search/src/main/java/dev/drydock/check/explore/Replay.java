@@ -216,7 +216,7 @@ final class Replay<S, M extends Message> {
     }
 
     private Group<S, M> group() {
-        List<Invariant<S>> laws = task.provider.invariants().stream()
+        List<Invariant<S>> laws = task.invariants.get().stream()
                 .filter(law -> searched.contains(law.name()))
                 .toList();
         Group<S, M> group = PlainGroups.open(

@@ -1,6 +1,7 @@
 package dev.drydock.check.explore;
 
 import dev.drydock.check.schedule.ClientLaws;
+import dev.drydock.engine.node.SeenEffects;
 import dev.drydock.protocol.NodeId;
 import java.util.function.Consumer;
 
@@ -11,6 +12,8 @@ sealed interface Sight<S> {
 
     /** Has the very objects of the step, because laws may find its changes by comparing references. */
     record Stepped<S>(NodeId node, S before, S after) implements Sight<S> {}
+
+    record Acted<S>(NodeId node, SeenEffects seen, S state) implements Sight<S> {}
 
     /** A call of the laws of clients. */
     record OfClients<S>(Consumer<ClientLaws> call) implements Sight<S> {}

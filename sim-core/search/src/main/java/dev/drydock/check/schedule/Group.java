@@ -484,6 +484,10 @@ public final class Group<S, M extends Message> {
         transcript.ifPresent(lines -> lines.accept(line.get()));
     }
 
+    List<Invariant<S>> invariants() {
+        return steps.invariants();
+    }
+
     Origins origins() {
         return origins;
     }

@@ -6,6 +6,7 @@ import dev.drydock.engine.node.NodeClock;
 import dev.drydock.engine.node.NodeEffects;
 import dev.drydock.engine.node.NodeMoment;
 import dev.drydock.engine.node.NodeWorld;
+import dev.drydock.engine.node.SeenEffects;
 import dev.drydock.engine.node.Witness;
 import dev.drydock.protocol.Bytes;
 import dev.drydock.protocol.ClientRequest;
@@ -84,6 +85,7 @@ public final class GroupNode<S, M extends Message> {
         this.id = id;
         this.spare = spare;
         this.group = group;
+        gate.watchFor(group.invariants());
         forget();
     }
 
@@ -213,6 +215,11 @@ public final class GroupNode<S, M extends Message> {
 
     void become(S changed) {
         state = Optional.of(changed);
+    }
+
+    /** See {@link NodeEffects#seen}. */
+    SeenEffects seen(Input<M> input) {
+        return gate.seen(input);
     }
 
     /** Whether the protocol has halted the node in the current step. */

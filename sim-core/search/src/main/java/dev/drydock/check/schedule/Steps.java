@@ -1,5 +1,6 @@
 package dev.drydock.check.schedule;
 
+import dev.drydock.engine.node.SeenEffects;
 import dev.drydock.engine.node.Witness;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.GroupState;
@@ -18,6 +19,7 @@ final class Steps<S, M extends Message> {
     private final Protocol<S, M> protocol;
     private final Violations<S> violations;
     private final Reports reports;
+    private final List<Invariant<S>> invariants;
     private final Supplier<Optional<GroupState<S, M>>> whole;
 
     /** Whether the current step follows from another in the same event. */
@@ -33,12 +35,17 @@ final class Steps<S, M extends Message> {
             Supplier<Optional<GroupState<S, M>>> whole) {
         this.whole = whole;
         this.protocol = protocol;
+        this.invariants = List.copyOf(invariants);
         this.violations = new Violations<>(invariants, style);
         this.reports = new Reports(violations::all);
     }
 
     Violations<S> violations() {
         return violations;
+    }
+
+    List<Invariant<S>> invariants() {
+        return invariants;
     }
 
     Reports reports() {
@@ -67,6 +74,7 @@ final class Steps<S, M extends Message> {
         if (start.condition() != Start.Condition.CORRUPT || !node.halts()) {
             violations.started(node.id(), state);
         }
+        checkEffects(node, null, state);
         settle(node, (witness, now) -> witness.started(now, start, state));
     }
 
@@ -80,8 +88,17 @@ final class Steps<S, M extends Message> {
             if (after != before) {
                 violations.stepped(node.id(), before, after);
             }
+            checkEffects(node, input, after);
             settle(node, (witness, now) -> witness.stepped(now, node.id(), input, after));
         });
+    }
+
+    /** @param input null for a boot */
+    private void checkEffects(GroupNode<S, M> node, Input<M> input, S state) {
+        SeenEffects seen = node.seen(input);
+        if (seen != null && !node.halts()) {
+            violations.acted(node.id(), seen, state);
+        }
     }
 
     /** Passes a client's request to a node. It is lost if the node is down. */

@@ -1,5 +1,6 @@
 package dev.drydock.check.schedule;
 
+import dev.drydock.engine.node.SeenEffects;
 import dev.drydock.protocol.GroupInvariant;
 import dev.drydock.protocol.GroupState;
 import dev.drydock.protocol.Invariant;
@@ -51,6 +52,10 @@ final class Violations<S> {
 
     void stepped(NodeId node, S before, S after) {
         watchers.stepped(node, before, after);
+    }
+
+    void acted(NodeId node, SeenEffects seen, S state) {
+        seen.showTo(watchers, node, state);
     }
 
     /** Checks the invariants over all nodes, if the group can be seen. Each is reported once. */

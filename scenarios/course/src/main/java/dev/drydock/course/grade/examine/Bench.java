@@ -109,9 +109,10 @@ final class Bench {
     }
 
     /** Returns the error about a law that neither the provider nor the searches have. */
-    static Optional<String> unknownLaw(ProtocolProvider<?, ?, ?> provider, String law) {
-        List<String> known = new ArrayList<>(
-                provider.invariants().stream().map(Invariant::name).toList());
+    static <O extends Record> Optional<String> unknownLaw(ProtocolProvider<?, ?, O> provider, String law) {
+        List<String> known = new ArrayList<>(provider.invariants(provider.defaults()).stream()
+                .map(Invariant::name)
+                .toList());
         known.addAll(Group.CLIENT_LAWS);
         known.add(FairEnding.LAW);
         return known.contains(law)

@@ -1,12 +1,18 @@
 package dev.drydock.course.grade.examine;
 
 import dev.drydock.course.grade.Occasional;
+import dev.drydock.protocol.DurabilityInvariant;
+import dev.drydock.protocol.Effect;
+import dev.drydock.protocol.EffectInvariant;
 import dev.drydock.protocol.GroupInvariant;
 import dev.drydock.protocol.GroupState;
+import dev.drydock.protocol.Input;
 import dev.drydock.protocol.Invariant;
+import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.WatchedParts;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,9 +28,12 @@ class CountedLaw<S> implements Invariant<S> {
     }
 
     static <S> Invariant<S> of(Invariant<S> law, Set<String> evidence) {
-        return law instanceof GroupInvariant<S, ?> ofGroup
-                ? new OfGroup<>(ofGroup, evidence)
-                : new CountedLaw<>(law, evidence);
+        return switch (law) {
+            case GroupInvariant<S, ?> ofGroup -> new OfGroup<>(ofGroup, evidence);
+            case EffectInvariant<S> ofEffects -> new OfEffects<>(ofEffects, evidence);
+            case DurabilityInvariant<S> ofDurability -> new OfDurability<>(ofDurability, evidence);
+            default -> new CountedLaw<>(law, evidence);
+        };
     }
 
     /** @param isOccasion whether the call counts, unless the law decides that itself */
@@ -72,6 +81,41 @@ class CountedLaw<S> implements Invariant<S> {
         @Override
         public Optional<String> check(GroupState<S, M> group) {
             return counted(ofGroup.check(group), true);
+        }
+    }
+
+    private static final class OfEffects<S> extends CountedLaw<S> implements EffectInvariant<S> {
+        private final EffectInvariant<S> ofEffects;
+
+        OfEffects(EffectInvariant<S> law, Set<String> evidence) {
+            super(law, evidence);
+            this.ofEffects = law;
+        }
+
+        @Override
+        public Optional<String> acted(NodeId node, Optional<Input<?>> input, S state, List<Effect<?>> effects) {
+            return counted(ofEffects.acted(node, input, state, effects), input.isPresent());
+        }
+    }
+
+    private static final class OfDurability<S> extends CountedLaw<S> implements DurabilityInvariant<S> {
+        private final DurabilityInvariant<S> ofDurability;
+
+        OfDurability(DurabilityInvariant<S> law, Set<String> evidence) {
+            super(law, evidence);
+            this.ofDurability = law;
+        }
+
+        @Override
+        public boolean makesClaim(Message message) {
+            boolean claims = ofDurability.makesClaim(message);
+            counted(Optional.empty(), claims);
+            return claims;
+        }
+
+        @Override
+        public boolean reliesOn(Message message, JournalRecord record) {
+            return ofDurability.reliesOn(message, record);
         }
     }
 }

@@ -52,9 +52,18 @@ final class ExaminedProvider<S, M extends Message, O extends Record> extends For
 
     @Override
     public List<Invariant<S>> invariants() {
+        return examined(super.invariants());
+    }
+
+    @Override
+    public List<Invariant<S>> optionInvariants(O options) {
+        return examined(super.optionInvariants(options));
+    }
+
+    private List<Invariant<S>> examined(List<Invariant<S>> all) {
         return laws.isEmpty()
-                ? super.invariants()
-                : super.invariants().stream()
+                ? all
+                : all.stream()
                         .filter(law -> laws.contains(law.name()))
                         .map(law -> evidence.contains(law.name()) ? law : CountedLaw.of(law, evidence))
                         .toList();

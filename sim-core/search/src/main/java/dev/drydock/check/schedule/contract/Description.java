@@ -27,7 +27,7 @@ final class Description {
             checkInvariants(provider);
             checkJournal(provider);
             return Finding.kept(described(provider.defaults()) + " and "
-                    + CountText.grouped(provider.invariants().size(), "invariant"));
+                    + CountText.grouped(provider.invariants(provider.defaults()).size(), "invariant"));
         } catch (BrokenPromise broken) {
             return Finding.broken(broken.getMessage());
         }
@@ -70,9 +70,9 @@ final class Description {
 
     /** Invariants remember what they saw, so two runs must not share them. */
     @SuppressWarnings("ReferenceEquality") // two runs need two instances, even if they are equal
-    private static <S> void checkInvariants(ProtocolProvider<S, ?, ?> provider) {
-        List<Invariant<S>> first = provider.invariants();
-        List<Invariant<S>> second = provider.invariants();
+    private static <S, O extends Record> void checkInvariants(ProtocolProvider<S, ?, O> provider) {
+        List<Invariant<S>> first = provider.invariants(provider.defaults());
+        List<Invariant<S>> second = provider.invariants(provider.defaults());
         for (int i = 0; i < first.size(); i++) {
             require(
                     !first.get(i).name().isBlank() && first.get(i) != second.get(i),

@@ -136,7 +136,7 @@ record Subject<S, M extends Message, O extends Record>(
      */
     Group<S, M> group(int members, int spares, Protocol<S, M> protocol) {
         provider.check(options, members);
-        return PlainGroups.open(members, spares, protocol, provider.invariants(), style);
+        return PlainGroups.open(members, spares, protocol, provider.invariants(options), style);
     }
 
     Driver<S, M> driver(int members, int spares, Protocol<S, M> protocol, long seed) {

@@ -382,6 +382,6 @@ public final class GuidedSearch<S, M extends Message, O extends Record> {
     }
 
     private Group<S, M> group(int members, int spares, Protocol<S, M> protocol) {
-        return PlainGroups.open(members, spares, protocol, provider.invariants(), style);
+        return PlainGroups.open(members, spares, protocol, provider.invariants(options), style);
     }
 }
