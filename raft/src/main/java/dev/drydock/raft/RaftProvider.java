@@ -14,8 +14,10 @@ import dev.drydock.protocol.Tuning;
 import dev.drydock.raft.invariant.ElectionSafety;
 import dev.drydock.raft.invariant.LeaderAppendOnly;
 import dev.drydock.raft.invariant.LeaderCompleteness;
+import dev.drydock.raft.invariant.LeasesAreHonoured;
 import dev.drydock.raft.invariant.LogMatching;
 import dev.drydock.raft.invariant.OneConfigurationChange;
+import dev.drydock.raft.invariant.OneMarkPerCorruption;
 import dev.drydock.raft.invariant.QuorumOverlap;
 import dev.drydock.raft.invariant.SnapshotAgreement;
 import dev.drydock.raft.invariant.StateLaws;
@@ -152,7 +154,17 @@ public final class RaftProvider implements ProtocolProvider<RaftState, RaftMessa
                 new OneConfigurationChange(),
                 new QuorumOverlap(),
                 new SnapshotAgreement(),
+                new OneMarkPerCorruption(),
                 new StateLaws());
+    }
+
+    @Override
+    public List<Invariant<RaftState>> optionInvariants(RaftOptions options) {
+        return options.reads() == ReadMode.LEASE
+                ? List.of(
+                        new DurableClaims(true),
+                        new LeasesAreHonoured(options.timeouts().minNanos()))
+                : List.of(new DurableClaims(false));
     }
 
     @Override

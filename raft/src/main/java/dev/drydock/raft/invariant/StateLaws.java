@@ -85,7 +85,9 @@ public final class StateLaws implements Invariant<RaftState> {
 
     private static String brokenRoleLaw(RaftState state, NodeMap<Progress> checked) {
         if (state.role() instanceof Leader leader) {
-            return brokenLaw(state.log(), leader, checked);
+            return leader.reads().roundUnderWay() && state.log().term(state.commitIndex()) != state.currentTerm()
+                    ? "a leader confirms reads only once it has committed an entry of its term"
+                    : brokenLaw(state.log(), leader, checked);
         }
         if (state.role() instanceof Follower follower
                 && follower.durableIndex() > state.log().lastIndex()) {
