@@ -1,7 +1,7 @@
 package dev.drydock.raft;
 
 import dev.drydock.protocol.Effects;
-import dev.drydock.protocol.Input;
+import dev.drydock.protocol.ForwardingEffects;
 import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.MistakenStep;
 import dev.drydock.protocol.Protocol;
@@ -49,12 +49,20 @@ final class JournalMistakes {
                         "A node answers a repeated message at once, even if its first answer still waits for the disk.",
                         DURABLE,
                         MistakenStep::takeRepeatingEarly),
-                new SeededMistake<>(
+                SeededMistake.atBoot(
                         "ignores-corruption",
                         RaftMistakes.LEADER_COMPLETENESS,
                         "A node whose journal is corrupt carries on with what is left of it.",
                         DOUBT,
-                        options -> ignoringCorruption(new Raft(options))),
+                        Raft::new,
+                        JournalMistakes::ignoresCorruption),
+                SeededMistake.atBoot(
+                        "marks-corruption-with-time",
+                        RaftMistakes.LEADER_COMPLETENESS,
+                        "A node whose journal is corrupt tells this corruption from earlier ones only by its clock.",
+                        DOUBT,
+                        Raft::new,
+                        JournalMistakes::marksWithTime),
                 RaftMistakes.of(
                         "votes-after-corruption",
                         RaftMistakes.ELECTION_SAFETY,
@@ -68,22 +76,24 @@ final class JournalMistakes {
         return record instanceof TermAndVote saved ? new TermAndVote(saved.currentTerm(), Optional.empty()) : record;
     }
 
-    private static Protocol<RaftState, RaftMessage> ignoringCorruption(Raft raft) {
-        return new Protocol<>() {
-            @Override
-            public RaftState start(Start start, Effects<RaftMessage> effects) {
-                if (start.condition() == Start.Condition.CORRUPT) {
-                    effects.explain(() -> "trusts its journal by mistake: it is corrupt, and its end is missing");
-                }
-                return raft.start(
-                        new Start(start.self(), start.members(), start.journal(), Start.Condition.INTACT), effects);
-            }
+    private static RaftState ignoresCorruption(
+            Protocol<RaftState, RaftMessage> raft, Start start, Effects<RaftMessage> effects) {
+        if (start.condition() == Start.Condition.CORRUPT) {
+            effects.explain(() -> "trusts its journal by mistake: it is corrupt, and its end is missing");
+        }
+        return raft.start(new Start(start.self(), start.members(), start.journal(), Start.Condition.INTACT), effects);
+    }
 
+    private static RaftState marksWithTime(
+            Protocol<RaftState, RaftMessage> raft, Start start, Effects<RaftMessage> effects) {
+        return raft.start(start, new ForwardingEffects<>(effects) {
             @Override
-            public RaftState step(RaftState state, Input<RaftMessage> input, Effects<RaftMessage> effects) {
-                return raft.step(state, input, effects);
+            public void drawNonce() {
+                explain(() ->
+                        "takes the time as the mark of this corruption by mistake: its clock may have shown it before");
+                readClock();
             }
-        };
+        });
     }
 
     private static RaftState votesInDoubt(MistakenStep<RaftState, RaftMessage, RaftOptions> step) {

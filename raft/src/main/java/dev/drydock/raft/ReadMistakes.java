@@ -4,6 +4,7 @@ import dev.drydock.protocol.Input;
 import dev.drydock.protocol.MistakenStep;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.SeededMistake;
+import dev.drydock.raft.RaftMessage.AppendEntries;
 import dev.drydock.raft.RaftMessage.ReadIndexReply;
 import dev.drydock.raft.read.Lease;
 import dev.drydock.raft.role.Follower;
@@ -14,6 +15,8 @@ import java.util.OptionalLong;
 /** Mistakes that let a node answer reads with stale data. */
 final class ReadMistakes {
     private static final String STALE = "Linearizable Reads";
+    private static final String IGNORES =
+            "A node that has answered a leader ignores candidates for an election timeout, whatever happens (Raft dissertation §6.4.1).";
 
     private ReadMistakes() {}
 
@@ -54,7 +57,32 @@ final class ReadMistakes {
                         STALE,
                         "With reads by lease, a leader uses its lease for a whole election timeout, as if clocks were exact.",
                         "A lease is shorter than the election timeout by the bound on clock errors (Raft dissertation §6.4.1).",
-                        ReadMistakes::ignoresClockError));
+                        ReadMistakes::ignoresClockError),
+                RaftMistakes.of(
+                        "forgets-lease-in-new-term",
+                        STALE,
+                        "With reads by lease, a follower that hears of a later term stops ignoring candidates.",
+                        IGNORES,
+                        ReadMistakes::forgetsLeaseInNewTerm),
+                RaftMistakes.of(
+                        "renews-lease-before-durable",
+                        STALE,
+                        "With reads by lease, a follower answers a heartbeat before the leader's term is on its disk.",
+                        IGNORES,
+                        step -> step.message() instanceof AppendEntries request
+                                        && request.entries().isEmpty()
+                                ? step.takeRepeatingEarly()
+                                : step.take()));
+    }
+
+    private static RaftState forgetsLeaseInNewTerm(MistakenStep<RaftState, RaftMessage, RaftOptions> step) {
+        RaftState next = step.take();
+        if (next.currentTerm() == step.state().currentTerm() || !next.role().equals(Follower.BOUND)) {
+            return next;
+        }
+        step.explain(
+                () -> "listens to candidates again by mistake: the leader of its earlier term may still have a lease");
+        return Transitions.released(next);
     }
 
     /** @param established whether the leaders that do so are those that have committed an entry of their term */

@@ -15,6 +15,7 @@ import dev.drydock.paxos.log.LogRecord;
 import dev.drydock.paxos.log.Value;
 import dev.drydock.protocol.Display;
 import dev.drydock.protocol.DurabilityInvariant;
+import dev.drydock.protocol.Input;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.Message;
@@ -132,6 +133,15 @@ public final class FastProvider implements ProtocolProvider<FastState, FastMessa
         return List.of(
                 DiskMistakes.forgetsPromise(this::create, FastRecord.PromisedBallot.class),
                 DiskMistakes.forgetsAccepted(this::create, FastRecord.AcceptedVote.class),
-                DiskMistakes.answersBeforeDurable(this::create, "Agreement"));
+                DiskMistakes.answersBeforeDurable(this::create, "Agreement"),
+                SeededMistake.of(
+                        "prepares-before-durable",
+                        "Agreement",
+                        "A coordinator asks for promises before its ballot is on its disk, so it can use that ballot again after a crash.",
+                        "A coordinator remembers its highest round on disk, and never starts one twice (Fast Paxos §2.1).",
+                        this::create,
+                        step -> step.input().equals(new Input.Timeout<FastMessage>(FastTimer.COORDINATOR))
+                                ? step.takeSendingEarly()
+                                : step.take()));
     }
 }

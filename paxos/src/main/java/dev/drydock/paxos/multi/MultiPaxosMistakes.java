@@ -9,9 +9,6 @@ import dev.drydock.paxos.multi.membership.Configuration;
 import dev.drydock.paxos.multi.membership.Configurations;
 import dev.drydock.paxos.multi.role.Follower;
 import dev.drydock.paxos.multi.role.Leader;
-import dev.drydock.paxos.multi.role.Lease;
-import dev.drydock.protocol.Effect;
-import dev.drydock.protocol.Input;
 import dev.drydock.protocol.MistakenStep;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Protocol;
@@ -23,7 +20,6 @@ import java.util.function.Function;
 /** Multi-Paxos with one typical mistake at a time. The correct code knows nothing of them. */
 final class MultiPaxosMistakes {
     static final String AGREEMENT = "Agreement";
-    private static final String STALE = "Linearizable Reads";
 
     private MultiPaxosMistakes() {}
 
@@ -61,25 +57,8 @@ final class MultiPaxosMistakes {
                         AGREEMENT,
                         "A leader counts its own acceptance before that is on its disk.",
                         "An acceptance counts only when it is on disk (Paxos Made Simple §2.5).",
-                        MultiPaxosMistakes::countsOwnCopyEarly),
-                of(
-                        "reads-without-asking",
-                        STALE,
-                        "A leader answers reads without asking the others whether it still leads.",
-                        "A leader answers a read from its own copy only if no other node can be leading (Paxos Made Live §5.2).",
-                        step -> readingAtOnce(step, true, "it has not asked whether it still leads")),
-                of(
-                        "reads-before-recovery",
-                        STALE,
-                        "A new leader answers reads before the values that phase 1 has found are chosen.",
-                        "A leader answers a read from its own copy only if that is up to date (Paxos Made Live §5.2).",
-                        step -> readingAtOnce(step, false, "it has not executed the values that phase 1 has found")),
-                of(
-                        "trusts-jumped-clock",
-                        STALE,
-                        "With reads by lease, a leader keeps its lease although its clock went back.",
-                        "A leader's lease must end before those that the acceptors granted (Paxos Made Live §5.2).",
-                        MultiPaxosMistakes::trustsJumpedClock)));
+                        MultiPaxosMistakes::countsOwnCopyEarly)));
+        all.addAll(ReadMistakes.all());
         return List.copyOf(all);
     }
 
@@ -163,36 +142,5 @@ final class MultiPaxosMistakes {
         return next.role() instanceof Leader still
                 ? next.withRole(still.withDurable(leader.durableSlot(), still.awaitedSlot()))
                 : next;
-    }
-
-    /** @param recovered whether the leaders that do so are those that have executed all that phase 1 has found */
-    private static MultiPaxosState readingAtOnce(
-            MistakenStep<MultiPaxosState, MultiPaxosMessage, MultiPaxosOptions> step, boolean recovered, String why) {
-        if (step.input() instanceof Input.Request<MultiPaxosMessage> request
-                && request.request().command().readOnly()
-                && step.state().role() instanceof Leader leader
-                && (step.state().decided() >= leader.recoveredSlot()) == recovered) {
-            step.explain(() -> "answers the read at once by mistake: " + why);
-            step.effects().read(request.request());
-            return step.state();
-        }
-        return step.take();
-    }
-
-    private static MultiPaxosState trustsJumpedClock(
-            MistakenStep<MultiPaxosState, MultiPaxosMessage, MultiPaxosOptions> step) {
-        if (!(step.input() instanceof Input.ClockReading<MultiPaxosMessage> reading)
-                || !(step.state().role() instanceof Leader leader)
-                || reading.nanos() >= leader.lease().lastReading()) {
-            return step.take();
-        }
-        Lease lease = leader.lease();
-        Lease blind = new Lease(reading.nanos(), lease.end(), lease.askedAt(), lease.heartbeatDue(), lease.givenUp());
-        MistakenStep<MultiPaxosState, MultiPaxosMessage, MultiPaxosOptions> forged =
-                step.withState(step.state().withRole(leader.withLease(blind)));
-        boolean answers = forged.previewEffects().stream().anyMatch(Effect.Read.class::isInstance);
-        step.explain(() -> (answers ? "answers the read from its lease" : "trusts its clock")
-                + " by mistake: its clock went back");
-        return forged.silent().take();
     }
 }

@@ -91,7 +91,7 @@ final class Reads {
     }
 
     /** Sends one round of heartbeats for all waiting reads. */
-    private MultiPaxosState startRound(MultiPaxosState state, Leader leader, Effects<MultiPaxosMessage> effects) {
+    MultiPaxosState startRound(MultiPaxosState state, Leader leader, Effects<MultiPaxosMessage> effects) {
         Leader asked = leader.withProgress(leader.progress()
                 .map((peer, progress) -> leader.thrift().spares(peer)
                         ? progress.markNextRead()

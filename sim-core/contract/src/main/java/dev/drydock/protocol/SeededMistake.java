@@ -66,6 +66,37 @@ public record SeededMistake<S, M extends Message, O extends Record>(
         });
     }
 
+    /** The boot of a node that makes a mistake. */
+    @FunctionalInterface
+    public interface Boot<S, M extends Message> {
+        /** Boots a node, usually by way of the correct protocol, and returns its first state. */
+        S start(Protocol<S, M> correct, Start start, Effects<M> effects);
+    }
+
+    /** Returns a mistake whose nodes take the steps of the correct protocol, but boot in another way. */
+    public static <S, M extends Message, O extends Record> SeededMistake<S, M, O> atBoot(
+            String name,
+            String breaks,
+            String description,
+            String rule,
+            Function<O, Protocol<S, M>> correct,
+            Boot<S, M> boot) {
+        return new SeededMistake<>(name, breaks, description, rule, options -> {
+            Protocol<S, M> protocol = correct.apply(options);
+            return new Protocol<>() {
+                @Override
+                public S start(Start start, Effects<M> effects) {
+                    return boot.start(protocol, start, effects);
+                }
+
+                @Override
+                public S step(S state, Input<M> input, Effects<M> effects) {
+                    return protocol.step(state, input, effects);
+                }
+            };
+        });
+    }
+
     /**
      * Creates the protocol that makes this mistake. A node halts if the mistake has led to a state in which its step
      * throws an exception.
