@@ -10,6 +10,9 @@ import dev.drydock.raft.RaftMessage.RequestVote;
 import dev.drydock.raft.RaftMessage.RequestVoteReply;
 import dev.drydock.raft.RaftRecord.AppendedEntries;
 import dev.drydock.raft.RaftRecord.TermAndVote;
+import dev.drydock.raft.role.Candidate;
+import dev.drydock.raft.role.Follower;
+import dev.drydock.raft.role.Leader;
 
 /**
  * The records that Raft's messages must wait for: "updated on stable storage before responding to RPCs" (Figure 2). Three
@@ -41,6 +44,18 @@ record DurableClaims(boolean leases) implements DurabilityInvariant<RaftState> {
             // A record with a vote may repeat a term that is durable.
             case FollowerReply reply ->
                 leases && reply.sequence() > 0 && saved.votedFor().isEmpty();
+            default -> false;
+        };
+    }
+
+    @Override
+    public boolean counts(RaftState state, JournalRecord record) {
+        return switch (state.role()) {
+            case Leader leader -> record instanceof AppendedEntries saved && saved.prevIndex() < leader.durableIndex();
+            case Follower follower ->
+                record instanceof AppendedEntries saved && saved.prevIndex() < follower.durableIndex();
+            case Candidate candidate ->
+                record instanceof TermAndVote && candidate.votes().contains(state.self());
             default -> false;
         };
     }

@@ -1,9 +1,6 @@
 package dev.drydock.paxos.fast;
 
 import dev.drydock.paxos.DiskMistakes;
-import dev.drydock.paxos.fast.FastMessage.Accepted;
-import dev.drydock.paxos.fast.FastMessage.Prepare;
-import dev.drydock.paxos.fast.FastMessage.Promise;
 import dev.drydock.paxos.invariant.Agreement;
 import dev.drydock.paxos.invariant.BallotsArePreparedOnce;
 import dev.drydock.paxos.invariant.Changes;
@@ -14,11 +11,9 @@ import dev.drydock.paxos.invariant.Validity;
 import dev.drydock.paxos.log.LogRecord;
 import dev.drydock.paxos.log.Value;
 import dev.drydock.protocol.Display;
-import dev.drydock.protocol.DurabilityInvariant;
 import dev.drydock.protocol.Input;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.JournalRecord;
-import dev.drydock.protocol.Message;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.SearchBounds;
@@ -99,18 +94,7 @@ public final class FastProvider implements ProtocolProvider<FastState, FastMessa
                 new OnlyChosenIsLearned<>(
                         changes, (node, round) -> node.quorums().of(round)),
                 new BallotsArePreparedOnce<>(changes, Round::ballot),
-                DurabilityInvariant.of(FastProvider::makesClaim, FastProvider::reliesOn));
-    }
-
-    /** Proposals leave while their sender writes its own vote, and a refusal promises nothing. */
-    private static boolean makesClaim(Message message) {
-        return message instanceof Accepted || message instanceof Promise || message instanceof Prepare;
-    }
-
-    private static boolean reliesOn(Message message, JournalRecord record) {
-        return message instanceof Accepted reply
-                ? record instanceof FastRecord.AcceptedVote saved && saved.slot() == reply.slot()
-                : record instanceof FastRecord.PromisedBallot;
+                new DurableClaims());
     }
 
     @Override

@@ -7,9 +7,6 @@ import dev.drydock.paxos.invariant.Changes;
 import dev.drydock.paxos.invariant.OneValuePerBallot;
 import dev.drydock.paxos.invariant.PromisesKept;
 import dev.drydock.paxos.invariant.Validity;
-import dev.drydock.paxos.multi.MultiPaxosMessage.Accepted;
-import dev.drydock.paxos.multi.MultiPaxosMessage.Prepare;
-import dev.drydock.paxos.multi.MultiPaxosMessage.Promise;
 import dev.drydock.paxos.multi.MultiPaxosRecord.ChosenValues;
 import dev.drydock.paxos.multi.MultiPaxosRecord.Promised;
 import dev.drydock.paxos.multi.invariant.ChosenStaysChosen;
@@ -19,11 +16,9 @@ import dev.drydock.paxos.multi.invariant.OneLeaderPerBallot;
 import dev.drydock.paxos.multi.invariant.StateLaws;
 import dev.drydock.paxos.multi.log.Value;
 import dev.drydock.protocol.Display;
-import dev.drydock.protocol.DurabilityInvariant;
 import dev.drydock.protocol.Hold;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.JournalRecord;
-import dev.drydock.protocol.Message;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.SearchBounds;
@@ -105,17 +100,7 @@ public final class MultiPaxosProvider
                 new BallotsArePreparedOnce<>(changes, ballot -> ballot),
                 new OneLeaderPerBallot(),
                 new StateLaws(),
-                DurabilityInvariant.of(MultiPaxosProvider::makesClaim, MultiPaxosProvider::reliesOn));
-    }
-
-    /** The leader sends an Accept while it writes its own acceptance. Other messages state facts that no crash undoes. */
-    private static boolean makesClaim(Message message) {
-        return message instanceof Accepted || message instanceof Promise || message instanceof Prepare;
-    }
-
-    /** An acceptor's reply vouches for its promise, its acceptances and the changes of members that it knows. */
-    private static boolean reliesOn(Message message, JournalRecord record) {
-        return !(message instanceof Prepare) || record instanceof Promised;
+                new DurableClaims());
     }
 
     @Override

@@ -9,14 +9,9 @@ import dev.drydock.paxos.invariant.PromisesKept;
 import dev.drydock.paxos.invariant.Validity;
 import dev.drydock.paxos.log.LogRecord;
 import dev.drydock.paxos.log.Value;
-import dev.drydock.paxos.synod.SynodMessage.Accept;
-import dev.drydock.paxos.synod.SynodMessage.Accepted;
-import dev.drydock.paxos.synod.SynodMessage.Promise;
 import dev.drydock.protocol.Display;
-import dev.drydock.protocol.DurabilityInvariant;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.JournalRecord;
-import dev.drydock.protocol.Message;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.SearchBounds;
@@ -83,24 +78,7 @@ public final class SynodProvider implements ProtocolProvider<SynodState, SynodMe
                 new PromisesKept<>(changes),
                 new OnlyChosenIsLearned<>(
                         changes, (node, ballot) -> node.group().majority()),
-                DurabilityInvariant.of(SynodProvider::makesClaim, SynodProvider::reliesOn));
-    }
-
-    /**
-     * Prepare may leave before the proposer's own promise is durable. After a crash the ballot may be prepared again, but a
-     * promise is complete for its one slot, and nothing was proposed in the ballot.
-     */
-    private static boolean makesClaim(Message message) {
-        return message instanceof Promise || message instanceof Accept || message instanceof Accepted;
-    }
-
-    private static boolean reliesOn(Message message, JournalRecord record) {
-        return switch (message) {
-            case Promise reply -> record.equals(new SynodRecord.PromisedBallot(reply.slot(), reply.ballot()));
-            case Accept request -> record.equals(new SynodRecord.PromisedBallot(request.slot(), request.ballot()));
-            case Accepted reply -> record instanceof SynodRecord.AcceptedProposal saved && saved.slot() == reply.slot();
-            default -> false;
-        };
+                new DurableClaims());
     }
 
     @Override

@@ -136,6 +136,16 @@ public final class Watchers<S> {
                         : Optional.empty());
     }
 
+    /** Checks a state whose node is still writing a record. */
+    public void countedEarly(NodeId node, S state, JournalRecord record) {
+        checkEach(
+                node,
+                invariant -> invariant instanceof DurabilityInvariant<S> each && each.counts(state, record)
+                        ? Optional.of(node + " counted its own record "
+                                + record.getClass().getSimpleName() + " before it was durable")
+                        : Optional.empty());
+    }
+
     private void checkEach(NodeId node, Function<Invariant<S>, Optional<String>> check) {
         for (Neighbours<S> some = head; some != null; some = some.next) {
             for (int due = some.checked; due != 0; due &= due - 1) {

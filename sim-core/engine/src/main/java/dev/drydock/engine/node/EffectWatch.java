@@ -19,6 +19,9 @@ import java.util.Optional;
 
 /** Collects from one node's {@link NodeEffects} what an {@link EffectInvariant} or a {@link DurabilityInvariant} checks. */
 final class EffectWatch {
+    /** The most unfinished records that one step is checked against, so that a long queue at the disk costs no more. */
+    private static final int MOST_ASKED = 4;
+
     private record Write(long number, JournalRecord record) {}
 
     private final DurabilityInvariant<?>[] durability;
@@ -88,9 +91,7 @@ final class EffectWatch {
         for (int place = 0; place < claims.size(); place++) {
             check(claims.get(place), record);
         }
-        while (!unfinished.isEmpty() && unfinished.getFirst().number() <= durable) {
-            unfinished.removeFirst();
-        }
+        forgetUpTo(durable);
         if (number > durable) {
             unfinished.add(new Write(number, record));
         }
@@ -109,22 +110,46 @@ final class EffectWatch {
     }
 
     /** Ends a step, or a boot if the input is null. Returns null if there is nothing to check. */
-    SeenEffects endStep(Input<?> input) {
+    SeenEffects endStep(Input<?> input, Object state, long durable) {
         if (!claims.isEmpty()) {
             claims.clear();
         }
-        if (!records && early.isEmpty()) {
+        List<JournalRecord> counted =
+                input instanceof Input.Persisted && !unfinished.isEmpty() ? counted(state, durable) : List.of();
+        if (!records && early.isEmpty() && counted.isEmpty()) {
             return null;
         }
-        SeenEffects seen = new SeenEffects(Optional.ofNullable(input), List.copyOf(effects), List.copyOf(early));
+        SeenEffects seen =
+                new SeenEffects(Optional.ofNullable(input), List.copyOf(effects), List.copyOf(early), counted);
         effects.clear();
         early.clear();
         return seen;
     }
 
+    @SuppressWarnings("unchecked") // The invariants are those of the protocol whose state this is.
+    private List<JournalRecord> counted(Object state, long durable) {
+        forgetUpTo(durable);
+        int left = MOST_ASKED;
+        for (Iterator<Write> oldestFirst = unfinished.iterator(); left-- > 0 && oldestFirst.hasNext(); ) {
+            JournalRecord record = oldestFirst.next().record();
+            for (DurabilityInvariant<?> invariant : durability) {
+                if (((DurabilityInvariant<Object>) invariant).counts(state, record)) {
+                    return List.of(record);
+                }
+            }
+        }
+        return List.of();
+    }
+
+    private void forgetUpTo(long durable) {
+        while (!unfinished.isEmpty() && unfinished.getFirst().number() <= durable) {
+            unfinished.removeFirst();
+        }
+    }
+
     /** Forgets all, as a crash does. */
     void reset() {
         unfinished.clear();
-        endStep(null);
+        endStep(null, null, 0);
     }
 }

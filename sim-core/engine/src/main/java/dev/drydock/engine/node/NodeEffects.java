@@ -80,9 +80,10 @@ public final class NodeEffects<M extends Message> implements Effects<M> {
      * Returns what invariants must see of the step that has just run; null if there is nothing. Call it after every step.
      *
      * @param input null for a boot
+     * @param state the state after the step
      */
-    public SeenEffects seen(Input<M> input) {
-        return watch == null ? null : watch.endStep(input);
+    public SeenEffects seen(Input<M> input, Object state) {
+        return watch == null ? null : watch.endStep(input, state, world.durable());
     }
 
     /**

@@ -210,7 +210,7 @@ final class NodeSteps<S, M extends Message> {
     }
 
     private void check(Input<M> input, String haltReason) {
-        SeenEffects seen = effects.seen(input);
+        SeenEffects seen = effects.seen(input, state);
         if (seen != null && haltReason == null) {
             checks.accept(seen, state);
         }

@@ -240,7 +240,7 @@ final class NodeStep<S, M extends Message> implements NodeWorld<M> {
 
     /** @param input null for a boot */
     private void settle(Input<M> input) {
-        SeenEffects seen = gate.seen(input);
+        SeenEffects seen = gate.seen(input, state);
         if (gate.endStep() != null) {
             deeds |= HALTS;
             crash();

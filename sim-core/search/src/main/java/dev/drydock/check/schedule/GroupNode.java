@@ -219,7 +219,7 @@ public final class GroupNode<S, M extends Message> {
 
     /** See {@link NodeEffects#seen}. */
     SeenEffects seen(Input<M> input) {
-        return gate.seen(input);
+        return gate.seen(input, state.orElseThrow());
     }
 
     /** Whether the protocol has halted the node in the current step. */
