@@ -91,7 +91,8 @@ final class Upkeep {
     /** Repeats undecided proposals, and asks other nodes about a gap that remains. */
     FastState onRetransmit(FastState state, Effects<FastMessage> effects) {
         effects.explain(() -> FastReasons.repeats(state));
-        FastState now = proposing.proposeAgain(state.with(state.watch().withRetransmit(false)), effects);
+        FastState now = proposing.proposeAgain(
+                state.with(state.watch().withRetransmit(false)).with(state.log().afterTimeout()), effects);
         if (!now.log().decided().hasGap()) {
             return now;
         }

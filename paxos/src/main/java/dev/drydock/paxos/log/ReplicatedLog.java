@@ -20,6 +20,11 @@ public record ReplicatedLog(DecidedLog decided, Pending pending, long snapshotAs
         return new ReplicatedLog(decided, changed, snapshotAsked, missingAsked);
     }
 
+    /** Returns this log after a retransmission timeout: the request for missing decisions may be lost, so it can be repeated. */
+    public ReplicatedLog afterTimeout() {
+        return missingAsked == 0 ? this : new ReplicatedLog(decided, pending, snapshotAsked, 0);
+    }
+
     ReplicatedLog askingSnapshot(long slot) {
         return new ReplicatedLog(decided, pending, slot, missingAsked);
     }

@@ -112,7 +112,8 @@ final class Upkeep {
 
     /** Repeats unanswered messages, and handles gaps. */
     SynodState onRetransmit(SynodState state, Effects<SynodMessage> effects) {
-        SynodState now = state.with(state.watch().withRetransmit(false));
+        SynodState now =
+                state.with(state.watch().withRetransmit(false)).with(state.log().afterTimeout());
         List<Long> slots = proposedSlots(now);
         effects.explain(() -> SynodReasons.repeats(state, slots));
         for (long slot : slots) {
