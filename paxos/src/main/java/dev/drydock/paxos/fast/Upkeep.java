@@ -4,6 +4,7 @@ import dev.drydock.paxos.fast.Coordinator.Leading;
 import dev.drydock.paxos.fast.FastRecord.AcceptedVote;
 import dev.drydock.paxos.fast.FastRecord.PromisedBallot;
 import dev.drydock.paxos.log.DecidedLog;
+import dev.drydock.paxos.log.Decision;
 import dev.drydock.paxos.log.LogKeeper;
 import dev.drydock.paxos.log.ReplicatedLog;
 import dev.drydock.paxos.log.Value;
@@ -102,7 +103,22 @@ final class Upkeep {
         if (stuckFor > 0 && !peers.isEmpty()) {
             keeper.askMissing(now.log(), peers.get(stuckFor % peers.size()), effects);
         }
+        if (stuckFor > 1) {
+            reportGap(now, effects);
+        }
         return now;
+    }
+
+    /** Sends the coordinator the last decision. It completes only the slots before those that it has heard of. */
+    private void reportGap(FastState state, Effects<FastMessage> effects) {
+        DecidedLog decided = state.log().decided();
+        Decision last = new Decision(
+                decided.lastDecided(), decided.value(decided.lastDecided()).orElseThrow());
+        for (NodeId peer : state.group().peers()) {
+            if (peer.number() == state.acceptor().promisedBallot().proposer()) {
+                effects.send(peer, keeper.message(last));
+            }
+        }
     }
 
     /** Returns everything that the acceptor must remember, as records. */
