@@ -64,7 +64,9 @@ public final class Driver<S, M extends Message> {
 
     private final long seed;
     private boolean slowDisks;
-    private boolean corrupted;
+    /** The node whose journal has been corrupted; 0 if there is none. */
+    private int corrupted;
+
     private boolean excused;
     private Throwable thrown;
 
@@ -152,7 +154,7 @@ public final class Driver<S, M extends Message> {
         events.add(event);
         shelved = Math.min(shelved, group.waiting());
         slowDisks |= event instanceof Action.SlowDisks;
-        corrupted |= event instanceof Event.Corrupt;
+        corrupted = event instanceof Event.Corrupt corrupt ? corrupt.node() : corrupted;
         excused |= event instanceof Action.JumpClock
                 || (event instanceof Action.Ask ask && ask.request().command() instanceof Administration);
     }
@@ -198,13 +200,14 @@ public final class Driver<S, M extends Message> {
         return slowDisks;
     }
 
-    boolean hasCorrupted() {
-        return corrupted;
+    /** No protocol survives the loss of many journals, so a schedule corrupts that of one node, perhaps several times. */
+    boolean mayCorrupt(int node) {
+        return corrupted == 0 || corrupted == node;
     }
 
     /** Whether nothing has happened that may stop a correct protocol for good. */
     boolean owesProgress() {
-        return !excused && !corrupted && observer.halts() == 0;
+        return !excused && corrupted == 0 && observer.halts() == 0;
     }
 
     boolean timeMatters() {

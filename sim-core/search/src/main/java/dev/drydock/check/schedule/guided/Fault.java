@@ -13,7 +13,7 @@ public enum Fault {
     CRASH,
     /** Writes take time, so that other events overtake them and a crash loses them. */
     SLOW_DISK,
-    /** A node crashes and loses the end of its journal; at most once in a schedule, and only with {@link #CRASH}. */
+    /** A node crashes and loses the end of its journal; only one node in a schedule, and only with {@link #CRASH}. */
     CORRUPTION,
     /** A client repeats a request. */
     RETRY,

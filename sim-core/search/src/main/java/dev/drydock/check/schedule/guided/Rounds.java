@@ -28,7 +28,7 @@ final class Rounds extends Continuation {
     }
 
     private void trouble(int node) {
-        if (mix.has(Fault.CORRUPTION) && !driver.hasCorrupted() && dice.below(2) == 0) {
+        if (mix.has(Fault.CORRUPTION) && driver.mayCorrupt(node) && dice.below(2) == 0) {
             troubles.corrupt(node);
         } else if (mix.has(Fault.CRASH)) {
             troubles.crash(troubles.victim(node));

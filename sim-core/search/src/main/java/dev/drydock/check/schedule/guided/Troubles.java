@@ -29,10 +29,10 @@ final class Troubles {
         }
     }
 
-    /** No protocol survives the loss of many journals, so a schedule corrupts one. */
+    /** Restarts a node without the end of its journal, unless another node has lost its own. */
     void corrupt(int node) {
         int records = group.node(node).journal().size();
-        if (!driver.hasCorrupted() && records > 0) {
+        if (driver.mayCorrupt(node) && records > 0) {
             driver.inflict(Fault.CRASH, new Action.Crash(node));
             int kept = dice.below(2) == 0 ? records - 1 : dice.below(records);
             driver.inflict(Fault.CORRUPTION, new Event.Corrupt(node, kept));
