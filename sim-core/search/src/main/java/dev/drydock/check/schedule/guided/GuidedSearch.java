@@ -218,12 +218,15 @@ public final class GuidedSearch<S, M extends Message, O extends Record> {
             List<Event> way = switch (family.getFirst().family) {
                 case PLAIN -> era.begin(false);
                 case ROUNDS -> era.begin(true);
-                case PROGRESS, STRESS -> List.of();
+                case PROGRESS, AIMED, STRESS -> List.of();
             };
             round.add(new Schedule(family, way, era.nextSeed(), progress));
         }
-        if (progress && most > ROUND && strategies.stream().anyMatch(each -> each.family == Strategy.Family.PROGRESS)) {
-            round.add(new Schedule(family(Strategy.Family.PROGRESS), List.of(), seeds.below(Long.MAX_VALUE), true));
+        for (Strategy.Family extra :
+                progress ? List.of(Strategy.Family.PROGRESS, Strategy.Family.AIMED) : List.of(Strategy.Family.AIMED)) {
+            if (most > round.size() && strategies.stream().anyMatch(each -> each.family == extra)) {
+                round.add(new Schedule(family(extra), List.of(), seeds.below(Long.MAX_VALUE), progress));
+            }
         }
         return round;
     }
@@ -261,7 +264,7 @@ public final class GuidedSearch<S, M extends Message, O extends Record> {
             breach = driver.run(() -> {
                 boolean endsFairly = switch (family.getFirst().family) {
                     case PLAIN, ROUNDS -> extend();
-                    case PROGRESS -> afresh();
+                    case PROGRESS, AIMED -> afresh();
                     case STRESS -> stress();
                 };
                 if (endsFairly && progress && driver.owesProgress()) {

@@ -90,6 +90,8 @@ final class Observer<S, M extends Message> implements Protocol<S, M> {
 
     /** The latest event made a node send a client elsewhere. */
     static final int REDIRECTED = 128;
+    /** The latest event made a node report other members. */
+    static final int CHANGED_MEMBERS = 256;
 
     /** The node that is {@linkplain Driver#hurry hurried}; 0 leaves all timers as they are. */
     int hasty;
@@ -342,6 +344,7 @@ final class Observer<S, M extends Message> implements Protocol<S, M> {
                 acting.term = changed.term();
                 acting.led = changed.role() == Role.LEADER ? changed.term() : acting.led;
             }
+            news |= note instanceof Note.MembersChanged ? CHANGED_MEMBERS : 0;
             super.note(note);
         }
     }

@@ -16,6 +16,7 @@ public enum Strategy {
     ROUNDS(Family.ROUNDS, 30, Rounds::new),
     OPERATIONS(Family.ROUNDS, 0, 60, Operations::new),
     LOSS_UNDER_LEADER(Family.PROGRESS, 100, LossUnderLeader::new),
+    AMBUSHES(Family.AIMED, 100, Ambushes::new),
     TURNS(Family.STRESS, 20, Turns::new),
     BURSTS(Family.STRESS, 80, Bursts::new),
     TORN_STEPS(Family.STRESS, 12, TornSteps::new),
@@ -32,6 +33,8 @@ public enum Strategy {
         ROUNDS,
         /** Follows each round of guided schedules if progress is checked. It begins afresh, and none continues it. */
         PROGRESS,
+        /** Likewise, whether or not progress is checked. */
+        AIMED,
         /** Begins afresh, has clients with sessions, and ends with a read of every key. */
         STRESS
     }
