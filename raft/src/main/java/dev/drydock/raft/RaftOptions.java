@@ -5,6 +5,7 @@ import static dev.drydock.protocol.OptionChecks.requireAtLeast;
 
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.Samples;
 import dev.drydock.protocol.TimeRange;
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.raft.read.ReadMode;
@@ -86,7 +87,7 @@ public record RaftOptions(
         @About("Maximum number of unfinished writes, and of unfinished reads, that a leader accepts.")
         int maxPending,
 
-        @About("Maximum bytes of unacknowledged entries, or of a snapshot, per follower.")
+        @About("Maximum bytes of unacknowledged entries, or of a snapshot, per follower.") @Samples({"1", "512"})
         int maxInflightBytes,
 
         @About(
@@ -96,7 +97,7 @@ public record RaftOptions(
         @About("Number of entries before its snapshot that a node keeps for followers that lag slightly.")
         int snapshotTrailing,
 
-        @About("Maximum bytes of a snapshot in one message.")
+        @About("Maximum bytes of a snapshot in one message.") @Samples({"256"})
         int snapshotChunk,
 
         @About(
@@ -121,6 +122,7 @@ public record RaftOptions(
         Duration catchUpTimeout,
 
         @About("Nodes that should lead if possible, the most preferred first, such as n1 n3; empty for none.")
+        @Samples({"n1", "n3 n1"})
         String preferredLeaders,
 
         @About("Whether timeouts count heartbeat intervals, as in etcd; they then reach up to twice the shortest.")
@@ -142,6 +144,7 @@ public record RaftOptions(
         Duration batchDelay,
 
         @About("Nodes that do not vote, such as n4,n5, in scripts and searches; a scenario has nodes.group.learners.")
+        @Samples({"n2", "n2,n4"})
         String learners) {
 
     /** For a local network: the paper's election timeouts of 150-300 ms (§9.3). */

@@ -4,6 +4,7 @@ import static dev.drydock.protocol.OptionChecks.require;
 import static dev.drydock.protocol.OptionChecks.requireAtLeast;
 
 import dev.drydock.protocol.About;
+import dev.drydock.protocol.Samples;
 import dev.drydock.protocol.TimeRange;
 import java.time.Duration;
 
@@ -21,10 +22,10 @@ import java.time.Duration;
  * @param checkpointEvery number of slots after which a node takes a snapshot and trims its journal; at least 1
  */
 public record FastOptions(
-        @About("Number of acceptors in a fast quorum; 0 for three quarters, rounded up.")
+        @About("Number of acceptors in a fast quorum; 0 for three quarters, rounded up.") @Samples({"3", "4", "5", "7"})
         int fastQuorum,
 
-        @About("Number of acceptors in a classic quorum; 0 for a majority.")
+        @About("Number of acceptors in a classic quorum; 0 for a majority.") @Samples({"2", "3", "4", "5"})
         int classicQuorum,
 
         @About("Range from which a node draws how long it waits for a coordinator's message.")

@@ -5,6 +5,7 @@ import static dev.drydock.protocol.OptionChecks.requireAtLeast;
 
 import dev.drydock.paxos.quorum.QuorumSystem;
 import dev.drydock.protocol.About;
+import dev.drydock.protocol.Samples;
 import dev.drydock.protocol.TimeRange;
 import dev.drydock.protocol.text.TimeText;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -46,7 +47,7 @@ public record MultiPaxosOptions(
 
         @About("Maximum number of values in one message.") int maxValuesPerMessage,
 
-        @About("Maximum bytes of values, or of a snapshot, in one message.")
+        @About("Maximum bytes of values, or of a snapshot, in one message.") @Samples({"256"})
         int maxBytesPerMessage,
 
         @About("Maximum number of unanswered Accepts per acceptor, beyond which values are batched.")
@@ -65,13 +66,14 @@ public record MultiPaxosOptions(
         @About("Number of slots after which a node takes a snapshot; 0 for never.")
         int snapshotEvery,
 
-        @About("Number of acceptors in a phase-1 quorum; 0 for a majority.")
+        @About("Number of acceptors in a phase-1 quorum; 0 for a majority.") @Samples({"1", "2", "3", "4", "5"})
         int phase1Quorum,
 
-        @About("Number of acceptors in a phase-2 quorum; 0 for a majority.")
+        @About("Number of acceptors in a phase-2 quorum; 0 for a majority.") @Samples({"1", "2", "3", "4", "5"})
         int phase2Quorum,
 
         @About("A grid of acceptors such as 2x3, with columns as phase-1 and rows as phase-2 quorums; empty for none.")
+        @Samples({"2x2", "2x3", "3x2", "1x3"})
         String grid,
 
         @About(

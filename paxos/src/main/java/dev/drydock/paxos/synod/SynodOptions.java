@@ -4,6 +4,7 @@ import static dev.drydock.protocol.OptionChecks.require;
 import static dev.drydock.protocol.OptionChecks.requireAtLeast;
 
 import dev.drydock.protocol.About;
+import dev.drydock.protocol.Samples;
 import dev.drydock.protocol.TimeRange;
 import java.time.Duration;
 
@@ -23,6 +24,9 @@ public record SynodOptions(
         TimeRange backoff,
 
         @About("Maximum number of times that the upper end of backoff doubles while proposals are preempted in a row.")
+        // With fewer, the pause can stay below a round trip, and proposers then preempt each other for ever (section
+        // 2.4).
+        @Samples({"4", "10"})
         int backoffDoublings,
 
         @About("Time after which an unanswered message is sent again.")

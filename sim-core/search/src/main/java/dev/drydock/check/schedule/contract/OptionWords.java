@@ -21,7 +21,7 @@ public final class OptionWords {
     private OptionWords() {}
 
     /** Returns a word such as {@code preVote=false} for each option that differs from its default. */
-    static List<String> changed(Record defaults, Record options) {
+    public static List<String> changed(Record defaults, Record options) {
         return changed(defaults, options, OptionWords::plain);
     }
 
