@@ -88,8 +88,12 @@ public final class LeasesAreHonoured implements EffectInvariant<MultiPaxosState>
     }
 
     private static boolean endsLeadership(Message message, Ballot holder) {
-        return (message instanceof Prepare request && request.takesOver().equals(holder))
-                || (message instanceof TakeOver order && order.ballot().equals(holder));
+        Ballot givenUp = switch (message) {
+            case Prepare request -> request.takesOver();
+            case TakeOver order -> order.ballot();
+            default -> Ballot.NONE;
+        };
+        return givenUp.proposer() == holder.proposer() && !holder.isAfter(givenUp);
     }
 
     private static String countsOn(Ballot holder) {
