@@ -165,21 +165,17 @@ final class Campaigns {
         }
         return switch (learned.role()) {
             case Candidate candidate ->
-                advance(learned.withRole(candidate.with(with(candidate.phase1(), from, promise))), effects);
+                advance(
+                        learned.withRole(
+                                candidate.with(candidate.phase1().with(from, promise.decided(), promise.accepted()))),
+                        effects);
             case Leader leader -> {
                 effects.explain(() -> LeaderReasons.needsNoPromise(state, from));
-                yield leading.proceed(
-                        learned.withRole(leader.withPromises(
-                                with(leader.phase1(), from, promise).dropThrough(leader.lastSlot()))),
-                        effects);
+                yield leading.onPromise(learned, leader, from, promise, effects);
             }
             // The node learned that it has been removed from the acceptors.
             case Follower follower -> learned;
         };
-    }
-
-    private static Phase1 with(Phase1 phase1, NodeId from, Promise promise) {
-        return phase1.with(from, promise.decided(), promise.accepted());
     }
 
     /**

@@ -2,7 +2,9 @@ package dev.drydock.paxos.multi;
 
 import dev.drydock.paxos.Ballot;
 import dev.drydock.paxos.multi.MultiPaxosMessage.Accepted;
+import dev.drydock.paxos.multi.MultiPaxosMessage.Promise;
 import dev.drydock.paxos.multi.MultiPaxosRecord.AcceptedValues;
+import dev.drydock.paxos.multi.log.Acceptance;
 import dev.drydock.paxos.multi.log.Proposal;
 import dev.drydock.paxos.multi.log.Value;
 import dev.drydock.paxos.multi.membership.Configuration;
@@ -136,6 +138,23 @@ final class Leading {
     MultiPaxosState onAdministration(
             MultiPaxosState state, Leader leader, ClientRequest request, Effects<MultiPaxosMessage> effects) {
         return proceed(operators.onRequest(state, leader, request, effects), effects);
+    }
+
+    /**
+     * Counts a late promise for the slots that phase 1 does not cover yet. For the others it is not needed, and could revive
+     * a command that the leader has already acted against. If it covers all, new acceptors will be asked when they are known.
+     */
+    MultiPaxosState onPromise(
+            MultiPaxosState state, Leader leader, NodeId from, Promise promise, Effects<MultiPaxosMessage> effects) {
+        long covered = Math.max(coveredThrough(state, leader), leader.lastSlot());
+        if (covered == Long.MAX_VALUE) {
+            return proceed(state, effects);
+        }
+        List<Acceptance> needed = promise.accepted().stream()
+                .filter(each -> each.slot() > covered)
+                .toList();
+        return proceed(
+                state.withRole(leader.withPromises(leader.phase1().with(from, promise.decided(), needed))), effects);
     }
 
     /** Counts an acceptor's reply. */
