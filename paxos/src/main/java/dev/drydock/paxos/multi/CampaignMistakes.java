@@ -10,7 +10,6 @@ import dev.drydock.paxos.multi.role.Phase1;
 import dev.drydock.protocol.MistakenStep;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.SeededMistake;
-import dev.drydock.protocol.collection.LongMap;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -56,7 +55,7 @@ final class CampaignMistakes {
             return step.take();
         }
         Phase1 phase1 = candidate.phase1();
-        Phase1 blank = new Phase1(phase1.promises(), LongMap.empty(), phase1.decided(), phase1.source());
+        Phase1 blank = phase1.dropThrough(Long.MAX_VALUE - 1);
         MistakenStep<MultiPaxosState, MultiPaxosMessage, MultiPaxosOptions> forged =
                 step.withState(state.withRole(candidate.with(blank)));
         if (step.message() instanceof Promise promise) {

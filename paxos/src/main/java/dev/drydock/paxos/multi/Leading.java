@@ -323,8 +323,15 @@ final class Leading {
         return proceed(leader.lease().heartbeatDue() ? choice.afterHeartbeats(read, effects) : read, effects);
     }
 
-    /** Steps down if no phase-2 quorum has replied for a leader timeout, so that a node that can serve may lead. */
+    /**
+     * Steps down if no phase-2 quorum has replied for a leader timeout, so that a node that can serve may lead. Likewise if the
+     * acceptor that reported chosen values has sent none for that long: a new phase 1 can do without it.
+     */
     MultiPaxosState onLeaderTimeout(MultiPaxosState state, Leader leader, Effects<MultiPaxosMessage> effects) {
+        if (leader.phase1().laggedAt() == state.decided()) {
+            effects.explain(() -> "steps down: it cannot get the chosen values that an acceptor has reported");
+            return transitions.toFollower(state, state, effects);
+        }
         boolean answered = quorums.isPhase2Quorum(
                 state.configurations().current(),
                 node -> node.equals(state.self()) || leader.progressOf(node).active());
@@ -333,7 +340,8 @@ final class Leading {
             return transitions.toFollower(state, state, effects);
         }
         transitions.restartQuorumCheckTimer(effects);
-        Leader looked = leader.withProgress(leader.progress().map((peer, progress) -> progress.inactive()));
+        Leader looked = leader.withProgress(leader.progress().map((peer, progress) -> progress.inactive()))
+                .withPhase1(leader.phase1().checked(state.decided()));
         return state.withRole(operators.checkHandover(state, looked, effects));
     }
 }

@@ -156,7 +156,7 @@ final class ReadMistakes {
         }
         step.explain(() -> "starts from the members that it knows by mistake: the new acceptors may know later ones");
         Phase1 complete = new Phase1(
-                Lists.plus(leader.peers(), state.self()), leader.phase1().heard(), 0, Optional.empty());
+                Lists.plus(leader.peers(), state.self()), leader.phase1().heard(), 0, Optional.empty(), -1);
         Leader forged = leader.withPhase1(complete);
         MultiPaxosState next = new Operators(step.options(), new Transitions(step.options()))
                 .onRequest(state.withRole(forged), forged, request, step.effects());

@@ -20,12 +20,14 @@ import java.util.Optional;
  * @param heard for each slot, the highest-numbered proposal that any of them had accepted
  * @param decided the highest slot up to which any of them knows all chosen values
  * @param source the node that knows them; empty if only this node does
+ * @param laggedAt the last chosen slot that a leader knew at its last check, if it still lacked others; otherwise -1
  */
-public record Phase1(List<NodeId> promises, LongMap<Proposal> heard, long decided, Optional<NodeId> source) {
+public record Phase1(
+        List<NodeId> promises, LongMap<Proposal> heard, long decided, Optional<NodeId> source, long laggedAt) {
 
     /** Returns phase 1 without any promises. This node's own acceptances will count with its own promise. */
     public static Phase1 begun() {
-        return new Phase1(List.of(), LongMap.empty(), 0, Optional.empty());
+        return new Phase1(List.of(), LongMap.empty(), 0, Optional.empty(), -1);
     }
 
     /** Returns the results after a promise. Duplicates count once. */
@@ -40,7 +42,8 @@ public record Phase1(List<NodeId> promises, LongMap<Proposal> heard, long decide
                 List.copyOf(more),
                 highest(heard, accepted),
                 knowsMore ? itsDecided : decided,
-                knowsMore ? Optional.of(from) : source);
+                knowsMore ? Optional.of(from) : source,
+                laggedAt);
     }
 
     /** v is the value of the highest-numbered proposal among the responses ("Paxos Made Simple", section 2.2, P2c). */
@@ -73,6 +76,11 @@ public record Phase1(List<NodeId> promises, LongMap<Proposal> heard, long decide
 
     /** Returns the results without the proposals for slots that have been proposed or chosen since. */
     public Phase1 dropThrough(long slot) {
-        return heard.isEmpty() ? this : new Phase1(promises, heard.above(slot), decided, source);
+        return heard.isEmpty() ? this : new Phase1(promises, heard.above(slot), decided, source, laggedAt);
+    }
+
+    /** Returns the results after a leader's check, at which it knew the chosen values up to this slot. */
+    public Phase1 checked(long known) {
+        return new Phase1(promises, heard, decided, source, known < decided ? known : -1);
     }
 }
