@@ -115,6 +115,11 @@ final class Learner {
     MultiPaxosState onCatchUp(MultiPaxosState state, NodeId from, CatchUp request, Effects<MultiPaxosMessage> effects) {
         effects.explain(() -> MultiPaxosReasons.sendsChosen(state, from, request));
         long first = request.firstSlot();
+        if (first > state.decided() + 1) {
+            // The sender knows more, perhaps that this node has become a member, and may be the only one left that
+            // does.
+            ask(state, from, effects);
+        }
         if (first > state.decided()) {
             return state;
         }

@@ -69,8 +69,9 @@ final class Snapshotting {
 
     /** Returns a request for missing values, which names the last known slot and the received part of a snapshot. */
     CatchUp request(MultiPaxosState state) {
-        long slot = state.incoming().map(Incoming::slot).orElse(0L);
-        int offset = state.incoming().map(incoming -> incoming.state().size()).orElse(0);
+        Optional<Incoming> useful = state.incoming().filter(incoming -> incoming.slot() > state.decided());
+        long slot = useful.map(Incoming::slot).orElse(0L);
+        int offset = useful.map(incoming -> incoming.state().size()).orElse(0);
         return new CatchUp(state.decided() + 1, slot, offset);
     }
 
