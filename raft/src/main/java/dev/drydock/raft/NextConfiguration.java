@@ -4,6 +4,7 @@ import dev.drydock.protocol.NodeId;
 import dev.drydock.raft.membership.Configuration;
 import dev.drydock.raft.membership.Watch;
 import dev.drydock.raft.role.LeaderTasks;
+import dev.drydock.raft.role.LeaderTasks.MemberChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,9 +28,20 @@ final class NextConfiguration {
         return demotion(current, tasks)
                 .or(() -> dropFailedNewcomer(current, tasks))
                 .or(() -> tasks.change().isPresent()
-                        ? stepToward(tasks.change().get().target(), current, tasks, self)
-                                .map(next -> next.askedBy(tasks.change().get().request()))
+                        ? stepOf(tasks.change().get(), current, tasks, self)
                         : promotion(changeable(current.learners(), current, tasks), current, tasks));
+    }
+
+    /**
+     * Returns the next step of a request, which records it. Even a request for the present members gets an entry: its commit
+     * shows that they are current, and that earlier requests are outdated.
+     */
+    private Optional<Configuration> stepOf(MemberChange change, Configuration current, LeaderTasks tasks, NodeId self) {
+        boolean unrecorded =
+                current.voters().equals(change.target()) && !current.requests().contains(change.request());
+        return stepToward(change.target(), current, tasks, self)
+                .or(() -> Optional.of(current).filter(any -> unrecorded))
+                .map(next -> next.askedBy(change.request()));
     }
 
     /** Leaves out the permanent learners that no operator has asked about. */

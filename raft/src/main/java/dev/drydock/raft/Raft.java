@@ -285,7 +285,7 @@ public final class Raft implements Protocol<RaftState, RaftMessage> {
             return switch (timer) {
                 case HEARTBEAT -> onHeartbeatTimeout(state, PreferredLeaders.onHeartbeat(leader), effects);
                 case CHECK_QUORUM -> checkQuorum(state, leader, effects);
-                case CATCH_UP -> reads.advance(reconfiguration.onCatchUpTimeout(state, leader, effects), effects);
+                case CATCH_UP -> reconfiguration.onCatchUpTimeout(state, leader, effects);
                 case TRANSFER -> transfer.onTimeout(state, leader, effects);
                 case BATCH -> replication.onBatchTimeout(state, leader, effects);
                 case ELECTION -> ignore(state, timer, effects);

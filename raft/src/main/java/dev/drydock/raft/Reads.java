@@ -66,10 +66,10 @@ final class Reads {
         return advance(state.withRole(leader.withReads(leader.reads().with(read))), effects);
     }
 
-    /** Queues the answer to an operator whose wish is already true; {@link #advance} confirms it like a read. */
+    /** Queues the answer to an operator that asks this leader to lead; {@link #advance} confirms it like a read. */
     static Leader confirm(Leader leader, RequestId request, Effects<RaftMessage> effects) {
-        effects.explain(
-                () -> "has nothing to change, and tells the operator so once a majority confirms that it still leads");
+        effects.explain(() ->
+                "has nothing to hand over, and tells the operator so once a majority confirms that it still leads");
         return leader.withReads(leader.reads().with(new ReadRequest.OfOperator(request)));
     }
 

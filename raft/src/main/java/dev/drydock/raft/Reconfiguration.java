@@ -195,24 +195,21 @@ final class Reconfiguration {
     /** A leader that is not in the new configuration steps down once it is committed (§6, dissertation §4.2.2). */
     private RaftState stepDownAfterRemoval(RaftState state, Leader leader, Effects<RaftMessage> effects) {
         effects.explain(() -> "steps down: it has led the change that removes itself, and that is committed (Raft §6)");
-        RaftState answered = state.withRole(answer(state.configuration(), leader, effects));
+        answer(state.configuration(), leader, effects);
         leader.progress().map((peer, progress) -> replication.sendHeartbeat(state, peer, progress, effects));
         transfer.askSuccessor(state, leader, effects);
-        return transitions.toFollower(answered, state.currentTerm(), Optional.empty(), effects);
+        return transitions.toFollower(state, state.currentTerm(), Optional.empty(), effects);
     }
 
     private static Leader answer(Configuration current, Leader leader, Effects<RaftMessage> effects) {
         Optional<MemberChange> change = leader.tasks().change();
-        if (change.isEmpty() || !current.voters().equals(change.get().target())) {
+        if (change.isEmpty()
+                || !current.voters().equals(change.get().target())
+                || !current.requests().contains(change.get().request())) {
             return leader;
-        }
-        Leader done = leader.withTasks(leader.tasks().withChange(Optional.empty()));
-        if (!current.requests().contains(change.get().request())) {
-            // No entry was committed for this request, so nothing shows that these members are still the current ones.
-            return Reads.confirm(done, change.get().request(), effects);
         }
         effects.explain(() -> "has changed the members to " + Reasons.names(current.voters()) + " (Raft §6)");
         effects.reply(change.get().request(), new Reply.Answered(new Administration.Done()));
-        return done;
+        return leader.withTasks(leader.tasks().withChange(Optional.empty()));
     }
 }

@@ -83,7 +83,7 @@ final class Learner {
                 case Value.Command command -> effects.apply(slot, command.request());
                 // The acceptors of slot i + alpha are determined by the state after executing slot i (section 3).
                 case Value.Reconfiguration change ->
-                    configurations = configurations.with(slot + options.window(), change.members());
+                    configurations = configurations.with(slot + options.window(), change.members(), change.requests());
             }
         }
         MultiPaxosState executed = before.withLog(log);

@@ -122,7 +122,8 @@ final class MultiPaxosMistakes {
         }
         step.explain(() -> "uses the members " + Phrases.nodes(latest.members()) + " from slot " + first
                 + " on by mistake, not from slot " + latest.from());
-        return next.withConfigurations(new Configurations(List.of(new Configuration(first, latest.members()))));
+        return next.withConfigurations(
+                new Configurations(List.of(new Configuration(first, latest.members(), latest.requests()))));
     }
 
     private static MultiPaxosState countsOwnCopyEarly(

@@ -2,8 +2,10 @@ package dev.drydock.paxos.multi;
 
 import dev.drydock.paxos.multi.MultiPaxosMessage.TakeOver;
 import dev.drydock.paxos.multi.log.Value;
+import dev.drydock.paxos.multi.membership.Configuration;
 import dev.drydock.paxos.multi.membership.Configurations;
 import dev.drydock.paxos.multi.role.Leader;
+import dev.drydock.paxos.multi.role.Operator;
 import dev.drydock.paxos.multi.role.Operator.Handover;
 import dev.drydock.paxos.quorum.QuorumSystem;
 import dev.drydock.protocol.Administration;
@@ -13,6 +15,7 @@ import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Reply;
 import dev.drydock.protocol.RequestId;
 import dev.drydock.protocol.collection.NodeMap;
+import dev.drydock.protocol.collection.OperatorRequests;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -41,18 +44,24 @@ final class Operators {
                     state, leader, new Handover(Optional.of(request.id()), state.self(), 0), transfer.to(), effects);
         }
         List<NodeId> wanted = wanted(state.configurations(), (Administration) request.command());
-        Optional<String> objection = objection(state, leader, wanted);
+        Optional<String> objection = objection(state, leader, request.id(), wanted);
         if (objection.isPresent()) {
             effects.explain(() -> LeaderReasons.refuses(objection.get()));
             effects.reply(request.id(), new Reply.Refused(objection.get()));
             return state;
         }
+        // Even a request for the present members takes a slot, so that the group remembers it.
+        Configuration latest = state.configurations().latest();
         boolean proposed = leader.operator().change().isPresent()
-                || state.configurations().latest().members().equals(wanted);
+                || (latest.members().equals(wanted) && latest.requests().contains(request.id()));
         effects.explain(() -> LeaderReasons.changesMembers(wanted, proposed, window));
         Leader asked = waiting(leader, request.id(), Optional.of(wanted));
         return state.withRole(
-                proposed ? asked : asked.withBacklog(asked.backlog().with(new Value.Reconfiguration(wanted))));
+                proposed
+                        ? asked
+                        : asked.withBacklog(asked.backlog()
+                                .with(new Value.Reconfiguration(
+                                        wanted, OperatorRequests.with(latest.requests(), request.id())))));
     }
 
     private static Leader waiting(Leader leader, RequestId request, Optional<List<NodeId>> members) {
@@ -76,9 +85,12 @@ final class Operators {
         return List.copyOf(members);
     }
 
-    private Optional<String> objection(MultiPaxosState state, Leader leader, List<NodeId> wanted) {
+    private Optional<String> objection(MultiPaxosState state, Leader leader, RequestId request, List<NodeId> wanted) {
         if (leader.operator().change().isEmpty() && !leader.mayServe(state.decided(), quorums)) {
             return Optional.of("the leader does not know yet what its predecessors have done; ask again");
+        }
+        if (OperatorRequests.haveLater(state.configurations().latest().requests(), request)) {
+            return Optional.of("a later change of members has been asked for since");
         }
         if (wanted.isEmpty()) {
             return Optional.of("a group has at least one member");
@@ -97,9 +109,7 @@ final class Operators {
             return state;
         }
         Leader latest = leader;
-        List<NodeId> members = state.configurations().current();
-        if (!leader.operator().waiting().isEmpty()
-                && leader.operator().change().orElse(members).equals(members)) {
+        if (!leader.operator().waiting().isEmpty() && isDone(state, leader.operator())) {
             if (!isConfirmed(state, leader)) {
                 return state;
             }
@@ -116,9 +126,17 @@ final class Operators {
                 : stepDownAfterRemoval(state.withRole(latest), latest, effects);
     }
 
+    /** Whether the members in effect are those of a request that waits, or no request asks for members. */
+    private static boolean isDone(MultiPaxosState state, Operator operator) {
+        Configuration current = state.configurations().latest();
+        return operator.change().isEmpty()
+                || (operator.change().get().equals(current.members())
+                        && operator.waiting().stream().anyMatch(current.requests()::contains));
+    }
+
     /**
-     * Whether a phase-2 quorum has followed the leader since the requests arrived. A request that needs no change would
-     * otherwise get its answer from a deposed leader too.
+     * Whether a phase-2 quorum has followed the leader since the requests arrived. A transfer to the leader itself would
+     * otherwise succeed at a deposed one too.
      */
     private boolean isConfirmed(MultiPaxosState state, Leader leader) {
         NodeMap<Long> before = leader.operator().sentBefore();

@@ -72,7 +72,7 @@ final class Recovery {
                 case Value.NoOp noOp -> {}
                 case Value.Command command -> effects.apply(slot, command.request());
                 case Value.Reconfiguration change ->
-                    configurations = configurations.with(slot + options.window(), change.members());
+                    configurations = configurations.with(slot + options.window(), change.members(), change.requests());
             }
         }
         return configurations.from(replay.log.decided() + 1);

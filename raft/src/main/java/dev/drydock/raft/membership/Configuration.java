@@ -3,6 +3,7 @@ package dev.drydock.raft.membership;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.RequestId;
 import dev.drydock.protocol.collection.NodeLists;
+import dev.drydock.protocol.collection.OperatorRequests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -32,7 +33,6 @@ public record Configuration(
         List<NodeId> learners,
         List<Demotion> demotions,
         List<RequestId> requests) {
-    private static final int OPERATORS = 16;
 
     /**
      * The demotion of a voter whose journal was corrupt.
@@ -188,17 +188,12 @@ public record Configuration(
 
     /** Returns this configuration with the operator's request that led to it. */
     public Configuration askedBy(RequestId request) {
-        List<RequestId> latest = new ArrayList<>(requests);
-        latest.removeIf(other -> other.session() == request.session());
-        latest.add(request);
-        List<RequestId> kept = latest.subList(Math.max(0, latest.size() - OPERATORS), latest.size());
-        return new Configuration(voters, oldVoters, learners, demotions, kept);
+        return new Configuration(voters, oldVoters, learners, demotions, OperatorRequests.with(requests, request));
     }
 
     /** Whether it already reflects a later request of the same operator. */
     public boolean isLaterThan(RequestId request) {
-        return requests.stream()
-                .anyMatch(other -> other.session() == request.session() && other.sequence() > request.sequence());
+        return OperatorRequests.haveLater(requests, request);
     }
 
     /** Returns the joint configuration C_old,new on the way from another configuration to this one. */

@@ -11,7 +11,7 @@ public sealed interface ReadRequest {
     /** The read of a client, which waits for the result. */
     record OfClient(ClientRequest request) implements ReadRequest {}
 
-    /** An operator's request for what is already the case. A deposed leader could be wrong about that, as about a read. */
+    /** An operator's request that the leader lead. A deposed leader could be wrong about that, as about a read. */
     record OfOperator(RequestId request) implements ReadRequest {}
 
     /** Reads of a follower's clients. The follower waits for a read index to answer them itself (dissertation §6.4). */

@@ -2,6 +2,7 @@ package dev.drydock.paxos.multi.log;
 
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.RequestId;
 import java.util.List;
 
 /** A value that can be chosen for a slot. */
@@ -31,15 +32,17 @@ public sealed interface Value {
      * Made Simple", section 3).
      *
      * @param members in ascending order, at least one
+     * @param requests the latest request of each recent operator, with the one that asked for this change
      */
-    record Reconfiguration(List<NodeId> members) implements Value {
+    record Reconfiguration(List<NodeId> members, List<RequestId> requests) implements Value {
         public Reconfiguration {
             members = List.copyOf(members);
+            requests = List.copyOf(requests);
         }
 
         @Override
         public int bytes() {
-            return 4 + 4 * members.size();
+            return 4 + 4 * members.size() + 16 * requests.size();
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.drydock.paxos.multi.membership;
 
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.RequestId;
 import java.util.List;
 
 /**
@@ -8,9 +9,11 @@ import java.util.List;
  *
  * @param from the first slot of the range
  * @param members in ascending order, at least one
+ * @param requests the latest request of each recent operator
  */
-public record Configuration(long from, List<NodeId> members) {
+public record Configuration(long from, List<NodeId> members, List<RequestId> requests) {
     public Configuration {
         members = List.copyOf(members);
+        requests = List.copyOf(requests);
     }
 }

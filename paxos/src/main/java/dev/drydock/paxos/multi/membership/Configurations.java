@@ -1,6 +1,7 @@
 package dev.drydock.paxos.multi.membership;
 
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.RequestId;
 import dev.drydock.protocol.collection.NodeLists;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ public record Configurations(List<Configuration> inOrder) {
 
     /** Returns the configurations of a new group with these members. */
     public static Configurations initial(List<NodeId> members) {
-        return new Configurations(List.of(new Configuration(1, members)));
+        return new Configurations(List.of(new Configuration(1, members, List.of())));
     }
 
     /** Returns the acceptors of a slot, which must not be before the first known configuration. */
@@ -67,12 +68,12 @@ public record Configurations(List<Configuration> inOrder) {
     }
 
     /** Returns these and other acceptors from a slot on. */
-    public Configurations with(long from, List<NodeId> members) {
+    public Configurations with(long from, List<NodeId> members, List<RequestId> requests) {
         if (latest().from() >= from) {
             return this;
         }
         List<Configuration> more = new ArrayList<>(inOrder);
-        more.add(new Configuration(from, members));
+        more.add(new Configuration(from, members, requests));
         return new Configurations(more);
     }
 
@@ -88,7 +89,9 @@ public record Configurations(List<Configuration> inOrder) {
     /** The approximate size in a message or on disk, in bytes. */
     public int bytes() {
         return inOrder.stream()
-                .mapToInt(configuration -> 8 + 4 * configuration.members().size())
+                .mapToInt(configuration -> 8
+                        + 4 * configuration.members().size()
+                        + 16 * configuration.requests().size())
                 .sum();
     }
 }
