@@ -79,12 +79,12 @@ final class CatchingUp {
      * Gives up on learners that took too long: "The leader should abort the change" if the new server cannot catch up
      * (dissertation §4.2.1). Newcomers are removed again; a demoted member stays a learner and gets another chance.
      */
-    Leader giveUp(RaftState state, Leader leader, Effects<RaftMessage> effects) {
+    Leader giveUp(RaftState state, Leader leader) {
         LeaderTasks latest = leader.tasks();
         Configuration configuration = state.configuration();
         for (Watch watch : leader.tasks().watches()) {
             if (watch.hasFailed()) {
-                latest = refuse(latest, watch.node(), configuration, effects);
+                latest = fail(latest, watch.node(), configuration);
                 if (isMember(configuration, watch.node())) {
                     latest = latest.with(watch.withCatchUp(
                             Optional.of(CatchUp.from(state.log().lastIndex()))));
@@ -99,19 +99,16 @@ final class CatchingUp {
         return configuration.mark(learner).isPresent() || permanent.has(configuration, learner);
     }
 
-    private LeaderTasks refuse(
-            LeaderTasks tasks, NodeId late, Configuration configuration, Effects<RaftMessage> effects) {
+    private LeaderTasks fail(LeaderTasks tasks, NodeId late, Configuration configuration) {
         Optional<MemberChange> change = tasks.change();
         if (change.isEmpty() || !change.get().target().contains(late)) {
             return tasks;
         }
-        Reasons.refuse(
-                change.get().request(),
-                late + " has not caught up with the log within catchUpTimeout ("
+        MemberChange failed = change.get()
+                .failed(late + " has not caught up with the log within catchUpTimeout ("
                         + options.catchUpTimeout().toMillis() + " ms) or catchUpRounds (" + options.catchUpRounds()
-                        + "); the voters are still " + configuration.voters(),
-                effects);
-        LeaderTasks latest = tasks.withChange(Optional.empty());
+                        + "); the voters are still " + configuration.voters());
+        LeaderTasks latest = tasks.withChange(Optional.of(failed));
         for (Watch watch : tasks.watches()) {
             boolean newcomer = change.get().target().contains(watch.node()) && !isMember(configuration, watch.node());
             if (newcomer && watch.catchUp().isPresent()) {

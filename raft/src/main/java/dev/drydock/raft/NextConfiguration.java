@@ -27,7 +27,9 @@ final class NextConfiguration {
         }
         return demotion(current, tasks)
                 .or(() -> dropFailedNewcomer(current, tasks))
-                .or(() -> tasks.change().isPresent()
+                .or(() -> tasks.change()
+                                .filter(change -> change.refusal().isEmpty())
+                                .isPresent()
                         ? stepOf(tasks.change().get(), current, tasks, self)
                         : promotion(changeable(current.learners(), current, tasks), current, tasks));
     }

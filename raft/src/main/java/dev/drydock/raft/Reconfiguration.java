@@ -52,8 +52,10 @@ final class Reconfiguration {
         if (underWay.isPresent() && !underWay.get().request().equals(request)) {
             Reasons.refuse(
                     request,
-                    "another change of members is under way, to "
-                            + underWay.get().target(),
+                    "another change of members is "
+                            + (underWay.get().refusal().isPresent()
+                                    ? "being undone"
+                                    : "under way, to " + underWay.get().target()),
                     effects);
             return state;
         }
@@ -66,7 +68,8 @@ final class Reconfiguration {
                 + " (Raft §6)");
         Optional<NodeId> removed =
                 command instanceof RemoveMember remove ? Optional.of(remove.member()) : Optional.empty();
-        LeaderTasks changing = leader.tasks().withChange(Optional.of(new MemberChange(request, target, removed)));
+        LeaderTasks changing =
+                leader.tasks().withChange(Optional.of(new MemberChange(request, target, removed, Optional.empty())));
         return advance(state.withRole(leader.withTasks(changing)), effects);
     }
 
@@ -101,7 +104,7 @@ final class Reconfiguration {
         if (!(state.role() instanceof Leader leader) || isQuiet(state, leader) || isQuietWithLearners(state, leader)) {
             return state;
         }
-        Leader tracked = catchingUp.giveUp(state, catchingUp.track(state, leader, effects), effects);
+        Leader tracked = catchingUp.giveUp(state, catchingUp.track(state, leader, effects));
         if (!mayAppend(state)) {
             return state.withRole(tracked);
         }
@@ -203,6 +206,11 @@ final class Reconfiguration {
 
     private static Leader answer(Configuration current, Leader leader, Effects<RaftMessage> effects) {
         Optional<MemberChange> change = leader.tasks().change();
+        if (change.isPresent() && change.get().refusal().isPresent()) {
+            // Only now is it certain: a later leader would promote a newcomer whose removal is not committed.
+            Reasons.refuse(change.get().request(), change.get().refusal().get(), effects);
+            return leader.withTasks(leader.tasks().withChange(Optional.empty()));
+        }
         if (change.isEmpty()
                 || !current.voters().equals(change.get().target())
                 || !current.requests().contains(change.get().request())) {

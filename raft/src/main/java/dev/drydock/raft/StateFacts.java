@@ -128,7 +128,10 @@ final class StateFacts {
         LeaderTasks tasks = leader.tasks();
         return tasks.handover()
                 .map(handover -> "hand over to " + handover.to())
-                .or(() -> tasks.change().map(change -> "change the members to " + Reasons.names(change.target())))
+                .or(() -> tasks.change()
+                        .map(change -> change.refusal().isPresent()
+                                ? "undo a change of members"
+                                : "change the members to " + Reasons.names(change.target())))
                 .orElse(
                         tasks.batch().isEmpty()
                                 ? ""

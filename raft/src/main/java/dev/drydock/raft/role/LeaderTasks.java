@@ -41,8 +41,15 @@ public record LeaderTasks(
      * @param request the operator's request
      * @param target the requested voters
      * @param removed the node that the operator removes by name, which may be a learner
+     * @param refusal why the change has failed, if it has. It then has no target, and only waits until its steps are undone
      */
-    public record MemberChange(RequestId request, List<NodeId> target, Optional<NodeId> removed) {
+    public record MemberChange(
+            RequestId request, List<NodeId> target, Optional<NodeId> removed, Optional<String> refusal) {
+        /** Returns this change after it has failed. */
+        public MemberChange failed(String why) {
+            return new MemberChange(request, List.of(), Optional.empty(), Optional.of(why));
+        }
+
         /** Whether it is to make a node a voter, keep it one, or remove it by name. */
         public boolean names(NodeId node) {
             return target.contains(node) || removed.equals(Optional.of(node));
