@@ -20,7 +20,8 @@ public record Watch(NodeId node, Optional<Doubt> doubt, long heardAt, Optional<C
 
     /** Returns this watch after the node reported that it is, or is no longer, in doubt. */
     public Watch withDoubt(Optional<Doubt> said, long latestMessage) {
-        return new Watch(node, said, latestMessage, catchUp);
+        // A learner that had caught up may have lost its log, and starts over.
+        return new Watch(node, said, latestMessage, said.isPresent() && isReady() ? Optional.empty() : catchUp);
     }
 
     /** Returns this watch with other catch-up progress. */
