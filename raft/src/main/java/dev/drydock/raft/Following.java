@@ -106,7 +106,9 @@ final class Following {
         if (durable < request.prevLogIndex()) {
             effects.notifyPersisted(WriteToken.of(state.currentTerm(), request.prevLogIndex()));
         }
-        return Commitment.commitTo(state, Math.min(request.leaderCommit(), request.prevLogIndex()), effects);
+        // A node that has restarted from a snapshot may learn of its demotion without committing anything new.
+        return Rejoining.onCommitted(
+                Commitment.commitTo(state, Math.min(request.leaderCommit(), request.prevLogIndex()), effects), effects);
     }
 
     /** Records that the log is durable up to the index that matched the leader's when the write started. */
