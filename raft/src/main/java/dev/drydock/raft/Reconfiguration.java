@@ -128,6 +128,7 @@ final class Reconfiguration {
         Configuration current = state.configuration();
         return leader.tasks().isIdle()
                 && !current.isJoint()
+                && current.isVoter(state.self())
                 && permanent.areAllLearners(current)
                 && leader.progress().size()
                         == current.voters().size() + current.learners().size() - 1;
