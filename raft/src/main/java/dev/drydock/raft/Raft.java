@@ -185,7 +185,7 @@ public final class Raft implements Protocol<RaftState, RaftMessage> {
         RaftState informed =
                 transfer.transferToPreferred(replication.onReply(state, leader, from, reply, effects), from, effects);
         RaftState advanced = isRoutine(state, informed, from) ? informed : advance(informed, effects);
-        return options.servesOnlyInQuorum() && options.checkQuorum() ? renewQuorum(advanced, effects) : advanced;
+        return options.servesOnlyInQuorum() ? renewQuorum(advanced, effects) : advanced;
     }
 
     /**

@@ -147,7 +147,7 @@ final class Transitions {
         } else {
             restartHeartbeatTimer(effects);
         }
-        if (options.checkQuorum()) {
+        if (options.checkQuorum() || options.servesOnlyInQuorum()) {
             restartCheckQuorumTimer(effects);
         }
         return become(state, state, leader, effects);
