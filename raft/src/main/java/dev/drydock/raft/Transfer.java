@@ -34,6 +34,10 @@ final class Transfer {
             return state.withRole(Reads.confirm(leader, request, effects));
         }
         Optional<Handover> underWay = leader.tasks().handover();
+        if (underWay.flatMap(Handover::request).equals(Optional.of(request))) {
+            effects.explain(() -> "is making this transfer already, and answers when it ends");
+            return state;
+        }
         Optional<NodeId> to = wanted.or(() -> bestPrepared(state, leader));
         Optional<String> problem = underWay.isPresent()
                 ? Optional.of("the leadership is being handed over to "

@@ -174,6 +174,10 @@ final class Operators {
             Optional<NodeId> to,
             Effects<MultiPaxosMessage> effects) {
         RequestId request = by.request().orElseThrow();
+        if (leader.operator().handover().flatMap(Handover::request).equals(by.request())) {
+            effects.explain(() -> "is making this transfer already, and answers when it ends");
+            return state;
+        }
         Optional<NodeId> heir = to.or(() -> mostAdvanced(state, leader));
         if (heir.isEmpty() || !state.configurations().include(heir.get())) {
             String who = heir.map(node -> node + " is no member").orElse("there is no other member");
