@@ -192,7 +192,7 @@ final class Checkpointing {
             Instance instance = new Instance(replica, number);
             if (known != null && number <= upTo) {
                 settle(step, instance, known);
-            } else if (known != null && known.isCommitted() && !known.noOp()) {
+            } else if (known != null && known.isExecuted() && !known.noOp()) {
                 step.awaits(instance, known);
                 again.add(instance);
             }

@@ -69,6 +69,7 @@ final class Components {
 
     private final Step step;
     private final BiConsumer<Step, List<Member>> execute;
+    private final boolean repeats;
     private final Map<Instance, Vertex> vertices = new HashMap<>();
     private long entered;
     private boolean tookBlocker;
@@ -79,7 +80,12 @@ final class Components {
     /** The top of the stack of vertices whose component is not complete. */
     private Vertex open;
 
-    Components(Step step, BiConsumer<Step, List<Member>> execute) {
+    /**
+     * @param repeats whether the searches start only from instances that were executed before. All their interfering
+     *     dependencies are known then, so they do not wait for unknown ones.
+     */
+    Components(Step step, BiConsumer<Step, List<Member>> execute, boolean repeats) {
+        this.repeats = repeats;
         this.step = step;
         this.execute = execute;
     }
@@ -183,7 +189,8 @@ final class Components {
         } else if (known == null || !known.isCommitted()) {
             vertex.missing = vertex.instance;
         } else {
-            vertex.missing = state.firstUnknown(known.attributes().deps());
+            vertex.missing =
+                    repeats ? null : state.firstUnknown(known.attributes().deps());
             if (vertex.missing == null) {
                 ClientRequest command = known.command().orElseThrow();
                 vertex.part = state.conflicts().part(command);

@@ -88,10 +88,14 @@ final class Execution {
         addWaiters(step, together, next);
     }
 
-    /** Executes these committed instances on a restored state machine, then retries all waiting instances. */
+    /**
+     * Executes instances again that were executed before the state machine was restored, then retries all waiting
+     * instances. The former never wait, so no instance ceases to be executed.
+     */
     void onRestored(Step step, List<Instance> again) {
+        Components repeated = new Components(step, Execution::executeComponent, true);
+        again.forEach(instance -> execute(step, repeated, instance));
         Components graph = graph(step);
-        again.forEach(instance -> execute(step, graph, instance));
         Waits waits = step.state().waits();
         step.become(step.state().withWaits(waits.allResumed()));
         waits.waiting()
@@ -100,7 +104,7 @@ final class Execution {
     }
 
     private static Components graph(Step step) {
-        return new Components(step, Execution::executeComponent);
+        return new Components(step, Execution::executeComponent, false);
     }
 
     private static boolean isSettled(EPaxosState state, Instance instance) {

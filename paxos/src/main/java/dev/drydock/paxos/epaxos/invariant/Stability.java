@@ -3,6 +3,7 @@ package dev.drydock.paxos.epaxos.invariant;
 import dev.drydock.paxos.epaxos.Deps;
 import dev.drydock.paxos.epaxos.EPaxosState;
 import dev.drydock.paxos.epaxos.InstanceState;
+import dev.drydock.paxos.epaxos.Space;
 import dev.drydock.paxos.epaxos.invariant.Changes.Change;
 import dev.drydock.protocol.NodeId;
 import java.util.List;
@@ -10,12 +11,38 @@ import java.util.Optional;
 
 /**
  * Stability: for any replica, the set of committed commands at any time is a subset of the committed commands at any later
- * time (section 4.2); and an acceptor's ballots never decrease. Remembers nothing.
+ * time (section 4.2); and an acceptor's ballots never decrease. While a replica runs, its executed instances stay
+ * executed, and each {@link Space} keeps its invariant. Remembers nothing.
  */
 final class Stability extends InstanceLaw {
 
     Stability(Changes changes) {
         super("Stability", changes);
+    }
+
+    @Override
+    @SuppressWarnings("ReferenceEquality") // only saves comparisons
+    public Optional<String> stepped(NodeId node, EPaxosState before, EPaxosState after) {
+        for (int place = 0; place < after.replicas().size(); place++) {
+            Space old = before.space(place);
+            Space now = after.space(place);
+            if (now == old) {
+                continue;
+            }
+            if (now.executed() < old.executed()) {
+                return Optional.of(
+                        node + " undid the execution of " + after.replicas().instance(place, now.executed() + 1));
+            }
+            if (now.trimmed() > now.executed()
+                    || now.executed() > now.committed()
+                    || now.committed() > Math.min(now.known(), now.highest())) {
+                return Optional.of(
+                        "of the instances of " + after.replicas().all().get(place) + ", " + node
+                                + " has dropped " + now.trimmed() + ", executed " + now.executed() + ", committed "
+                                + now.committed() + ", known " + now.known() + " and seen " + now.highest());
+            }
+        }
+        return super.stepped(node, before, after);
     }
 
     @Override
