@@ -201,7 +201,8 @@ final class Checkpointing {
 
     /**
      * Ends the work on an instance that the installed checkpoint covers, so that it no longer waits for execution. The
-     * checkpoint's conflicts show if it was a no-op.
+     * checkpoint's conflicts show if it was a no-op. A waiting client's command is proposed again, because its result
+     * is not known here; the session table makes a write take effect once.
      */
     private static void settle(Step step, Instance instance, InstanceState known) {
         known.command()
@@ -209,9 +210,7 @@ final class Checkpointing {
                         .withConflicts(
                                 step.state().conflicts().noOp(step.place(instance), instance.number(), command))));
         step.abandon(instance);
-        if (instance.replica().equals(step.replicas().self())) {
-            step.become(step.state().withClients(step.state().clients().without(instance.number())));
-        }
+        step.loseClient(instance);
     }
 
     private static void executedThere(Step step, Commit commit) {

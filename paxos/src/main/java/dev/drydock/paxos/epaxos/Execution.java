@@ -174,10 +174,7 @@ final class Execution {
                 .ifPresent(command -> step.become(step.state()
                         .withConflicts(
                                 step.state().conflicts().noOp(step.place(instance), instance.number(), command))));
-        if (isLedForClient(step, instance)) {
-            step.lose(step.state().clients().find(instance.number()));
-            step.become(step.state().withClients(step.state().clients().without(instance.number())));
-        }
+        step.loseClient(instance);
     }
 
     private static boolean isLedForClient(Step step, Instance instance) {

@@ -75,7 +75,7 @@ final class PreAcceptance {
         decide(step, begun, replicas.fastQuorum());
     }
 
-    /** Proposes again, in other instances, the clients' commands whose instances became no-ops in this step. */
+    /** Proposes again, in other instances, the clients' commands that were lost to a no-op or a checkpoint in this step. */
     void proposeLost(Step step) {
         for (ClientRequest request = step.takeLost(); request != null; request = step.takeLost()) {
             propose(step, request);

@@ -154,9 +154,14 @@ final class Step {
         }
     }
 
-    /** Records a client's command whose instance became a no-op. */
-    void lose(ClientRequest request) {
-        lost.add(request);
+    /** Records that an instance will not be executed here, so that its client's command, if any, is proposed again. */
+    void loseClient(Instance instance) {
+        ClientRequest request =
+                instance.replica().equals(replicas().self()) ? state.clients().find(instance.number()) : null;
+        if (request != null) {
+            lost.add(request);
+            become(state.withClients(state.clients().without(instance.number())));
+        }
     }
 
     /** Takes the next client's command that was lost in this step; null if there is none left. */

@@ -16,6 +16,7 @@ public final class EPaxosLaws {
                 new Stability(changes),
                 new Consistency(changes),
                 new Visibility(changes),
-                new ExecutionConsistency(changes));
+                new ExecutionConsistency(changes),
+                new CatchingUp(changes));
     }
 }
