@@ -117,7 +117,9 @@ final class Boot {
             long trimmed = first.trimmed().at(place);
             state = state.withSpace(place, new Space(LongMap.empty(), executed, executed, executed, executed, trimmed));
         }
-        step.become(state.withCheckpoints(state.checkpoints().durable(first.checkpoint())));
+        step.become(state.withCheckpoints(state.checkpoints()
+                .written(first.checkpoint())
+                .persisted(step.replicas().self())));
     }
 
     private static void keep(Step step, Instance instance, InstanceState state) {

@@ -26,10 +26,7 @@ final class CatchUp {
      */
     void onResendTimeout(Step step) {
         EPaxosState state = step.state();
-        Deps durable = state.checkpoints()
-                .last()
-                .map(Checkpoint::executed)
-                .orElse(Deps.none(state.replicas().size()));
+        Deps durable = state.checkpoints().durable().valueAt(state.replicas().place());
         Deps committed = state.committed();
         step.sendToPeers(new Progress(committed, durable));
         for (int place = 0; place < state.replicas().size(); place++) {
@@ -56,11 +53,8 @@ final class CatchUp {
 
     void onProgress(Step step, NodeId from, Progress progress) {
         step.explain(() -> EPaxosReasons.hearsProgress(step.replicas(), from, progress.committed()));
-        Checkpoints heard = step.state().checkpoints();
-        step.become(step.state()
-                .withCheckpoints(heard.heard(
-                        heard.committed().with(from, progress.committed()),
-                        heard.durable().with(from, progress.durable()))));
+        EPaxosState state = step.state();
+        step.become(state.withCheckpoints(state.checkpoints().heard(from, progress, state.executed())));
         step.heardOf(progress.committed());
     }
 
@@ -73,7 +67,7 @@ final class CatchUp {
             dropped |= decided && step.state().space(instance).get(instance.number()) == null;
         }
         if (dropped) {
-            step.offerCheckpoint(from, fetch.instances().get(0));
+            Checkpointing.offer(step, from);
         }
     }
 

@@ -2,15 +2,16 @@ package dev.drydock.paxos.epaxos;
 
 import dev.drydock.paxos.epaxos.Attempt.Committing;
 import dev.drydock.paxos.epaxos.EPaxosMessage.Commit;
+import dev.drydock.paxos.epaxos.EPaxosMessage.Snapshot;
 import dev.drydock.paxos.epaxos.EPaxosRecord.Checkpointed;
 import dev.drydock.paxos.epaxos.EPaxosRecord.InstanceChanged;
 import dev.drydock.protocol.Bytes;
 import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.NodeId;
-import dev.drydock.protocol.collection.NodeMap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Takes checkpoints, so that neither the journal nor the memory grows without bound. The paper has none.
@@ -21,8 +22,18 @@ import java.util.List;
  * has not. Commands that only this replica had executed are executed again.
  *
  * <p>An instance can be dropped once every replica has it in a durable checkpoint. If too many instances are kept,
- * those that one and the same majority has in durable checkpoints are dropped as well. If two replicas have dropped
- * different instances, then some replica has both in its checkpoint, and either of the two can catch up from that one.
+ * those that a majority has in durable checkpoints are dropped as well. Two state machines cannot be merged, so two
+ * replicas must never each drop something that the other lacks. Three rules ensure that:
+ *
+ * <ol>
+ *   <li>Each checkpoint of a replica contains its previous one.
+ *   <li>A replica counts another's checkpoint towards the majority only if its own new checkpoint contains all of it.
+ *   <li>A replica that installs a checkpoint drops no more than the sender has dropped, and is sent the rest.
+ * </ol>
+ *
+ * <p>Any two majorities share a replica, and one of them counted a checkpoint of it that is no older than the other's.
+ * Whoever dropped on the strength of that majority has executed all that the other allowed to drop. So if a replica lacks
+ * something that a second has dropped, it can install the second's checkpoint, without help from a third.
  */
 final class Checkpointing {
     private final EPaxosOptions options;
@@ -46,26 +57,29 @@ final class Checkpointing {
 
     private static void begin(Step step) {
         EPaxosState state = step.state();
+        List<Commit> beyond =
+                executedBetween(state, state.executed(), state.spaces().highest());
         Checkpoint cut = new Checkpoint(
-                Bytes.EMPTY, state.executed(), beyond(state), state.conflicts().settled());
+                Bytes.EMPTY, state.executed(), beyond, state.conflicts().settled());
         Checkpoints begun = state.checkpoints().begun(cut, state.waits().executions());
         step.become(state.withCheckpoints(begun));
         step.effects().takeSnapshot(begun.asked());
     }
 
-    private static List<Commit> beyond(EPaxosState state) {
-        List<Commit> beyond = new ArrayList<>();
+    /** Returns the executed instances above some numbers and up to others. None of them may have been dropped. */
+    private static List<Commit> executedBetween(EPaxosState state, Deps above, Deps upTo) {
+        List<Commit> executed = new ArrayList<>();
         for (int place = 0; place < state.replicas().size(); place++) {
             Space space = state.space(place);
-            for (long number = space.executed() + 1; number <= space.highest(); number++) {
+            for (long number = above.at(place) + 1; number <= upTo.at(place); number++) {
                 if (space.isExecuted(number)) {
-                    beyond.add(new Commit(
+                    executed.add(new Commit(
                             state.replicas().instance(place, number),
                             space.get(number).value()));
                 }
             }
         }
-        return beyond;
+        return executed;
     }
 
     /** Replaces the whole journal by the checkpoint, now that the snapshot of the state machine has been taken. */
@@ -76,7 +90,7 @@ final class Checkpointing {
         }
         Checkpoint cut = checkpoints.cut().get();
         Checkpoint complete = new Checkpoint(machine, cut.executed(), cut.beyond(), cut.conflicts());
-        trim(step);
+        trim(step, cut.executed());
         step.become(step.state().withCheckpoints(checkpoints.written(complete)));
         step.effects().checkpoint(journal(step.state(), complete));
         step.effects().notifyPersisted(WriteToken.ofCheckpoint(token));
@@ -107,23 +121,21 @@ final class Checkpointing {
         return kept.isExecuted() ? kept.notExecuted() : kept;
     }
 
-    /** Records that the checkpoint is durable, and drops instances that are no longer needed. */
+    /** Records that the checkpoint is durable. */
     void onPersisted(Step step, long token) {
         Checkpoints checkpoints = step.state().checkpoints();
         if (token == checkpoints.asked() && checkpoints.written().isPresent()) {
             step.become(step.state()
-                    .withCheckpoints(checkpoints.durable(checkpoints.written().get())));
+                    .withCheckpoints(checkpoints.persisted(step.replicas().self())));
         }
     }
 
-    private void trim(Step step) {
+    /** Drops the instances that are no longer needed, before a checkpoint with these executed ones is written. */
+    private void trim(Step step, Deps cut) {
         EPaxosState state = step.state();
-        if (state.checkpoints().last().isEmpty()) {
-            return;
-        }
         Deps droppable = everywhere(state);
         if (state.executed().sum() - state.trimmed().union(droppable).sum() > options.maxRetained()) {
-            droppable = droppable.union(atAMajority(state));
+            droppable = droppable.union(atAMajority(state, cut));
         }
         for (int place = 0; place < droppable.size(); place++) {
             Space trimmed = step.state().space(place).trimmed(droppable.at(place));
@@ -134,35 +146,51 @@ final class Checkpointing {
     /** Returns the instances that all replicas have in durable checkpoints. */
     private static Deps everywhere(EPaxosState state) {
         Deps all = own(state);
-        for (NodeId replica : state.replicas().all()) {
-            if (!replica.equals(state.replicas().self())) {
-                all = all.intersection(
-                        state.checkpoints().durable().get(replica).orElseThrow());
-            }
+        for (int place = 0; place < state.replicas().size(); place++) {
+            all = all.intersection(state.checkpoints().durable().valueAt(place));
         }
         return all;
     }
 
     /**
-     * Returns the instances that a majority has in durable checkpoints: this replica and those that are furthest ahead.
+     * Returns the instances that a majority has in durable checkpoints: this replica, and those whose checkpoints are
+     * the largest within its new one.
      */
-    private static Deps atAMajority(EPaxosState state) {
-        NodeMap<Deps> durable = state.checkpoints().durable();
-        return state.replicas().all().stream()
-                .filter(replica -> !replica.equals(state.replicas().self()))
-                .map(replica -> durable.get(replica).orElseThrow())
+    private static Deps atAMajority(EPaxosState state, Deps cut) {
+        Checkpoints heard = state.checkpoints();
+        List<Deps> within = new ArrayList<>();
+        for (int place = 0; place < state.replicas().size(); place++) {
+            if (place != state.replicas().place()) {
+                within.add(Stream.of(
+                                heard.durable().valueAt(place), heard.reached().valueAt(place))
+                        .filter(theirs -> theirs.isWithin(cut))
+                        .findFirst()
+                        .orElse(Deps.none(cut.size())));
+            }
+        }
+        return within.stream()
                 .sorted(Comparator.comparingLong(Deps::sum).reversed())
                 .limit(state.replicas().slowQuorum() - 1)
                 .reduce(own(state), Deps::intersection);
     }
 
     private static Deps own(EPaxosState state) {
-        return state.checkpoints().last().orElseThrow().executed();
+        return state.checkpoints().durable().valueAt(state.replicas().place());
+    }
+
+    /** Sends the latest checkpoint to a replica that asks for an instance which has been dropped here. */
+    static void offer(Step step, NodeId to) {
+        EPaxosState state = step.state();
+        state.checkpoints().offered().ifPresent(checkpoint -> {
+            List<Commit> kept = executedBetween(state, state.trimmed(), checkpoint.executed());
+            step.send(to, new Snapshot(checkpoint, state.trimmed(), kept));
+        });
     }
 
     /** Installs another replica's checkpoint, because this replica lacks instances that the other has dropped. */
-    void onSnapshot(Step step, Checkpoint theirs) {
+    void onSnapshot(Step step, Snapshot snapshot) {
         EPaxosState state = step.state();
+        Checkpoint theirs = snapshot.checkpoint();
         boolean useful =
                 !theirs.executed().isWithin(state.executed()) && state.trimmed().isWithin(theirs.executed());
         step.explain(() -> EPaxosReasons.installs(useful));
@@ -175,17 +203,18 @@ final class Checkpointing {
                 .withCheckpoints(
                         state.checkpoints().afterInstall(state.waits().executions() - options.checkpointEvery())));
         List<Instance> again = new ArrayList<>();
-        for (int place = 0; place < theirs.executed().size(); place++) {
-            jump(step, place, theirs, again);
+        Deps trimmed = state.trimmed().union(snapshot.trimmed());
+        for (int place = 0; place < trimmed.size(); place++) {
+            jump(step, place, trimmed.at(place), again);
         }
+        snapshot.kept().forEach(commit -> executedThere(step, commit));
         theirs.beyond().forEach(commit -> executedThere(step, commit));
         execution.onRestored(step, again);
     }
 
-    private static void jump(Step step, int place, Checkpoint theirs, List<Instance> again) {
+    private static void jump(Step step, int place, long upTo, List<Instance> again) {
         NodeId replica = step.replicas().all().get(place);
         Space space = step.state().space(place);
-        long upTo = theirs.executed().at(place);
         step.become(step.state().withSpace(place, space.restartedAt(upTo)));
         for (long number = space.trimmed() + 1; number <= space.highest(); number++) {
             InstanceState known = space.get(number);
@@ -215,6 +244,9 @@ final class Checkpointing {
 
     private static void executedThere(Step step, Commit commit) {
         Instance instance = commit.instance();
+        if (instance.number() <= step.state().space(instance).trimmed()) {
+            return;
+        }
         InstanceState known = step.state().instance(instance).committed(commit.value());
         step.put(instance, known);
         step.put(instance, known.executedAs(0));

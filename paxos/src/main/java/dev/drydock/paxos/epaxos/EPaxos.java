@@ -128,7 +128,7 @@ public final class EPaxos implements Protocol<EPaxosState, EPaxosMessage> {
             case Fetch m -> catchUp.onFetch(step, from, m);
             case Ping m -> choice.onPing(step, from, m);
             case Pong m -> choice.onPong(step, from, m);
-            case Snapshot m -> checkpointing.onSnapshot(step, m.checkpoint());
+            case Snapshot m -> checkpointing.onSnapshot(step, m);
         }
     }
 }

@@ -163,11 +163,23 @@ public sealed interface EPaxosMessage extends Message {
         }
     }
 
-    /** The sender's checkpoint, for a replica that requested instances which the sender has dropped. */
-    record Snapshot(Checkpoint checkpoint) implements EPaxosMessage {
+    /**
+     * The sender's checkpoint, for a replica that requested instances which the sender has dropped.
+     *
+     * @param trimmed for each replica, the number up to which the sender has dropped its instances
+     * @param kept the instances above that, up to {@link Checkpoint#executed}
+     */
+    record Snapshot(Checkpoint checkpoint, Deps trimmed, List<Commit> kept) implements EPaxosMessage {
+        public Snapshot {
+            kept = List.copyOf(kept);
+        }
+
         @Override
         public int bytes() {
-            return 8 + checkpoint.bytes();
+            return 8
+                    + checkpoint.bytes()
+                    + trimmed.bytes()
+                    + kept.stream().mapToInt(Commit::bytes).sum();
         }
     }
 

@@ -55,7 +55,6 @@ final class ExplicitPrepare {
         Instance instance = message.instance();
         if (step.answersDecided(from, instance)) {
             step.explain(() -> EPaxosReasons.alreadyDecided(from, instance));
-            step.offerCheckpoint(from, instance);
             return;
         }
         if (step.attempt(instance, Ballot.NONE, Committing.class).isPresent()) {

@@ -3,7 +3,6 @@ package dev.drydock.paxos.epaxos;
 import dev.drydock.paxos.Ballot;
 import dev.drydock.paxos.epaxos.Attempt.Deferring;
 import dev.drydock.paxos.epaxos.EPaxosMessage.Commit;
-import dev.drydock.paxos.epaxos.EPaxosMessage.Snapshot;
 import dev.drydock.paxos.epaxos.EPaxosRecord.InstanceChanged;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Effects;
@@ -226,13 +225,6 @@ final class Step {
         }
         become(state.withWaits(waits.deferring(still)));
         return deferring;
-    }
-
-    /** Sends the last checkpoint to a replica that asks for an instance which has been dropped here. */
-    void offerCheckpoint(NodeId to, Instance instance) {
-        if (instance.number() <= state.space(instance).trimmed()) {
-            state.checkpoints().last().ifPresent(last -> effects.send(to, new Snapshot(last)));
-        }
     }
 
     /**

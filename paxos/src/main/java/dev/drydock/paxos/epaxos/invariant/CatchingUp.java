@@ -6,22 +6,59 @@ import dev.drydock.paxos.epaxos.Instance;
 import dev.drydock.paxos.epaxos.invariant.Changes.Change;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.WatchedParts;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Catching Up: a replica that installs a checkpoint loses no waiting client. The paper has no checkpoints. */
+/**
+ * Catching Up: of any two replicas, one has executed all that the other has dropped, so that the other can install its
+ * checkpoint. And a replica that installs a checkpoint loses no waiting client. The paper has no checkpoints.
+ */
 final class CatchingUp extends InstanceLaw {
+    private record Reach(Deps trimmed, Deps executed) {}
+
+    /** By place: each replica when it last wrote or installed a checkpoint; null before that. */
+    private Reach[] reaches;
 
     CatchingUp(Changes changes) {
         super("Catching Up", changes);
     }
 
     @Override
+    public Optional<WatchedParts<EPaxosState>> watches() {
+        return Optional.of(ONLY_CHECKPOINTS);
+    }
+
+    @Override
     public Optional<String> stepped(NodeId node, EPaxosState before, EPaxosState after) {
-        return installs(before, after) ? lostClient(node, before, after) : Optional.empty();
+        if (installs(before, after)) {
+            return lostClient(node, before, after).or(() -> deadlock(node, after));
+        }
+        boolean writes = before.checkpoints().written().isEmpty()
+                && after.checkpoints().written().isPresent();
+        return writes ? deadlock(node, after) : Optional.empty();
+    }
+
+    private Optional<String> deadlock(NodeId node, EPaxosState state) {
+        if (reaches == null) {
+            reaches = new Reach[state.replicas().size()];
+        }
+        Reach own = new Reach(state.trimmed(), state.executed());
+        reaches[state.replicas().place()] = own;
+        for (int place = 0; place < reaches.length; place++) {
+            Reach other = reaches[place];
+            if (other != null
+                    && !own.trimmed().isWithin(other.executed())
+                    && !other.trimmed().isWithin(own.executed())) {
+                return Optional.of(
+                        node + " and " + state.replicas().all().get(place)
+                                + " have each dropped an instance that the other lacks, so neither can install the other's checkpoint");
+            }
+        }
+        return Optional.empty();
     }
 
     /** Describes a client's command that was neither executed in an installation nor is still led after it. */

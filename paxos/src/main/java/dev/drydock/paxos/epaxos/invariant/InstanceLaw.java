@@ -11,7 +11,13 @@ import java.util.Optional;
 
 /** An invariant over the instances that a step changed. It forgets those that all replicas have dropped for good. */
 abstract class InstanceLaw implements Invariant<EPaxosState> {
-    private static final WatchedParts<EPaxosState> WATCH = new WatchedParts<>(InstanceLaw::changed, 1);
+    private static final int INSTANCES = 1;
+    private static final int CHECKPOINTS = 2;
+    private static final WatchedParts<EPaxosState> WATCH =
+            new WatchedParts<>(InstanceLaw::changed, INSTANCES | CHECKPOINTS);
+
+    /** The steps that write, finish or install a checkpoint. */
+    static final WatchedParts<EPaxosState> ONLY_CHECKPOINTS = new WatchedParts<>(WATCH.parts(), CHECKPOINTS);
 
     private final String name;
     private final Changes changes;
@@ -22,14 +28,13 @@ abstract class InstanceLaw implements Invariant<EPaxosState> {
         this.changes = changes;
     }
 
-    /** Returns 1 if instances or the node's own checkpoints may have changed. */
+    /** Returns the parts that may have changed: the instances, and the node's own checkpoints. */
     @SuppressWarnings("ReferenceEquality") // equal copies only cost a needless call
     private static int changed(EPaxosState before, EPaxosState after) {
-        boolean same = before.spaces() == after.spaces()
-                && before.checkpoints().written().isPresent()
+        boolean same = before.checkpoints().written().isPresent()
                         == after.checkpoints().written().isPresent()
                 && !installs(before, after);
-        return same ? 0 : 1;
+        return (before.spaces() == after.spaces() ? 0 : INSTANCES) | (same ? 0 : CHECKPOINTS);
     }
 
     /** Whether a step installed another replica's checkpoint. */
@@ -43,7 +48,7 @@ abstract class InstanceLaw implements Invariant<EPaxosState> {
     }
 
     @Override
-    public final Optional<WatchedParts<EPaxosState>> watches() {
+    public Optional<WatchedParts<EPaxosState>> watches() {
         return Optional.of(WATCH);
     }
 
