@@ -137,19 +137,28 @@ final class Timeouts {
         late.forEach(instance -> explicitPrepare.recover(step, instance));
     }
 
+    /**
+     * Returns the instances to recover now. If there are too many, those with the lowest ballots go first. Each recovery
+     * raises the ballot, so those that wait for another instance cannot keep it from its turn.
+     */
     private static List<Instance> late(EPaxosState state) {
         List<Instance> late = new ArrayList<>();
         for (int place = 0; place < state.replicas().size(); place++) {
             Space space = state.space(place);
             long last = state.rounds().seen().at(place);
-            for (long number = space.committed() + 1; number <= last && late.size() < RECOVERIES; number++) {
+            for (long number = space.committed() + 1; number <= last; number++) {
                 Instance instance = state.replicas().instance(place, number);
                 if (!space.isCommitted(number) && isAbandoned(state, instance)) {
                     late.add(instance);
                 }
             }
         }
-        return late;
+        if (late.size() <= RECOVERIES) {
+            return late;
+        }
+        late.sort(Comparator.comparingLong(
+                instance -> state.instance(instance).promised().round()));
+        return late.subList(0, RECOVERIES);
     }
 
     /**
