@@ -9,6 +9,7 @@ import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.SearchBounds;
 import dev.drydock.protocol.SeededMistake;
 import dev.drydock.protocol.Tuning;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -63,7 +64,9 @@ public final class EPaxosProvider implements ProtocolProvider<EPaxosState, EPaxo
 
     @Override
     public List<Invariant<EPaxosState>> invariants() {
-        return EPaxosLaws.all();
+        List<Invariant<EPaxosState>> all = new ArrayList<>(EPaxosLaws.all());
+        all.add(new DurableClaims());
+        return List.copyOf(all);
     }
 
     @Override

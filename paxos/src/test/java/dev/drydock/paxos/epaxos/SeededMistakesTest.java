@@ -160,6 +160,12 @@ class SeededMistakesTest {
         assertFinds(mistakes -> mistakes.seeded("answers-before-durable"), "Consistency");
     }
 
+    @Test
+    void sendingBeforeItIsDurableIsSeenWithoutACrash() {
+        assertFinds(mistakes -> mistakes.seeded("answers-before-durable"), "Durable Before Sending");
+        assertFinds(mistakes -> mistakes.seeded("repeats-before-durable"), "Durable Before Sending");
+    }
+
     /** Step by step: n2 receives a command that n1 forgets in a crash, and then another one in the same instance. */
     @Test
     void repeatingWhatIsNotDurableUsesAnInstanceTwice() {
