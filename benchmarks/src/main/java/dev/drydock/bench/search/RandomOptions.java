@@ -1,5 +1,7 @@
 package dev.drydock.bench.search;
 
+import dev.drydock.check.HistoryChecks;
+import dev.drydock.check.running.StaleReadsCheck;
 import dev.drydock.check.schedule.contract.OptionSpace;
 import dev.drydock.check.schedule.contract.OptionWords;
 import dev.drydock.check.schedule.guided.Fault;
@@ -11,10 +13,17 @@ import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.RecordedEffects;
 import dev.drydock.protocol.Start;
+import dev.drydock.protocol.Tuning;
+import dev.drydock.record.Checks;
+import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.Verdict;
 import dev.drydock.scenario.Protocols;
-import dev.drydock.scenario.run.ScenarioRun;
+import dev.drydock.scenario.Scenario;
+import dev.drydock.scenario.load.ScenarioLoader;
+import dev.drydock.scenario.run.TrialSeeds;
 import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.trial.TrialSpec;
+import dev.drydock.trial.Trials;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -23,6 +32,7 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Runs protocols with options and group sizes that each seed draws anew: one trial with random faults, or one search of random
@@ -34,6 +44,7 @@ public final class RandomOptions<S, M extends Message, O extends Record> {
     /** The built-in consensus protocols. */
     static final List<String> PROTOCOLS = List.of("raft", "multi-paxos", "synod", "fast-paxos", "epaxos");
 
+    private static final Protocols BUILT_IN = Protocols.builtIn();
     private static final int SCHEDULES = 200;
     private static final int SPARES = 2;
 
@@ -46,7 +57,7 @@ public final class RandomOptions<S, M extends Message, O extends Record> {
     }
 
     static RandomOptions<?, ?, ?> of(String protocol) {
-        return new RandomOptions<>(Protocols.builtIn().byName().get(protocol));
+        return new RandomOptions<>(BUILT_IN.byName().get(protocol));
     }
 
     /** Prints a line for each protocol. */
@@ -117,32 +128,57 @@ public final class RandomOptions<S, M extends Message, O extends Record> {
                         + spares + " --seed " + seed + "\n");
     }
 
+    /** A group with tiny windows may need longer to work off the faults, so a trial without progress is given more time. */
     private Optional<String> trial(int seed) {
-        String scenario = scenario(seed);
-        String problems;
+        String scenario = scenario(seed, 12);
         try {
-            problems = ScenarioRun.of(new ScenarioText("options.yaml", scenario))
-                    .run()
-                    .variants()
-                    .getFirst()
-                    .trials()
-                    .getFirst()
-                    .verdicts()
-                    .stream()
-                    .filter(verdict -> verdict.status() != Verdict.Status.HELD)
+            List<Verdict> failed = failedChecks(scenario);
+            if (!failed.isEmpty()
+                    && failed.stream().allMatch(verdict -> verdict.name().equals(Checks.PROGRESS))) {
+                scenario = scenario(seed, 60);
+                failed = owesProgress(seed) ? failedChecks(scenario) : List.of();
+            }
+            String problems = failed.stream()
                     .map(verdict -> "# " + verdict.name() + ": " + verdict.detail() + "\n")
                     .collect(Collectors.joining());
+            return failed.isEmpty() ? Optional.empty() : Optional.of(problems + scenario);
         } catch (RuntimeException thrown) {
-            problems = "# " + thrown + "\n";
+            return Optional.of("# " + thrown + "\n" + scenario);
         }
-        return problems.isEmpty() ? Optional.empty() : Optional.of(problems + scenario);
     }
 
-    private String scenario(int seed) {
+    /** With neither pre-vote nor check-quorum, a removed node can depose every leader (Raft dissertation §4.2.3). */
+    private boolean owesProgress(int seed) {
+        OptionSpace.Drawn<O> drawn = space.draw(seed);
+        Tuning cures = provider.tuning(drawn.options());
+        return !hasOperator(seed, drawn.members())
+                || cures.preVote().isEmpty()
+                || cures.stepDown().isEmpty();
+    }
+
+    /** Options may name n3, so the smallest groups always have spares. */
+    private boolean hasOperator(int seed, int members) {
+        return provider.administrable() && (seed % 2 == 0 || members < 3);
+    }
+
+    private static List<Verdict> failedChecks(String text) {
+        Scenario scenario = new ScenarioLoader(BUILT_IN)
+                .load(new ScenarioText("options.yaml", text), List.of())
+                .scenario();
+        TrialSpec spec = scenario.trial(BUILT_IN);
+        TrialOutcome outcome = Trials.run(spec, TrialSeeds.of(scenario.seed(), 1), 1);
+        Verdict history = spec.readsMayBeStale()
+                ? StaleReadsCheck.of(outcome.history(), 0).verdict()
+                : HistoryChecks.linearizable(outcome.history());
+        return Stream.concat(outcome.record().verdicts().stream(), Stream.of(history))
+                .filter(verdict -> verdict.status() != Verdict.Status.HELD)
+                .toList();
+    }
+
+    private String scenario(int seed, int seconds) {
         OptionSpace.Drawn<O> drawn = space.draw(seed);
         int members = drawn.members();
-        // Options may name n3, so the smallest groups always have spares.
-        boolean changes = provider.administrable() && (seed % 2 == 0 || members < 3);
+        boolean changes = hasOperator(seed, members);
         String group = "protocol: " + provider.name() + ", count: " + (changes ? members + SPARES : members)
                 + (changes
                         ? ", spares: "
@@ -156,7 +192,7 @@ public final class RandomOptions<S, M extends Message, O extends Record> {
         return """
                 scenario: Is %s safe with these options?
                 seed: %d
-                duration: 14s
+                duration: %ds
                 network: { latency: 1ms..3ms, ordered: false }
                 nodes:
                   group: { %s }
@@ -175,6 +211,7 @@ public final class RandomOptions<S, M extends Message, O extends Record> {
                 """.formatted(
                         provider.name(),
                         seed,
+                        seconds,
                         group,
                         provider.name(),
                         options,
