@@ -50,7 +50,7 @@ import java.util.Optional;
  * <p>The mark is a nonce from X's driver. X cannot derive one itself: its clock may repeat a reading, and a position in
  * the leader's log or messages would not do, because an old message may arrive again after the next corruption.
  *
- * <p>If a majority of the voters are in doubt, no leader can be elected. This is intended: entries that they
+ * <p>If half of the voters or more are in doubt, no leader can be elected. This is intended: entries that they
  * acknowledged may be lost.
  */
 final class Rejoining {

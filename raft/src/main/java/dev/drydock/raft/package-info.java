@@ -13,5 +13,30 @@
  *
  * <p>{@code RaftOptions.DEFAULTS} has the default settings, such as the heartbeat, and {@code RaftMistakes} the seeded
  * mistakes.
+ *
+ * <p>The safety argument, with the classes that ensure each claim and the invariant that checks it:
+ *
+ * <ol>
+ *   <li>A vote, and a follower's confirmation of entries, is durable before its message leaves, and a node counts
+ *       its own only then ({@code Voting}, {@code Following}, {@code Replication}; Durable Before Sending). {@code DurableClaims} lists what
+ *       may leave sooner.
+ *   <li>A node votes once in a term, and successive configurations have overlapping majorities, so a term has one
+ *       leader ({@code Voting}, {@code Reconfiguration}; State Laws, One Configuration Change, Quorum Overlap, Election Safety).
+ *   <li>A leader only appends, and a follower appends only after a matching entry ({@code Following}; Leader Append-Only,
+ *       Log Matching).
+ *   <li>A leader commits by counting only entries of its own term, and voters refuse older logs, so every later
+ *       leader has all committed entries ({@code Commitment}, {@code Voting}; Leader Completeness, State Machine Safety).
+ *   <li>A snapshot replaces only applied entries ({@code Compaction}, {@code Installing}; Snapshot Agreement).
+ *   <li>A leader answers a read only after it has committed an entry of its term ({@code Reads}; State Laws), and a
+ *       majority has confirmed it since the read arrived, or its lease is valid. Only the clients' histories check
+ *       the second part.
+ *   <li>A node that has answered a leader helps no other node to lead for an election timeout, whatever it hears and
+ *       even if it restarts ({@code Transitions}, {@code Recovery}; Leases Are Honoured). So no other leader exists during a
+ *       lease, if clocks keep their bound.
+ *   <li>A node with a corrupt journal counts for nothing until a demotion for this very corruption is committed
+ *       ({@code Rejoining}, {@code Counting}; One Mark per Corruption, and the invariants above).
+ *   <li>An operator is told that a change is done, or has failed, only when an entry that says so is committed
+ *       ({@code Reconfiguration}). Only scripts check this.
+ * </ol>
  */
 package dev.drydock.raft;

@@ -4,6 +4,7 @@
  * property.
  *
  * <p>The five are {@code ElectionSafety}, {@code LeaderAppendOnly}, {@code LogMatching}, {@code LeaderCompleteness} and
- * {@code StateMachineSafety}. {@code StateLaws} has the laws of a single node.
+ * {@code StateMachineSafety}. {@code StateLaws} has the laws of a single node. The safety argument in
+ * {@code dev.drydock.raft} says what the others are for.
  */
 package dev.drydock.raft.invariant;
