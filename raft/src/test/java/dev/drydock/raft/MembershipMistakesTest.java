@@ -132,7 +132,26 @@ class MembershipMistakesTest {
 
     @Test
     void aRemovedLeaderThatCountsItselfLosesCommittedEntries() {
-        assertFinds(OPTIONS, "removed-leader-counts-itself", "Leader Completeness");
+        assertThat(writeWhileLeaving(new Raft(OPTIONS))).isEmpty();
+        assertThat(writeWhileLeaving(
+                        RaftWords.mistake("removed-leader-counts-itself").create(OPTIONS)))
+                .anyMatch(violation -> violation.startsWith("Leader Completeness"));
+    }
+
+    /** The only other member gets the leader's removal, but not the write after it, and elects itself. */
+    private static List<String> writeWhileLeaving(Protocol<RaftState, RaftMessage> raft) {
+        Group<RaftState, RaftMessage> group = RaftWords.group(2, raft);
+        group.startAll();
+        group.timeout(1, RaftTimer.ELECTION);
+        group.deliverAll();
+        remove(group, 1, 1);
+        group.deliver(1, 2);
+        group.loseAll();
+        group.write(1, 2, "x");
+        group.loseAll();
+        group.timeout(2, RaftTimer.ELECTION);
+        assertThat(group.state(2).role().kind()).isEqualTo(Role.LEADER);
+        return group.violations();
     }
 
     @Test

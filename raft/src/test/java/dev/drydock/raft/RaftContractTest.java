@@ -77,6 +77,11 @@ class RaftContractTest {
             public List<Invariant<RaftState>> invariants() {
                 return List.of();
             }
+
+            @Override
+            public List<Invariant<RaftState>> optionInvariants(RaftOptions given) {
+                return List.of();
+            }
         };
         return new ProtocolContract<>(withoutLaws)
                 .withOptions(options).withSchedules(40).checks().stream()

@@ -25,6 +25,7 @@ import dev.drydock.raft.membership.Configuration;
 import dev.drydock.raft.membership.Doubt;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -120,8 +121,16 @@ class RaftMembershipTest {
         Outcome once = step(hasty, adding, new Input.Timeout<>(RaftTimer.CATCH_UP));
         assertThat(once.effects()).noneMatch(Effect.Answer.class::isInstance);
         Outcome twice = step(hasty, once.state(), new Input.Timeout<>(RaftTimer.CATCH_UP));
-        assertThat(twice.effects()).anyMatch(Effect.Answer.class::isInstance);
         assertThat(twice.state().configuration()).isEqualTo(named(Configuration.of(GROUP)));
+        assertThat(twice.effects())
+                .as("another leader could still promote the newcomer")
+                .noneMatch(Effect.Answer.class::isInstance);
+        Outcome one = receive(twice.state(), N2, success(3, 3, 3));
+        Outcome both = receive(one.state(), N3, success(3, 3, 3));
+        assertThat(Stream.concat(one.effects().stream(), both.effects().stream()))
+                .filteredOn(Effect.Answer.class::isInstance)
+                .singleElement()
+                .matches(answer -> ((Effect.Answer<?>) answer).reply() instanceof Reply.Refused);
     }
 
     /** A server that is not a voter does not start elections (dissertation §4.2.1). */

@@ -204,7 +204,7 @@ public final class RandomOptions<S, M extends Message, O extends Record> {
                   operations: { read: 40%%, write: 40%%, cas: 20%% }
                   keys: { uniform: 5 }
                   timeout: 300ms
-                  giveUp: 2s
+                  giveUp: 1s
                 faults:
                   - { random: [%s], every: { exponential: 400ms }, lasting: 20ms..1500ms, from: 500ms, until: 8s }
                 %smeasure: { trials: 1 }

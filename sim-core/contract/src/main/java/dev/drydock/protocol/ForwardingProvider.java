@@ -59,6 +59,12 @@ public abstract class ForwardingProvider<S, M extends Message, O extends Record>
         return provider.invariants();
     }
 
+    /** Joins this provider's two lists, not the other's, so that a subclass can replace either. */
+    @Override
+    public List<Invariant<S>> invariants(O options) {
+        return ProtocolProvider.super.invariants(options);
+    }
+
     @Override
     public List<Invariant<S>> optionInvariants(O options) {
         return provider.optionInvariants(options);

@@ -116,7 +116,8 @@ class GuidedSearchTest {
             return false;
         });
         List<Boolean> eras = new ArrayList<>();
-        for (int schedules : new int[] {256, 256, 64}) {
+        // Each round of 32 schedules has one more, of aimed faults, which belongs to no era.
+        for (int schedules : new int[] {264, 264, 66}) {
             swapped.set(false);
             assertThat(search.run(schedules)).isEmpty();
             eras.add(swapped.get());
