@@ -96,7 +96,7 @@ final class CatchingUp {
 
     /** Whether the learner is a demoted voter or a permanent learner, rather than a newcomer. */
     private boolean isMember(Configuration configuration, NodeId learner) {
-        return configuration.mark(learner).isPresent() || permanent.has(configuration, learner);
+        return configuration.isReturning(learner) || permanent.has(configuration, learner);
     }
 
     private LeaderTasks fail(LeaderTasks tasks, NodeId late, Configuration configuration) {
