@@ -46,6 +46,18 @@ final class NextConfiguration {
                 .map(next -> next.askedBy(change.request()));
     }
 
+    /** Whether a committed configuration fulfills a request, even if a member has been demoted since. */
+    boolean fulfills(Configuration current, MemberChange change, LeaderTasks tasks) {
+        return !current.isJoint()
+                && current.requests().contains(change.request())
+                && change.target().stream().allMatch(node -> current.isVoter(node) || current.isReturning(node))
+                && leaving(change.target(), current, tasks).isEmpty();
+    }
+
+    private List<NodeId> leaving(List<NodeId> target, Configuration current, LeaderTasks tasks) {
+        return changeable(minus(current.everyone(), target), current, tasks);
+    }
+
     /** Leaves out the permanent learners that no operator has asked about. */
     private List<NodeId> changeable(List<NodeId> nodes, Configuration current, LeaderTasks tasks) {
         return nodes.stream()
@@ -98,7 +110,7 @@ final class NextConfiguration {
         if (learners.stream().anyMatch(learner -> !isReady(learner, tasks))) {
             return Optional.empty();
         }
-        List<NodeId> leaving = changeable(minus(current.everyone(), target), current, tasks);
+        List<NodeId> leaving = leaving(target, current, tasks);
         return way == MembershipChange.JOINT
                 ? allAtOnce(target, leaving, current)
                 : promotion(learners, current, tasks).or(() -> removal(leaving, current, self));

@@ -108,7 +108,7 @@ final class Reconfiguration {
         if (!mayAppend(state)) {
             return state.withRole(tracked);
         }
-        Leader released = releaseRemoved(state, tracked, effects);
+        Leader released = answerIfDone(state, releaseRemoved(state, tracked, effects), effects);
         RaftState settled = state.withRole(released);
         Configuration current = state.configuration();
         if (!current.isJoint() && !current.isVoter(state.self())) {
@@ -120,7 +120,7 @@ final class Reconfiguration {
         Optional<Configuration> next = nextConfiguration.after(current, released.tasks(), state.self());
         return next.isPresent()
                 ? append(settled, released, next.get(), effects)
-                : settled.withRole(answer(current, released, effects));
+                : settled.withRole(answerIfFailed(released, effects));
     }
 
     /** Whether there is nothing to do but replicate to voters and permanent learners. */
@@ -199,26 +199,32 @@ final class Reconfiguration {
     /** A leader that is not in the new configuration steps down once it is committed (§6, dissertation §4.2.2). */
     private RaftState stepDownAfterRemoval(RaftState state, Leader leader, Effects<RaftMessage> effects) {
         effects.explain(() -> "steps down: it has led the change that removes itself, and that is committed (Raft §6)");
-        answer(state.configuration(), leader, effects);
+        answerIfFailed(leader, effects);
         leader.progress().map((peer, progress) -> replication.sendHeartbeat(state, peer, progress, effects));
         transfer.askSuccessor(state, leader, effects);
         return transitions.toFollower(state, state.currentTerm(), Optional.empty(), effects);
     }
 
-    private static Leader answer(Configuration current, Leader leader, Effects<RaftMessage> effects) {
+    private Leader answerIfDone(RaftState state, Leader leader, Effects<RaftMessage> effects) {
         Optional<MemberChange> change = leader.tasks().change();
-        if (change.isPresent() && change.get().refusal().isPresent()) {
-            // Only now is it certain: a later leader would promote a newcomer whose removal is not committed.
-            Reasons.refuse(change.get().request(), change.get().refusal().get(), effects);
-            return leader.withTasks(leader.tasks().withChange(Optional.empty()));
-        }
         if (change.isEmpty()
-                || !current.voters().equals(change.get().target())
-                || !current.requests().contains(change.get().request())) {
+                || change.get().refusal().isPresent()
+                || !nextConfiguration.fulfills(state.configuration(), change.get(), leader.tasks())) {
             return leader;
         }
-        effects.explain(() -> "has changed the members to " + Reasons.names(current.voters()) + " (Raft §6)");
+        effects.explain(
+                () -> "has changed the members to " + Reasons.names(change.get().target()) + " (Raft §6)");
         effects.reply(change.get().request(), new Reply.Answered(new Administration.Done()));
+        return leader.withTasks(leader.tasks().withChange(Optional.empty()));
+    }
+
+    /** A failure is certain only when no step is left: a later leader would promote a newcomer whose removal is not committed. */
+    private static Leader answerIfFailed(Leader leader, Effects<RaftMessage> effects) {
+        Optional<MemberChange> change = leader.tasks().change();
+        if (change.flatMap(MemberChange::refusal).isEmpty()) {
+            return leader;
+        }
+        Reasons.refuse(change.get().request(), change.get().refusal().get(), effects);
         return leader.withTasks(leader.tasks().withChange(Optional.empty()));
     }
 }
