@@ -111,7 +111,9 @@ final class Replication {
     @SuppressWarnings("ReferenceEquality") // the leader stays the same object unless a doubt has changed
     RaftState onReply(RaftState state, Leader leader, NodeId from, FollowerReply reply, Effects<RaftMessage> effects) {
         int place = leader.progress().placeOf(from);
-        if (place < 0 || Rejoining.isOutdated(leader, from, reply)) {
+        if (place < 0
+                || leader.progress().valueAt(place).isFormer(reply.sequence())
+                || Rejoining.isOutdated(leader, from, reply)) {
             effects.explain(() -> LogReasons.ignores(leader, from));
             return state;
         }

@@ -47,12 +47,13 @@ public record Progress(
      * @param read the message that confirms the leader for the current round of reads
      * @param lease the message that confirms the current round of the lease
      * @param active whether the follower has replied since the last check of the quorum
+     * @param former the messages up to this one were sent before the follower was removed and added again
      */
-    public record Marks(long read, long lease, boolean active) {
-        private static final Marks NONE = new Marks(0, 0, false);
+    public record Marks(long read, long lease, boolean active, long former) {
+        private static final Marks NONE = new Marks(0, 0, false, 0);
 
         Marks activeNow() {
-            return active ? this : new Marks(read, lease, true);
+            return active ? this : new Marks(read, lease, true, former);
         }
     }
 
@@ -66,15 +67,21 @@ public record Progress(
 
     /** Returns this progress with messages numbered from here on, all of them answered. */
     public Progress numberedFrom(long sequence) {
+        Marks from = new Marks(marks.read(), marks.lease(), marks.active(), sequence);
         return new Progress(
-                matchIndex, nextIndex, probing, 0, sequence, sequence, inflightBytes, marks, Optional.empty());
+                matchIndex, nextIndex, probing, 0, sequence, sequence, inflightBytes, from, Optional.empty());
+    }
+
+    /** Whether a reply is from before the follower's removal, since when it may have been wiped. */
+    public boolean isFormer(long sequence) {
+        return marks.former() > 0 && sequence <= marks.former();
     }
 
     /**
      * Returns the progress of an active follower that has all entries up to an index and has answered its only message.
      */
     public static Progress settled(long index) {
-        return new Progress(index, index + 1, false, 0, 1, 1, 0, new Marks(0, 0, true), Optional.empty());
+        return new Progress(index, index + 1, false, 0, 1, 1, 0, new Marks(0, 0, true, 0), Optional.empty());
     }
 
     /** Whether entries may be sent now: when probing, one message at a time; otherwise within these limits. */
@@ -110,12 +117,12 @@ public record Progress(
 
     /** Marks the latest message as the one that confirms reads. */
     public Progress markRead() {
-        return withMarks(new Marks(sent, marks.lease(), marks.active()));
+        return withMarks(new Marks(sent, marks.lease(), marks.active(), marks.former()));
     }
 
     /** Marks the latest message as the one that confirms the lease. */
     public Progress markLease() {
-        return withMarks(new Marks(marks.read(), sent, marks.active()));
+        return withMarks(new Marks(marks.read(), sent, marks.active(), marks.former()));
     }
 
     /** Whether the follower has confirmed the leader since the current round of reads was sent. */
@@ -208,6 +215,6 @@ public record Progress(
 
     /** Clears the activity flag after a check of the quorum. */
     public Progress inactive() {
-        return marks.active() ? withMarks(new Marks(marks.read(), marks.lease(), false)) : this;
+        return marks.active() ? withMarks(new Marks(marks.read(), marks.lease(), false, marks.former())) : this;
     }
 }
