@@ -46,7 +46,7 @@ final class LogReasons {
         return "ignores the reply: " + from
                 + (leader.progress().get(from).isEmpty()
                         ? " has left the group (Raft §6)"
-                        : " may have sent it before its journal was damaged");
+                        : " may have sent it before it lost its journal");
     }
 
     /** What a leader learns from a reply that confirms no further entries. */

@@ -48,12 +48,4 @@ record PermanentLearners(List<NodeId> named) {
         }
         return true;
     }
-
-    /** Whether a leader has no task, apart from remembering that some of them had a corrupt journal. */
-    boolean isOtherwiseIdle(Configuration configuration, LeaderTasks tasks) {
-        return tasks.isIdle()
-                || (tasks.change().isEmpty()
-                        && tasks.handover().isEmpty()
-                        && tasks.watches().stream().allMatch(watch -> has(configuration, watch.node())));
-    }
 }

@@ -18,13 +18,11 @@ final class PreferredLeaders {
     private static final int MOST_DOUBLINGS = 4;
 
     private final List<NodeId> preferred;
-    private final PermanentLearners permanent;
     /** The number of heartbeats in the shortest election timeout; at least 1. */
     private final long timeoutBeats;
 
     PreferredLeaders(RaftOptions options) {
         this.preferred = RaftOptions.nodes(options.preferredLeaders());
-        this.permanent = PermanentLearners.of(options);
         this.timeoutBeats =
                 options.electionTimeout().minNanos() / options.heartbeat().toNanos();
     }
@@ -32,7 +30,9 @@ final class PreferredLeaders {
     /** Whether a node should lead in this leader's place, and nothing else keeps the leader from handing over. */
     boolean isWanted(RaftState state, Leader leader, NodeId node) {
         return outranks(node, state.self())
-                && permanent.isOtherwiseIdle(state.configuration(), leader.tasks())
+                && leader.tasks().change().isEmpty()
+                && leader.tasks().handover().isEmpty()
+                && !leader.tasks().doubts(node)
                 && leader.tasks().successor(node).pause() == 0
                 && state.configuration().isVoter(node)
                 && Reconfiguration.mayAppend(state);
