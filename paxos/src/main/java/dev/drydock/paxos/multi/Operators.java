@@ -95,7 +95,8 @@ final class Operators {
         if (wanted.isEmpty()) {
             return Optional.of("a group has at least one member");
         }
-        if (!leader.operator().change().orElse(wanted).equals(wanted)) {
+        if (leader.operator().change().isPresent()
+                && !leader.operator().waiting().contains(request)) {
             return Optional.of("another change of members is under way; ask again");
         }
         return quorums.objection(wanted.size());
