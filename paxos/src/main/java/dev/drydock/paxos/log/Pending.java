@@ -5,10 +5,10 @@ import dev.drydock.protocol.collection.LongMap;
 import java.util.Optional;
 
 /**
- * The client requests that wait for an answer at this node, one for each session. Requests that are not proposed for
+ * The client requests that wait for an answer at this node, one read and one write for each session. Requests that are not proposed for
  * any slot are in a queue, in order of arrival.
  *
- * @param sessions all waiting requests, by session
+ * @param sessions all waiting requests, by session and kind
  * @param queue the requests that are not proposed, by arrival
  * @param arrivals number of requests that have arrived
  */
@@ -33,26 +33,24 @@ public record Pending(LongMap<Waiting> sessions, LongMap<ClientRequest> queue, l
         return waiting(request).isPresent();
     }
 
-    /** Adds a request at the end of the queue. It replaces an older request of its session. */
+    /** Adds a request at the end of the queue. It replaces an older one of its session and kind, but not a newer one. */
     public Pending with(ClientRequest request) {
-        if (isWaiting(request)) {
+        Waiting other = sessions.find(key(request));
+        if (other != null
+                && Math.abs(other.request().id().sequence())
+                        >= Math.abs(request.id().sequence())) {
             return this;
         }
         long arrival = arrivals + 1;
-        LongMap<ClientRequest> rest = sessions.get(request.id().session())
-                .map(old -> queue.without(old.arrival()))
-                .orElse(queue);
+        LongMap<ClientRequest> rest = other == null ? queue : queue.without(other.arrival());
         return new Pending(
-                sessions.with(request.id().session(), new Waiting(arrival, request)),
-                rest.with(arrival, request),
-                arrival);
+                sessions.with(key(request), new Waiting(arrival, request)), rest.with(arrival, request), arrival);
     }
 
     /** Removes a request that has been answered. */
     public Pending without(ClientRequest request) {
         return waiting(request)
-                .map(old ->
-                        new Pending(sessions.without(request.id().session()), queue.without(old.arrival()), arrivals))
+                .map(old -> new Pending(sessions.without(key(request)), queue.without(old.arrival()), arrivals))
                 .orElse(this);
     }
 
@@ -76,8 +74,15 @@ public record Pending(LongMap<Waiting> sessions, LongMap<ClientRequest> queue, l
                 .orElse(this);
     }
 
+    /** Reads and writes are numbered apart, so their numbers do not tell which came later. */
+    private static long key(ClientRequest request) {
+        return request.id().sequence() < 0
+                ? ~request.id().session()
+                : request.id().session();
+    }
+
     private Optional<Waiting> waiting(ClientRequest request) {
-        Waiting waiting = sessions.find(request.id().session());
+        Waiting waiting = sessions.find(key(request));
         return waiting != null && waiting.request().id().equals(request.id()) ? Optional.of(waiting) : Optional.empty();
     }
 }
