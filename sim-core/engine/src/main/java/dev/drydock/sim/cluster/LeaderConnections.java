@@ -163,6 +163,7 @@ final class LeaderConnections<S> extends Entity implements NodeObserver<S> {
 
     private void giveUp(int follower, int leader) {
         if (leaderOf[follower] == leader
+                && !leads[leader]
                 && nodes.get(follower).isRunning()
                 && !nodes.get(leader).isSilent()
                 && !around.network().isCut(leader, follower)) {
