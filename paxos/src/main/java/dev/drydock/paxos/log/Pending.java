@@ -76,9 +76,7 @@ public record Pending(LongMap<Waiting> sessions, LongMap<ClientRequest> queue, l
 
     /** Reads and writes are numbered apart, so their numbers do not tell which came later. */
     private static long key(ClientRequest request) {
-        return request.id().sequence() < 0
-                ? ~request.id().session()
-                : request.id().session();
+        return 2 * request.id().session() + (request.id().sequence() < 0 ? 1 : 0);
     }
 
     private Optional<Waiting> waiting(ClientRequest request) {
