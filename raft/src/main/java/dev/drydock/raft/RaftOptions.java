@@ -78,7 +78,7 @@ public record RaftOptions(
         @About("Maximum number of entries in one AppendEntries.")
         int maxEntriesPerAppend,
 
-        @About("Maximum bytes of entries in one AppendEntries.")
+        @About("Maximum bytes of entries in one AppendEntries.") @Samples({"1", "150"})
         int maxBytesPerAppend,
 
         @About("Maximum number of unanswered AppendEntries per follower; 1 means no pipelining.")
