@@ -85,7 +85,7 @@ final class CatchingUp {
         for (Watch watch : leader.tasks().watches()) {
             if (watch.hasFailed()) {
                 latest = fail(latest, watch.node(), configuration);
-                if (isMember(configuration, latest, watch.node())) {
+                if (isMember(configuration, watch.node())) {
                     latest = latest.with(watch.withCatchUp(
                             Optional.of(CatchUp.from(state.log().lastIndex()))));
                 }
@@ -95,8 +95,8 @@ final class CatchingUp {
     }
 
     /** Whether the learner is a demoted voter or a permanent learner, rather than a newcomer. */
-    private boolean isMember(Configuration configuration, LeaderTasks tasks, NodeId learner) {
-        return tasks.isReturning(configuration, learner) || permanent.named().contains(learner);
+    private boolean isMember(Configuration configuration, NodeId learner) {
+        return configuration.isReturning(learner) || permanent.has(configuration, learner);
     }
 
     private LeaderTasks fail(LeaderTasks tasks, NodeId late, Configuration configuration) {
@@ -110,8 +110,7 @@ final class CatchingUp {
                         + "); the voters are still " + configuration.voters());
         LeaderTasks latest = tasks.withChange(Optional.of(failed));
         for (Watch watch : tasks.watches()) {
-            boolean newcomer =
-                    change.get().target().contains(watch.node()) && !isMember(configuration, tasks, watch.node());
+            boolean newcomer = change.get().target().contains(watch.node()) && !isMember(configuration, watch.node());
             if (newcomer && watch.catchUp().isPresent()) {
                 latest = latest.with(
                         watch.withCatchUp(Optional.of(watch.catchUp().get().ended(CatchUp.Outcome.FAILED))));

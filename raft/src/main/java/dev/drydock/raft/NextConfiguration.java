@@ -50,7 +50,7 @@ final class NextConfiguration {
     boolean fulfills(Configuration current, MemberChange change, LeaderTasks tasks) {
         return !current.isJoint()
                 && current.requests().contains(change.request())
-                && change.target().stream().allMatch(node -> current.isVoter(node) || tasks.isReturning(current, node))
+                && change.target().stream().allMatch(node -> current.isVoter(node) || current.isReturning(node))
                 && leaving(change.target(), current, tasks).isEmpty();
     }
 

@@ -30,7 +30,7 @@ record PermanentLearners(List<NodeId> named) {
     boolean has(Configuration configuration, NodeId node) {
         return NodeLists.has(named, node)
                 && NodeLists.has(configuration.learners(), node)
-                && configuration.mark(node).isEmpty();
+                && !configuration.isReturning(node);
     }
 
     /** Whether a node is one of them, and the change under way neither promotes nor removes it. */

@@ -68,25 +68,9 @@ final class Reconfiguration {
                 + " (Raft §6)");
         Optional<NodeId> removed =
                 command instanceof RemoveMember remove ? Optional.of(remove.member()) : Optional.empty();
-        List<NodeId> added = added(state.configuration(), request, command, target);
-        LeaderTasks changing = leader.tasks()
-                .withChange(Optional.of(new MemberChange(request, target, added, removed, Optional.empty())));
+        LeaderTasks changing =
+                leader.tasks().withChange(Optional.of(new MemberChange(request, target, removed, Optional.empty())));
         return advance(state.withRole(leader.withTasks(changing)), effects);
-    }
-
-    /** If an earlier leader began the request, a demoted learner that the request names may be its newcomer. */
-    private static List<NodeId> added(
-            Configuration current, RequestId request, Administration command, List<NodeId> target) {
-        List<NodeId> named = switch (command) {
-            case ChangeMembers change -> change.members();
-            case AddMember add -> List.of(add.member());
-            default -> List.of();
-        };
-        boolean begun = current.requests().contains(request);
-        return target.stream()
-                .filter(node -> !current.isVoter(node))
-                .filter(node -> current.mark(node).isEmpty() || (begun && named.contains(node)))
-                .toList();
     }
 
     /** Returns the voters that a command asks for. Learners that may still become voters count as members. */

@@ -35,11 +35,17 @@ public record Configuration(
         List<RequestId> requests) {
 
     /**
-     * The demotion of a voter whose journal was corrupt.
+     * The demotion of a node whose journal was corrupt.
      *
      * @param mark the node's own mark for this corruption of its journal
+     * @param wasVoter whether it is to get its vote back; not so a newcomer or a permanent learner
      */
-    public record Demotion(NodeId node, long mark) {}
+    public record Demotion(NodeId node, long mark, boolean wasVoter) {
+        /** The demotion of a voter. */
+        public Demotion(NodeId node, long mark) {
+            this(node, mark, true);
+        }
+    }
 
     public Configuration {
         voters = ascending(voters);
@@ -98,6 +104,13 @@ public record Configuration(
             }
         }
         return OptionalLong.empty();
+    }
+
+    /** Whether a node is a learner only because it was demoted. */
+    public boolean isReturning(NodeId node) {
+        return !demotions.isEmpty()
+                && NodeLists.has(learners, node)
+                && demotions.stream().anyMatch(demotion -> demotion.node().equals(node) && demotion.wasVoter());
     }
 
     /** Whether the nodes that agree are a majority of the voters and, while joint, of the old voters (§6). */
@@ -180,7 +193,7 @@ public record Configuration(
     /** Returns this configuration with a node demoted to learner because its journal was corrupt. */
     public Configuration demoted(NodeId node, long mark) {
         List<Demotion> latest = new ArrayList<>(without(node).demotions());
-        latest.add(new Demotion(node, mark));
+        latest.add(new Demotion(node, mark, isVoter(node) || isReturning(node)));
         List<NodeId> more = new ArrayList<>(learners);
         more.add(node);
         return new Configuration(without(voters, node), oldVoters, more, latest, requests);

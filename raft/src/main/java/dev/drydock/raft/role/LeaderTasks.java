@@ -4,7 +4,6 @@ import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.RequestId;
 import dev.drydock.protocol.collection.SharedList;
 import dev.drydock.raft.log.LogEntry;
-import dev.drydock.raft.membership.Configuration;
 import dev.drydock.raft.membership.Watch;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
@@ -41,19 +40,14 @@ public record LeaderTasks(
      *
      * @param request the operator's request
      * @param target the requested voters
-     * @param added those of them that it must promote, as opposed to demoted members that would get their vote back anyway
      * @param removed the node that the operator removes by name, which may be a learner
      * @param refusal why the change has failed, if it has. It then has no target, and only waits until its steps are undone
      */
     public record MemberChange(
-            RequestId request,
-            List<NodeId> target,
-            List<NodeId> added,
-            Optional<NodeId> removed,
-            Optional<String> refusal) {
+            RequestId request, List<NodeId> target, Optional<NodeId> removed, Optional<String> refusal) {
         /** Returns this change after it has failed. */
         public MemberChange failed(String why) {
-            return new MemberChange(request, List.of(), added, Optional.empty(), Optional.of(why));
+            return new MemberChange(request, List.of(), Optional.empty(), Optional.of(why));
         }
 
         /** Whether it is to make a node a voter, keep it one, or remove it by name. */
@@ -84,12 +78,6 @@ public record LeaderTasks(
     /** Whether the requested change has a node among its voters. */
     public boolean isToVote(NodeId node) {
         return change.isPresent() && change.get().target().contains(node);
-    }
-
-    /** Whether a learner is a demoted member. A newcomer with a corrupt journal is demoted too, but is none. */
-    public boolean isReturning(Configuration configuration, NodeId learner) {
-        return configuration.mark(learner).isPresent()
-                && change.filter(each -> each.added().contains(learner)).isEmpty();
     }
 
     /** Returns what is tracked about a node, if anything. */
