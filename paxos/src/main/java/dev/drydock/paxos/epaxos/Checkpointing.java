@@ -183,6 +183,8 @@ final class Checkpointing {
         EPaxosState state = step.state();
         state.checkpoints().offered().ifPresent(checkpoint -> {
             List<Commit> kept = executedBetween(state, state.trimmed(), checkpoint.executed());
+            // Its conflicts may name an own instance, whose number a crash would free for another command.
+            step.effects().awaitPersisted();
             step.send(to, new Snapshot(checkpoint, state.trimmed(), kept));
         });
     }

@@ -7,6 +7,7 @@ import dev.drydock.paxos.epaxos.EPaxosMessage.PreAccept;
 import dev.drydock.paxos.epaxos.EPaxosMessage.PreAcceptReply;
 import dev.drydock.paxos.epaxos.EPaxosMessage.Prepare;
 import dev.drydock.paxos.epaxos.EPaxosMessage.PrepareReply;
+import dev.drydock.paxos.epaxos.EPaxosMessage.Snapshot;
 import dev.drydock.paxos.epaxos.EPaxosMessage.TryPreAccept;
 import dev.drydock.paxos.epaxos.EPaxosMessage.TryPreAcceptReply;
 import dev.drydock.paxos.epaxos.EPaxosRecord.InstanceChanged;
@@ -31,7 +32,8 @@ final class DurableClaims implements DurabilityInvariant<EPaxosState> {
                 || message instanceof Prepare
                 || message instanceof PrepareReply
                 || message instanceof TryPreAccept
-                || message instanceof TryPreAcceptReply;
+                || message instanceof TryPreAcceptReply
+                || message instanceof Snapshot;
     }
 
     @Override
@@ -48,6 +50,8 @@ final class DurableClaims implements DurabilityInvariant<EPaxosState> {
             case TryPreAcceptReply m -> prepares(saved, m.instance(), m.ballot());
             case Accept m -> accepts(saved, m.instance(), m.ballot());
             case AcceptReply m -> accepts(saved, m.instance(), m.ballot());
+            // Its conflicts name every instance that the sender had seen, among them the sender's own.
+            case Snapshot m -> true;
             default -> false;
         };
     }

@@ -12,7 +12,7 @@
  * <p>The safety argument, with the classes that ensure each claim and the invariant that checks it:
  *
  * <ol>
- *   <li>A proposal, promise or acceptance is durable before a message reports it ({@code Step.promise}; Durable Before
+ *   <li>A proposal, promise or acceptance is durable before a message or a checkpoint reports it ({@code Step.promise}; Durable Before
  *       Sending). So is a commit of the fast path ({@code Commitment}); no invariant checks that, and a mistake shows
  *       only after a crash, in Consistency.
  *   <li>An instance holds the one command that its owner proposed, or a no-op ({@code PreAcceptance},
