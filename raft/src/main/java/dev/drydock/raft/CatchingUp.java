@@ -107,7 +107,7 @@ final class CatchingUp {
         MemberChange failed = change.get()
                 .failed(late + " has not caught up with the log within catchUpTimeout ("
                         + options.catchUpTimeout().toMillis() + " ms) or catchUpRounds (" + options.catchUpRounds()
-                        + "); the voters are still " + configuration.voters());
+                        + "); the voters are " + configuration.voters());
         LeaderTasks latest = tasks.withChange(Optional.of(failed));
         for (Watch watch : tasks.watches()) {
             boolean newcomer = change.get().target().contains(watch.node()) && !isMember(configuration, watch.node());
