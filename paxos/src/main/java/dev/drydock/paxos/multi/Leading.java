@@ -226,6 +226,12 @@ final class Leading {
             current = current.proposed(state.decided(), current.backlog());
         }
         if (!state.configurations().equals(leader.configurations())) {
+            if (!state.configurations().latest().equals(leader.configurations().latest())
+                    && leader.backlog().changesMembers()) {
+                effects.explain(
+                        () -> "steps down: another leader has changed the members, and its own change would undo that");
+                return transitions.toFollower(state, state, effects);
+            }
             current = current.reconfigured(state.self(), state.configurations());
             Campaigns.prepare(state, current.phase1(), Ballot.NONE, effects);
         }

@@ -20,7 +20,8 @@
  *       ({@code Leading.fill}; Chosen Stays Chosen). So all nodes learn the same value, which a leader proposed
  *       (Agreement, Validity).
  *   <li>A leader acts on its state, for a read or a change of members, only when it could propose a new command
- *       after all earlier ones ({@code Leader.mayServe}; Leader Is Up to Date).
+ *       after all earlier ones ({@code Leader.mayServe}). It steps down if it learns of other members before its change
+ *       has a slot (Leader Is Up to Date).
  *   <li>A read also needs a phase-2 quorum that has promised no other node, by a reply since the read arrived or by
  *       a lease ({@code Reads}). Only the clients' histories check this.
  *   <li>An acceptor that has granted a lease promises no other node's ballot, in either phase and even after a

@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * Leader Is Up to Date: a leader serves reads from its state, and derives a change of members from it, only when no earlier
  * ballot can have chosen a value that it lacks. For that, a phase-1 quorum of every known set of acceptors has promised, and
- * the leader has executed all that they reported.
+ * the leader has executed all that they reported. The members must then stay the same until the change has a slot.
  */
 public final class LeaderIsUpToDate implements Invariant<MultiPaxosState> {
     private final transient QuorumSystem quorums;
@@ -35,6 +35,10 @@ public final class LeaderIsUpToDate implements Invariant<MultiPaxosState> {
     public Optional<String> stepped(NodeId node, MultiPaxosState before, MultiPaxosState after) {
         if (!(after.role() instanceof Leader leader) || !(before.role() instanceof Leader was)) {
             return Optional.empty();
+        } else if (after.configurations().latest().from()
+                        != before.configurations().latest().from()
+                && was.backlog().changesMembers()) {
+            return Optional.of(node + " kept a change of members that it had derived from outdated ones");
         } else if (servesReads(was, leader)) {
             return gap(after, leader).map(gap -> node + " began to serve reads, although " + gap);
         } else if (leader.operator().change().isPresent()

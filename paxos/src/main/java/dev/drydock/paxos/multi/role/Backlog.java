@@ -23,6 +23,11 @@ public record Backlog(SharedList<Value> values, int taken) {
         return values.size() - taken;
     }
 
+    /** Whether a change of members waits. */
+    public boolean changesMembers() {
+        return first(size()).stream().anyMatch(Value.Reconfiguration.class::isInstance);
+    }
+
     /** Returns this queue with one more value. */
     public Backlog with(Value value) {
         return new Backlog(values.append(value), taken);
