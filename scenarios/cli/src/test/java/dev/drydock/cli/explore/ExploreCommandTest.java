@@ -100,7 +100,7 @@ class ExploreCommandTest {
     void aPassSaysWhatItLeftUnchecked() {
         assertThat(words(explore("raft --timeouts 1 --writes 0").out()))
                 .containsPattern(
-                        "^Passed in part: writes, reads and .* bounds. Nothing was written. \\d+ of 13 invariants had nothing to check");
+                        "^Passed in part: writes, reads and .* bounds. Nothing was written. \\d+ of 15 invariants had nothing to check");
         assertThat(words(explore("raft --timeouts 1 --no-progress").out())).containsPattern("left out .*durability");
         assertThat(explore("two-phase-commit").out()).doesNotContain("nothing to check", "durability");
     }
