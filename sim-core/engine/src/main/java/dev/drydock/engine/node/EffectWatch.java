@@ -35,6 +35,9 @@ final class EffectWatch {
     private final List<Effect<?>> effects = new ArrayList<>();
     private final List<EarlyMessage> early = new ArrayList<>();
 
+    /** Whether this step has sent a claim. */
+    private boolean busy;
+
     EffectWatch(List<? extends Invariant<?>> invariants) {
         durability = invariants.stream()
                 .filter(DurabilityInvariant.class::isInstance)
@@ -48,6 +51,7 @@ final class EffectWatch {
             effects.add(new Effect.Send<>(to, message));
         }
         if (makesClaim(message)) {
+            busy = true;
             claims.add(message);
             if (!unfinished.isEmpty() && unfinished.getLast().number() > awaited) {
                 checkWritesAfter(awaited, message);
@@ -88,7 +92,7 @@ final class EffectWatch {
      * @param durable the number up to which writes are durable now
      */
     void appends(long number, JournalRecord record, long durable) {
-        for (int place = 0; place < claims.size(); place++) {
+        for (int place = 0; busy && place < claims.size(); place++) {
             check(claims.get(place), record);
         }
         forgetUpTo(durable);
@@ -111,7 +115,13 @@ final class EffectWatch {
 
     /** Ends a step, or a boot if the input is null. Returns null if there is nothing to check. */
     SeenEffects endStep(Input<?> input, Object state, long durable) {
-        if (!claims.isEmpty()) {
+        // Most steps end here.
+        return busy || records || input instanceof Input.Persisted ? collect(input, state, durable) : null;
+    }
+
+    private SeenEffects collect(Input<?> input, Object state, long durable) {
+        if (busy) {
+            busy = false;
             claims.clear();
         }
         List<JournalRecord> counted =
