@@ -36,6 +36,15 @@ public final class EPaxosProvider implements ProtocolProvider<EPaxosState, EPaxo
         return new EPaxos(options);
     }
 
+    /** {@inheritDoc} A set of replicas is the bits of one {@code long}. */
+    @Override
+    public void check(EPaxosOptions options, int nodes) {
+        if (nodes > Long.SIZE) {
+            throw new IllegalArgumentException("an EPaxos group must have at most " + Long.SIZE + " replicas, not "
+                    + nodes + "; use fewer, or another protocol");
+        }
+    }
+
     @Override
     public List<Class<? extends JournalRecord>> records() {
         return List.of(EPaxosRecord.class);
