@@ -35,7 +35,7 @@
  *       lease, if clocks keep their bound.
  *   <li>A node with a corrupt journal counts for nothing until a demotion for this very corruption is committed
  *       ({@code Rejoining}, {@code Counting}; One Mark per Corruption, and the invariants above).
- *   <li>An operator is told that a change is done, or has failed, only when an entry that says so is committed
+ *   <li>The leader reports a change as done, or as failed, only when an entry that says so is committed
  *       ({@code Reconfiguration}). Only scripts check this.
  * </ol>
  */

@@ -27,7 +27,7 @@
  *   <li>An acceptor that has granted a lease promises no other node's ballot, in either phase and even after a
  *       restart, until the lease's timer fires or its holder hands over. Every lease has a timer ({@code LeaseGrants},
  *       {@code Acceptor.admits}; Leases Are Honoured).
- *   <li>An operator is told that a change is done only when it is in effect and the old acceptors are no longer
+ *   <li>The leader reports a change as done only when it is in effect and the old acceptors are no longer
  *       needed ({@code Operators}). Only scripts check this.
  * </ol>
  */
