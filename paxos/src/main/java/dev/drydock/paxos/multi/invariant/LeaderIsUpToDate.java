@@ -35,9 +35,7 @@ public final class LeaderIsUpToDate implements Invariant<MultiPaxosState> {
     public Optional<String> stepped(NodeId node, MultiPaxosState before, MultiPaxosState after) {
         if (!(after.role() instanceof Leader leader) || !(before.role() instanceof Leader was)) {
             return Optional.empty();
-        } else if (after.configurations().latest().from()
-                        != before.configurations().latest().from()
-                && was.backlog().changesMembers()) {
+        } else if (learnsMembers(before, after) && was.backlog().changesMembers()) {
             return Optional.of(node + " kept a change of members that it had derived from outdated ones");
         } else if (servesReads(was, leader)) {
             return gap(after, leader).map(gap -> node + " began to serve reads, although " + gap);
@@ -46,6 +44,13 @@ public final class LeaderIsUpToDate implements Invariant<MultiPaxosState> {
             return gap(after, leader).map(gap -> node + " began to change the members, although " + gap);
         }
         return Optional.empty();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // only saves looking
+    private static boolean learnsMembers(MultiPaxosState before, MultiPaxosState after) {
+        return after.configurations() != before.configurations()
+                && after.configurations().latest().from()
+                        != before.configurations().latest().from();
     }
 
     @SuppressWarnings("ReferenceEquality") // A new round has a new list.

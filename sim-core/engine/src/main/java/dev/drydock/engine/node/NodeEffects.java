@@ -73,7 +73,7 @@ public final class NodeEffects<M extends Message> implements Effects<M> {
 
     /** Collects what these invariants need to know about effects, for {@link #seen}. */
     public void watchFor(List<? extends Invariant<?>> invariants) {
-        watch = invariants.stream().anyMatch(Watchers::seesEffects) ? new EffectWatch(invariants) : null;
+        watch = invariants.stream().anyMatch(Watchers::seesEffects) ? new EffectWatch(invariants, world) : null;
     }
 
     /**
@@ -83,7 +83,7 @@ public final class NodeEffects<M extends Message> implements Effects<M> {
      * @param state the state after the step
      */
     public SeenEffects seen(Input<M> input, Object state) {
-        return watch == null ? null : watch.endStep(input, state, world.durable());
+        return watch == null ? null : watch.endStep(input, state);
     }
 
     /**
@@ -225,7 +225,7 @@ public final class NodeEffects<M extends Message> implements Effects<M> {
     @Override
     public void send(NodeId to, M message) {
         if (watch != null && haltReason == null) {
-            watch.sends(to, message, Math.max(awaited, world.durable()));
+            watch.sends(to, message, awaited);
         }
         if (haltReason == null && awaited == 0) {
             world.send(to, message);
