@@ -144,12 +144,18 @@ class MembershipMistakesTest {
         group.startAll();
         group.timeout(1, RaftTimer.ELECTION);
         group.deliverAll();
+        group.slowWrites();
+        group.write(1, 2, "x");
         remove(group, 1, 1);
         group.deliver(1, 2);
-        group.loseAll();
-        group.write(1, 2, "x");
+        group.write(1, 3, "y");
+        for (int write = 0; write < 3; write++) {
+            group.sync(1);
+            group.sync(2);
+        }
         group.loseAll();
         group.timeout(2, RaftTimer.ELECTION);
+        group.sync(2);
         assertThat(group.state(2).role().kind()).isEqualTo(Role.LEADER);
         return group.violations();
     }
