@@ -30,8 +30,8 @@ class CountedLaw<S> implements Invariant<S> {
     static <S> Invariant<S> of(Invariant<S> law, Set<String> evidence) {
         return switch (law) {
             case GroupInvariant<S, ?> ofGroup -> new OfGroup<>(ofGroup, evidence);
-            case EffectInvariant<S> ofEffects -> new OfEffects<>(ofEffects, evidence);
             case DurabilityInvariant<S> ofDurability -> new OfDurability<>(ofDurability, evidence);
+            case EffectInvariant<S> ofEffects -> new OfEffects<>(ofEffects, evidence);
             default -> new CountedLaw<>(law, evidence);
         };
     }
@@ -98,7 +98,9 @@ class CountedLaw<S> implements Invariant<S> {
         }
     }
 
-    private static final class OfDurability<S> extends CountedLaw<S> implements DurabilityInvariant<S> {
+    /** It watches the effects for evidence, because a driver does not ask about a message that waits for all records. */
+    private static final class OfDurability<S> extends CountedLaw<S>
+            implements DurabilityInvariant<S>, EffectInvariant<S> {
         private final DurabilityInvariant<S> ofDurability;
 
         OfDurability(DurabilityInvariant<S> law, Set<String> evidence) {
@@ -107,10 +109,28 @@ class CountedLaw<S> implements Invariant<S> {
         }
 
         @Override
+        public Optional<String> stepped(NodeId node, S before, S after) {
+            return counted(ofDurability.stepped(node, before, after), false);
+        }
+
+        @Override
+        public Optional<String> acted(NodeId node, Optional<Input<?>> input, S state, List<Effect<?>> effects) {
+            return counted(
+                    ofDurability instanceof EffectInvariant<S> both
+                            ? both.acted(node, input, state, effects)
+                            : Optional.empty(),
+                    effects.stream()
+                            .anyMatch(each -> each instanceof Effect.Send<?> send && makesClaim(send.message())));
+        }
+
+        @Override
         public boolean makesClaim(Message message) {
-            boolean claims = ofDurability.makesClaim(message);
-            counted(Optional.empty(), claims);
-            return claims;
+            return ofDurability.makesClaim(message);
+        }
+
+        @Override
+        public boolean counts(S state, JournalRecord record) {
+            return ofDurability.counts(state, record);
         }
 
         @Override
