@@ -48,7 +48,7 @@ interface PlayChoice { text: string, command: string, node: string, others: stri
 interface GroupPicture extends AnyPicture {
   protocol: string, nanos: number, loss: string, event: string, steps: NodeStep[], nodes: NodePicture[], messages: Flight[], cuts: number[][],
   calls: ClientCall[], earlierCalls: number,
-  broken: { law: string, heading: string, text: string, step: number }[], choices: PlayChoice[],
+  broken: { law: string, isCause: boolean, heading: string, text: string, step: number }[], choices: PlayChoice[],
   mistake: { name: string, description: string, rule: string } | null,
 }
 

@@ -9,9 +9,6 @@ import { Ring } from './ring.js';
 import { quorumsOf } from './surroundings.js';
 import { Motion, isStill } from './svg.js';
 
-/** Invariants that a mistake breaks long before it does harm. A lesson names the mistake anyway, and its banner is for the harm. */
-const LECTURE_CAUSES = ['Durable Before Sending', 'Leases Are Honoured'];
-
 /** @import { MenuItem } from './menu.js' */
 
 const [ARRIVING_MILLIS, LEAVING_MILLIS] = [380, 320];
@@ -172,7 +169,8 @@ export class GroupHall {
   #draw(picture, follows, captions) {
     const before = follows && this.picture || picture;
     const { nodes, calls, mistake } = picture;
-    const broken = picture.broken.filter(each => !mistake || !LECTURE_CAUSES.includes(each.law));
+    // A lesson names its mistake anyway, so its banner is for the harm.
+    const broken = picture.broken.filter(each => !mistake || !each.isCause);
     this.picture = picture;
     const chosen = this.#large || (USUAL_PICTURES[picture.protocol] ?? 'ring');
     const hasHistory = /^(history|marks|quorums)$/.test(chosen);

@@ -10,8 +10,10 @@ import dev.drydock.player.scene.Scenes;
 import dev.drydock.player.story.StoryJson;
 import dev.drydock.protocol.Display;
 import dev.drydock.protocol.Input;
+import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.StateView;
+import dev.drydock.protocol.Watchers;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.sim.cluster.ProtocolSpec;
 import java.util.ArrayList;
@@ -40,6 +42,9 @@ final class GroupPicture<S, M extends Message, O extends Record> {
     private final Outlook frame;
     private final Set<Integer> idle;
 
+    /** The invariants that watch effects, and so break at a cause, long before its harm. */
+    private final List<String> causes;
+
     /** @param idle the ids of the messages that do not matter */
     GroupPicture(OwnPlay play, ProtocolSpec<S, M, O> protocol, int number, Set<Integer> idle) {
         this.idle = idle;
@@ -48,6 +53,10 @@ final class GroupPicture<S, M extends Message, O extends Record> {
         this.scenes = new Scenes<>(play.tape(), protocol.create(), display);
         this.number = number;
         this.frame = play.frame(number);
+        this.causes = protocol.provider().invariants(protocol.options()).stream()
+                .filter(Watchers::seesEffects)
+                .map(Invariant::name)
+                .toList();
     }
 
     Map<String, Object> json() {
@@ -190,6 +199,8 @@ final class GroupPicture<S, M extends Message, O extends Record> {
                 .map(violation -> JsonMap.of(
                         "law",
                         violation.law(),
+                        "isCause",
+                        causes.contains(violation.law()),
                         "heading",
                         violation.heading(),
                         "text",
