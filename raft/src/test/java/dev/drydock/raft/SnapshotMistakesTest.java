@@ -9,6 +9,7 @@ import dev.drydock.check.schedule.RandomSchedule;
 import dev.drydock.protocol.Protocol;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -26,6 +27,7 @@ class SnapshotMistakesTest {
     private static final Odds ODDS = RaftWords.ODDS.withRequests(60, 30).withCrashes(6, 30);
 
     @Test
+    @Tag("simulation")
     void aConflictingSuffixThatStaysBehindASnapshotIsFound() {
         assertFinds("snapshot-keeps-conflicts", "Log Matching", "State Laws");
     }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that Raft's laws watch all that they read. */
@@ -54,6 +55,7 @@ class WatchedLawsTest {
     }
 
     @Test
+    @Tag("simulation")
     void noLawMissesAChange() {
         List<Invariant<RaftState>> laws = new RaftProvider()
                 .invariants().stream().<Invariant<RaftState>>map(Audited::new).toList();

@@ -32,6 +32,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -238,6 +239,7 @@ class PaperFiguresTest {
     }
 
     @Test
+    @Tag("simulation")
     void whateverIsSweptAndSetTextsAreInsideOfAReadableSizeAndAxesHaveTicks() {
         Random random = new Random(1);
         for (int round = 0; round < 150; round++) {

@@ -9,6 +9,7 @@ import dev.drydock.record.files.RunFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ class ReportsTest {
     private Path temp;
 
     @Test
+    @Tag("simulation")
     void thePageAndTheMeasuresStandInTheRunsFolder() throws IOException {
         RunRecord run = SampleRuns.elections(60);
 

@@ -32,6 +32,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -311,6 +312,7 @@ class SweepFiguresTest {
     }
 
     @Test
+    @Tag("simulation")
     void aThousandVariantsAreDividedAmongFiguresAndFitATerminal() {
         SampleSweep sweep = new SampleSweep().trials(2);
         IntStream.range(0, 1_000)

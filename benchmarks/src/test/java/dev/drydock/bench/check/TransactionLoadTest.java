@@ -7,12 +7,14 @@ import dev.drydock.check.transaction.TransactionResult;
 import dev.drydock.record.Anomaly;
 import dev.drydock.record.IsolationLevel;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the histories of small databases whose level is known, with and without mistakes. */
 class TransactionLoadTest {
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource(delimiter = ';', textBlock = """
             SERIAL; strict-serializable; strict-serializable; none
             STALE_REPLICA; serializable; serializable; stale read

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +24,7 @@ class ReplayTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @ValueSource(ints = {117, 121, 174, 175})
     void theModelDecidesAsTheRealSchedulerDid(int cluster) throws IOException {
         Replay replay = new Replay(manifests(cluster)).of(decisions(cluster));

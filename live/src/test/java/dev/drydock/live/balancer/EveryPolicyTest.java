@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -55,6 +56,7 @@ class EveryPolicyTest {
     }
 
     @Test
+    @Tag("simulation")
     void servesOrIsRefusedWithASentence() throws Exception {
         List<ServerPart> servers = harbour.servers(3);
         List<String> refused = new ArrayList<>();

@@ -65,6 +65,7 @@ class LiveComparerTest {
     }
 
     @Test
+    @Tag("simulation")
     void oneOutageOfARealStoreDecidesNothingHoweverSteadyItsModelIs() {
         Runs.Made simulated = new Runs(1, 1).run(20);
         for (double scale : List.of(1.0, 1.7)) {
@@ -87,6 +88,7 @@ class LiveComparerTest {
     }
 
     @Test
+    @Tag("simulation")
     void aDelayThatIsTooShortIsNoCause() {
         for (long start : List.of(100_000_000L, Runs.SECOND)) {
             List<Sampled> sampled = List.of(new Sampled(Kind.START, "n1", 1, List.of(start)));
@@ -163,6 +165,7 @@ class LiveComparerTest {
     }
 
     @Test
+    @Tag("simulation")
     void oneLiveTrialIsJudgedByItsParts() {
         OfVariant same = compared(1, 1, Runs.NOTHING_SEEN).variants().getFirst();
         Compared median = same.named("write.p50").orElseThrow();

@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -116,6 +117,7 @@ class LiveServersTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @ValueSource(booleans = {false, true})
     void aServerIsKilledIfThatHasTheEffectOfItsCrash(boolean silent) {
         isContainer = silent;

@@ -7,6 +7,7 @@ import dev.drydock.sim.fault.NodeMeans.State;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node that needs some time to get ready after a start. */
@@ -52,6 +53,7 @@ class RestartTest {
     }
 
     @Test
+    @Tag("simulation")
     void aSecondStartWaitsForItsOwnLife() throws Exception {
         processes.startStopped(NODE);
         long first = System.nanoTime();

@@ -22,6 +22,7 @@ class CrashTest {
     private static final int STEPS = 6;
 
     @Property(tries = 1_500)
+    @net.jqwik.api.Tag("simulation")
     void aPrefixWithAllThatWasReportedDurableSurvives(@ForAll long seed, @ForAll @IntRange(max = 60) int until)
             throws IOException {
         play(seed, until);
@@ -36,6 +37,7 @@ class CrashTest {
     }
 
     @Test
+    @Tag("simulation")
     void aCrashBetweenAnyTwoOperationsIsSurvived() throws IOException {
         for (int until = 0; until < 60; until++) {
             for (int seed = 0; seed < 20; seed++) {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,6 +73,7 @@ class FullDiskTest {
     }
 
     @Test
+    @Tag("simulation")
     void whatWasDurableIsFoundOnceThereIsRoom() throws Exception {
         Recorded recorded = new Recorded();
         Path place = folder.resolve("journal");

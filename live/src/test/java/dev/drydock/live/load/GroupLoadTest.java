@@ -38,6 +38,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +50,7 @@ class GroupLoadTest {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     @Test
+    @Tag("simulation")
     void theHistoryOfARealGroupIsLinearizableAndEveryKeyIsReadAtTheEnd(@TempDir Path folder) throws Exception {
         SortedMap<Integer, Address> clients = ports(3);
         SortedMap<Integer, Address> peers = ports(3);

@@ -26,6 +26,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ClientPortTest {
@@ -211,6 +212,7 @@ class ClientPortTest {
     }
 
     @Test
+    @Tag("simulation")
     void keepsTheRulesOfHttp() throws Exception {
         prompt = true;
         Address patient = TestPorts.next();

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -200,6 +201,7 @@ class ServerProcessTest {
     }
 
     @Test
+    @Tag("simulation")
     void failsRefusesAndStallsAsItIsTold() throws Exception {
         TestProcess server = harbour.start(with(1, 1, Optional.empty(), Manner.SLEEP));
         setTroubles(server, new Trouble.Sinkhole());

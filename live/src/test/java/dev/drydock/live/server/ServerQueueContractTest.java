@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -187,6 +188,7 @@ class ServerQueueContractTest {
     }
 
     @Property(tries = 1_000)
+    @Tag("simulation")
     void bothTellTheSameStory(@ForAll long seed) {
         RandomStream random = new RandomStream(seed);
         Kind kind = kind(random);

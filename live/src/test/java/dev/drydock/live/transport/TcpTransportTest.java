@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TcpTransportTest {
@@ -56,6 +57,7 @@ class TcpTransportTest {
     }
 
     @Test
+    @Tag("simulation")
     void largeMessagesArrive() throws IOException {
         try (Nodes nodes = Nodes.running(2, LinkPlan.BARE)) {
             Bytes padding = Bytes.of(new byte[10 << 20]);

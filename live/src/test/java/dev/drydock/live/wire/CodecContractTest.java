@@ -8,12 +8,14 @@ import dev.drydock.protocol.ProtocolProvider;
 import java.nio.ByteBuffer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Every protocol works if all that its nodes send and persist is encoded and decoded. */
 class CodecContractTest {
 
     @TestFactory
+    @Tag("simulation")
     Stream<DynamicTest> messagesAndRecordsSurviveTheCodec() {
         return Protocols.all().stream()
                 .map(provider -> DynamicTest.dynamicTest(

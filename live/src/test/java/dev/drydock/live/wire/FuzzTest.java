@@ -27,6 +27,7 @@ class FuzzTest {
     private final List<Subject> subjects = Protocols.subjects();
 
     @Test
+    @Tag("simulation")
     void theDecoderIsNotSurprised() {
         long understood = decodeAll(1, INPUTS * 3 / 4);
 

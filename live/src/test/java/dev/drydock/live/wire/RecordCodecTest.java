@@ -23,6 +23,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RecordCodecTest {
@@ -72,6 +73,7 @@ class RecordCodecTest {
     }
 
     @Property(tries = 2_000)
+    @net.jqwik.api.Tag("simulation")
     void everyMessageAndRecordOfEveryProtocolComesBackAsItWas(@ForAll("subjects") Subject subject, @ForAll long seed)
             throws MalformedException {
         Object value = new Anything(seed, subject.anything()).of(subject.type());
@@ -81,6 +83,7 @@ class RecordCodecTest {
     }
 
     @Test
+    @Tag("simulation")
     void everyKindOfEveryProtocolIsAmongWhatTheTestMakes() {
         for (Subject subject : Protocols.subjects()) {
             Set<String> made = new TreeSet<>();
@@ -109,6 +112,7 @@ class RecordCodecTest {
     }
 
     @Property(tries = 500)
+    @net.jqwik.api.Tag("simulation")
     void whateverAComponentMayBeComesBackAsItWas(@ForAll long seed) throws MalformedException {
         Object value = new Anything(seed, Map.of()).of(Tree.Everything.class);
 

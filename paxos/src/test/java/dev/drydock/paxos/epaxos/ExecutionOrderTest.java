@@ -34,6 +34,7 @@ class ExecutionOrderTest {
     private record Arrival(int time, Instance instance, EPaxosMessage message) {}
 
     @Test
+    @Tag("simulation")
     void executesAsThePlainAlgorithmDoes() {
         compare(30);
     }

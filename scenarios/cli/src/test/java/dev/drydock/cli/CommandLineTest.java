@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -121,6 +122,7 @@ class CommandLineTest {
     }
 
     @Test
+    @Tag("simulation")
     void anExpectationThatDoesNotComeAboutIsStatusOne() {
         Done done = run("--set", "expect=[throughput > 1000/s]");
 
@@ -190,6 +192,7 @@ class CommandLineTest {
     }
 
     @Test
+    @Tag("simulation")
     void aRunIsRepeatedFromItsRecord() throws IOException {
         run("--trials", 2, "--set", "nodes.raft.preVote=false");
         RunRecord first = new RunFolder(record).read();
@@ -228,6 +231,7 @@ class CommandLineTest {
     }
 
     @Test
+    @Tag("simulation")
     void reportRendersARecordAgain() throws IOException {
         run();
         String page = Files.readString(record.resolve("report.html"));

@@ -20,6 +20,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -159,6 +160,7 @@ final class EveryScreenTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @FieldSource("CASES")
     void fitsAndEndsWithItsAnswer(Case given) {
         Object[] words = Arrays.stream(given.line().split(" ", -1))

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,6 +76,7 @@ class LiveRecordCommandsTest {
     }
 
     @Test
+    @Tag("simulation")
     void theSameModelWithOtherLuckIsNotOutside() throws IOException {
         Done done = drydock("compare-live", live);
         assertThat(done.err()).matches(NOTHING_BUT_FIGURES);
@@ -92,6 +94,7 @@ class LiveRecordCommandsTest {
     }
 
     @Test
+    @Tag("simulation")
     void toleranceThatNothingMeetsIsOutside() {
         Done done = drydock("compare-live", live, "--tolerance", "write.p50=0.01%", "--json");
         assertThat(done.out()).startsWith("{").contains("\"tolerance\": 1.0E-4");
@@ -101,6 +104,7 @@ class LiveRecordCommandsTest {
     }
 
     @Test
+    @Tag("simulation")
     void aLiveRunIsNotItsOwnSimulation() {
         var done = drydock("compare-live", live, "--simulated", live);
         assertThat(done.status()).isEqualTo(2);
@@ -108,6 +112,7 @@ class LiveRecordCommandsTest {
     }
 
     @Test
+    @Tag("simulation")
     void aToleranceMustNameAMeasure() {
         Done done = drydock("compare-live", live, "--tolerance", "p9=50%");
         assertThat(done.status()).isEqualTo(Exit.WRONG_INPUT);
@@ -118,6 +123,7 @@ class LiveRecordCommandsTest {
     }
 
     @Test
+    @Tag("simulation")
     void aModelFileIsUsedByTheNextRun() throws IOException {
         Path model = folder.resolve("model.yaml");
         Done done = drydock("calibrate", live, "--out", model);
@@ -138,6 +144,7 @@ class LiveRecordCommandsTest {
     }
 
     @Test
+    @Tag("simulation")
     void aRecordThatIsNoLiveOneIsRefusedInASentence() {
         Path simulated = live.resolve(LiveFiles.SIMULATED);
         assertThat(drydock("calibrate", simulated))

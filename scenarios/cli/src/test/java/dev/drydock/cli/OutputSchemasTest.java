@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -83,6 +84,7 @@ class OutputSchemasTest {
     }
 
     @Test
+    @Tag("simulation")
     void runs() throws IOException {
         Path scenario = file("group.yaml", GROUP);
         Path record = folder.resolve("run");
@@ -100,6 +102,7 @@ class OutputSchemasTest {
     }
 
     @Test
+    @Tag("simulation")
     void manifests() throws IOException {
         Path shop = file("compose.yaml", SHOP);
         Path changed = file("changed.yaml", SHOP.replace("web:1", "web:2"));

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -43,6 +44,7 @@ class SymptomsTest {
 
     /** The lab page's search.test.mjs has the same cases. */
     @ParameterizedTest
+    @Tag("simulation")
     @MethodSource("searches")
     void wordsFindTheirScenarios(JsonNode given) {
         ScenarioSearch.Found found = search.find(given.path("query").asString());
@@ -57,6 +59,7 @@ class SymptomsTest {
     }
 
     @Test
+    @Tag("simulation")
     void aSymptomFindsAllItsScenariosAndTheyExist() {
         assertThat(Symptoms.ofLibrary().symptoms()).isNotEmpty().allSatisfy(symptom -> {
             ScenarioSearch.Group first = search.find(symptom.title()).groups().getFirst();

@@ -38,6 +38,7 @@ class EndlessInstantTest {
     private static final String CURE = "set services.api.traffic.arrivals.closed.think above 0s";
 
     @ParameterizedTest
+    @Tag("simulation")
     @ValueSource(strings = {"--trials", "--trial"})
     void theCommandEndsWithStatus2AndTheCure(String option, @TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("loop.yaml"), "scenario: a loop\n" + REFUSED_AT_ONCE);
@@ -88,6 +89,7 @@ class EndlessInstantTest {
 
     /** Each client is refused 200 times on average before it finds the server that works. */
     @Test
+    @Tag("simulation")
     void clientsThatAreRefusedManyTimesAtOneInstantGoOn() {
         TrialRecord record = trial("""
             duration: 1ms

@@ -11,6 +11,7 @@ import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.sim.cluster.Trial;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A follower of Multi-Paxos fetches the values that were chosen under an earlier leader while it was down. */
@@ -32,6 +33,7 @@ class CatchUpTest {
     }
 
     @Test
+    @Tag("simulation")
     void itCatchesUpAlthoughMessagesAreLost() throws Mistakes {
         for (int seed = 1; seed <= 5; seed++) {
             List<TraceEvent> trace = trace("{ latency: 1ms, loss: 20% }", seed);

@@ -17,6 +17,7 @@ import dev.drydock.sim.node.SimNode;
 import dev.drydock.trial.Trials;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,6 +79,7 @@ class NodeCostsTest {
 
     /** The work for one write, at the busiest node or on the shared cores, is the time between two writes. */
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource(delimiter = '|', textBlock = """
             nodes.cpu.perSend=200us                                          | 600
             nodes.cpu.perSend=200us; nodes.group.count=5                     | 1000
@@ -158,6 +160,7 @@ class NodeCostsTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @ValueSource(
             strings = {
                 "nodes.cpu.perSend=5ms",

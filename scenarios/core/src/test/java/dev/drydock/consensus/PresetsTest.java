@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Groups that behave like etcd and ZooKeeper. */
@@ -102,6 +103,7 @@ class PresetsTest {
     }
 
     @Test
+    @Tag("simulation")
     void ticksCauseSecondRoundsUnlessNodesAskFirst() throws Mistakes {
         assertThat(secondRounds()).isBetween(10L, 35L);
         assertThat(secondRounds("nodes.raft.preVote=true")).isLessThan(3);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.util.Collections;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,6 +35,7 @@ class BrokerOraclesTest {
 
     /** Erlang's C for a shared queue, and every second arrival for a queue of each consumer. */
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource({"12, 100, 2, 1, 156.3", "12, 100, 2, 0, 198.3", "100, 20, 4, 1, 21.74"})
     void theMeanTimeInTheSystemIsThatOfTheory(int rate, int work, int consumers, int prefetch, double millis) {
         String queue =

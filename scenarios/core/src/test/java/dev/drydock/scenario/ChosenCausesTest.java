@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -93,6 +94,7 @@ class ChosenCausesTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @MethodSource("generated")
     void spellingNamesAndHarmlessFaultsChangeNothing(String paragraph) {
         String cause = paragraph.split("\n", 2)[0];

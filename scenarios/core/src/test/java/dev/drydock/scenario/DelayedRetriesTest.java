@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -398,6 +399,7 @@ class DelayedRetriesTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @MethodSource("seeds")
     void theLawsHoldOnAnyRoute(int seed) {
         Random random = new Random(seed);

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -23,6 +24,7 @@ class GeneratedContainersTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @MethodSource("seeds")
     void theLawsHoldAndNoThreadComputesWithoutAJob(int seed) {
         random = new Random(seed * 7919L);

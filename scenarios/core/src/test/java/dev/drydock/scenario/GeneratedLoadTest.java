@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -53,6 +54,7 @@ class GeneratedLoadTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @MethodSource("seeds")
     void theModelAgreesWithLongTrialsAndShortOnesAgreeWithBoth(int seed) {
         Random random = new Random(seed * 7919L);

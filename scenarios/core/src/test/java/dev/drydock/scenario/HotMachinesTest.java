@@ -14,6 +14,7 @@ import dev.drydock.report.servers.ShardsSection;
 import dev.drydock.scenario.run.ScenarioRun;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +45,7 @@ class HotMachinesTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource(
             delimiter = '|',
             value = {

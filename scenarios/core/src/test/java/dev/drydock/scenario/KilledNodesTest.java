@@ -8,6 +8,7 @@ import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +36,7 @@ class KilledNodesTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource({"zookeeper, 500ms, 1.65", "zookeeper, 10s, 1.65", "etcd, 500ms, 1.4", "etcd, 10s, 1.4"})
     void theOutageAfterAKillDoesNotDependOnTheTimeout(String like, String timeout, double expected) {
         List<TrialRecord> trials = IntStream.range(0, 20)

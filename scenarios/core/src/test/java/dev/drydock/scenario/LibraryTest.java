@@ -122,6 +122,7 @@ class LibraryTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @MethodSource("files")
     void opensWithItsQuestion(Path file) throws Mistakes {
         Scenario scenario = LOADER.load(ScenarioText.read(file), List.of()).scenario();

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,6 +59,7 @@ class MessageCausesTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource(delimiter = '|', textBlock = """
         unfinished | poll-too-long | maxPollRecords | 100 / 10 | kafka: { partitions: 4, maxPollInterval: 4s, maxPollRecords: $ }, backlog: 600, publish: { poisson: 2/s }, consumers: { count: 2, work: 100ms }
         duplicates | poll-too-long | maxPollInterval | 2s / 5s | kafka: { partitions: 2, maxPollInterval: $, maxPollRecords: 1 }, backlog: 9, consumers: { count: 2, work: 3s }

@@ -474,6 +474,7 @@ class OperationCausesTest {
     }
 
     @Test
+    @Tag("simulation")
     void causesAndTimesAddUpInGeneratedScenarios() {
         Random random = new Random(1);
         for (int i = 0; i < 40; i++) {

@@ -11,6 +11,7 @@ import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.trial.Trials;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -88,6 +89,7 @@ class QuotaLatenciesTest {
 
     /** With exponential work, every order that ignores the size of jobs has the mean of M/M/1: here 20 ms / (1 - 0.6). */
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource({
         "fifo, 1",
         "fifo, 4",

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +68,7 @@ class ScalingCausesTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource({"2, 10, new pods fit on no machine", "6, 2, autoscale.max: 2"})
     void theAnswerSaysWhatKeptTheAutoscalerFromHelping(int machines, int max, String words, @TempDir Path folder) {
         RunRecord run = ScenarioRun.of(new ScenarioText("x.yaml", """

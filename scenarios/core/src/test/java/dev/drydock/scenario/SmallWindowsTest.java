@@ -6,12 +6,14 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.verdict.Variants;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SmallWindowsTest {
     @Test
+    @Tag("simulation")
     void aWindowOfBytesBelowOneMessageGetsAWarningWhoseAdviceHolds() {
         String scenario = """
                 duration: 2s
@@ -33,6 +35,7 @@ class SmallWindowsTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource({"raft, maxInflightAppends, maxEntriesPerAppend", "multi-paxos, maxInflightAccepts, maxValuesPerMessage"
     })
     void oneBatchTravelsInEachRoundTripWhateverTheHeartbeat(String protocol, String window, String batch) {

@@ -31,6 +31,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +74,7 @@ class GrpcPolicyTest {
     }
 
     @Test
+    @Tag("simulation")
     void trialsAreTheSameOnAnyNumberOfThreads() {
         List<String> policies = List.of(
                 grpc("name: pick_first, config: { shuffleAddressList: true }"),
@@ -359,6 +361,7 @@ class GrpcPolicyTest {
     }
 
     @Test
+    @Tag("simulation")
     void waitingForTheClockIsRefusedWithItsLine() {
         assertThatThrownBy(own("spin")::run)
                 .hasMessageContainingAll("waits for the clock in a loop", "pick(OwnProvider.java:");

@@ -26,6 +26,7 @@ import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -195,6 +196,7 @@ class RewritingTest {
     }
 
     @Test
+    @Tag("simulation")
     void aGuestBecomesRepeatable(@TempDir Path folder) throws IOException {
         Path plugin = Plugins.of(
                 folder, GuestProvider.class.getName(), CarelessProvider.class, CarelessProvider.Unchanged.class);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.scenario.Protocols;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -34,6 +35,7 @@ class TakeOverTest {
     }
 
     @Test
+    @Tag("simulation")
     void aTrialGoesOnByHand() {
         open(Map.of("scenario", SCENARIO, "name", "three", "settings", List.of("seed=5"), "trial", 2));
         JsonNode recorded = json(desk.scene(40, 0, 9));

@@ -14,6 +14,7 @@ import org.apache.commons.math3.analysis.solvers.BrentSolver;
 import org.apache.commons.math3.distribution.TDistribution;
 import org.apache.commons.math3.stat.StatUtils;
 import org.apache.commons.math3.stat.interval.WilsonScoreInterval;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -100,6 +101,7 @@ class RangedIntervalTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource({"20, 0.93, 0.97", "60, 0.935, 0.965"})
     void itCoversTheMeanOfCountsAndOfShares(int trials, double least, double most) {
         Random random = new Random(9);

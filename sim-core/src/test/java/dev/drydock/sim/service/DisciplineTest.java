@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /**
@@ -27,6 +28,7 @@ class DisciplineTest {
     private static final double ROUNDING = 2_000;
 
     @Property(tries = 300)
+    @Tag("simulation")
     void endsEachJobWhenItsDefinitionSays(
             @ForAll long seed, @ForAll Discipline discipline, @ForAll @IntRange(min = 1, max = 4) int cores) {
         RandomStream random = new RandomStream(seed);

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ServicesTest {
@@ -98,6 +99,7 @@ class ServicesTest {
     }
 
     @Test
+    @Tag("simulation")
     void aSingleQueueIsMM1() {
         TrialRecord record = run(
                 new ArrivalSpec.Poisson(80),

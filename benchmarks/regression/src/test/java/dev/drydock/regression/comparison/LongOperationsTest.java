@@ -9,6 +9,7 @@ import dev.drydock.regression.comparison.BenchmarkOutcome.NotChecked;
 import dev.drydock.regression.comparison.SimulatedRace.Fork;
 import java.util.Iterator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Builds that are far slower, or hang, on a simulated clock. */
@@ -49,6 +50,7 @@ class LongOperationsTest {
     }
 
     @Test
+    @Tag("simulation")
     void noSlowdownIsSoLargeThatItPasses() {
         for (int budget : new int[] {5, 20, 45, 200}) {
             for (double operation = 0.04; operation < 2_000; operation *= 1.7) {
@@ -92,6 +94,7 @@ class LongOperationsTest {
     }
 
     @Test
+    @Tag("simulation")
     void aNewBuildThatHangsFails() {
         List<Fork> hanging = List.of(
                 HANGS,

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -116,6 +117,7 @@ class EngineProbesTest {
 
     /** Podman 4.3 has no update. */
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource({"update,PROCESSOR_LIMIT", "pause,PAUSE", "unpause,PAUSE", "disconnect,DISCONNECT", "connect,DISCONNECT"
     })
     void aRefusedCommandCostsOnlyItsFeature(String command, Kind feature) {

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -140,6 +141,7 @@ class LateErrorsTest {
     }
 
     @Test
+    @Tag("simulation")
     void outputThatLooksLikeAnErrorIsOutput() {
         String log = frame(2, "\3") + frame(2, FULL.strip());
         with(

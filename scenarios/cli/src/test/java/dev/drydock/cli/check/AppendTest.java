@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.cli.Done;
 import dev.drydock.cli.PrintedJson;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ class AppendTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource(delimiter = '|', textBlock = """
             0 append `a` > ok nil; 0 append `b` > ok nil; 1 get nil > ok `b`    | Missed append: get -> `b` (process 1, line 6) missed append `a` (process 0, line 2), which had completed before it began.
             0 append `a` > ok nil; 0 append `b` > ok nil; 1 get nil > ok `ba`   | Out of order: get -> `ba` (process 1, line 6) saw append `a` (process 0, line 2) after append `b`

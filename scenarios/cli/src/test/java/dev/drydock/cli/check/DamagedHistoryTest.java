@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,6 +61,7 @@ class DamagedHistoryTest {
             "");
 
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource(
             delimiter = '|',
             value = {
@@ -104,6 +106,7 @@ class DamagedHistoryTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @ValueSource(strings = {"[[:r :x [1]] [:append :x 2] [:append :y 1]]", "[[:r :x 1] [:w :x 2] [:w :y 1]]"})
     void transactionsEndWithAVerdictOrARefusal(String value) {
         String first = value.replace("[1]", "nil")

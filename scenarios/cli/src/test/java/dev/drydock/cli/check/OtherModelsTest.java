@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ class OtherModelsTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource(
             delimiter = '|',
             value = {
@@ -155,6 +157,7 @@ class OtherModelsTest {
     }
 
     @Test
+    @Tag("simulation")
     void theTimeLimitHoldsEvenIfAModelHangs() throws IOException {
         try {
             Done done = check("0 push 1 > ok 1", "--plugin", plugin(Hanging.class), "--timeout", "1ms");

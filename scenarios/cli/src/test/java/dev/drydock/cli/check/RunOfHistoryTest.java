@@ -6,6 +6,7 @@ import dev.drydock.cli.Done;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +48,7 @@ class RunOfHistoryTest {
     }
 
     @Test
+    @Tag("simulation")
     void theFirstTrialDoesNotStandForARunInWhichAnotherFailed() throws IOException {
         Path run = run(3);
         Done whole = Done.drydock("check", run);

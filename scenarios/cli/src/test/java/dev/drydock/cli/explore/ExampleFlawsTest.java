@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The published flaw of each example is found, and its script passes once the switch is off. */
 class ExampleFlawsTest {
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource({"abd, writeBack=false, 7", "chain-replication, reads=any, 3"})
     void theFlawIsFoundAndMended(String protocol, String flaw, int steps, @TempDir Path folder) throws IOException {
         Path script = folder.resolve("bug.txt");

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ class ExploreCommandTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @ValueSource(strings = {"", " --random"})
     void aViolationPlaysAsItIsPrintedAndPassesOnceItIsMended(String how) throws IOException {
         Path saved = folder.resolve("saved.txt");
@@ -71,6 +73,7 @@ class ExploreCommandTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource(
             delimiter = '|',
             value = {
@@ -97,6 +100,7 @@ class ExploreCommandTest {
     }
 
     @Test
+    @Tag("simulation")
     void aPassSaysWhatItLeftUnchecked() {
         assertThat(words(explore("raft --timeouts 1 --writes 0").out()))
                 .containsPattern(

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ class StatedModelTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @ValueSource(strings = {"--writes 0 --timeouts 2", "--random"})
     void aScriptBeginsWithTheChannelsOfItsSearch(String how) throws IOException {
         Path saved = folder.resolve("saved.txt");

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
@@ -46,6 +47,7 @@ class GivenOptionsTest {
             Map.of(Integer.class, "3", int.class, "3", Long.class, "3", Duration.class, "7s");
 
     @ParameterizedTest
+    @Tag("simulation")
     @ValueSource(strings = {"run", "compare", "live"})
     void everyOptionThatChangesResultsIsRepeated(String command) {
         CommandSpec spec = Drydock.commandLine().getSubcommands().get(command).getCommandSpec();

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,7 @@ final class GradeFolderTest {
     }
 
     @Test
+    @Tag("simulation")
     void onlyItsOwnClassesAreReplaced() throws IOException {
         Path gradles = plant("classes/java/main/Student.class");
         Labs.student(folder, "votes-twice", "new Object() {};");

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.xml.sax.SAXException;
@@ -58,6 +59,7 @@ class JunitOptionTest {
     }
 
     @Test
+    @Tag("simulation")
     void aRunHasATestForEachExpectationAndCheck() throws Exception {
         assertThat(run(SCENARIO).status()).isEqualTo(1);
 
@@ -86,6 +88,7 @@ class JunitOptionTest {
     }
 
     @Test
+    @Tag("simulation")
     void theCommandRepeatsTheTrialThatBrokeACheck() throws Exception {
         assertThat(run(SCENARIO, "--set", "faults=[{ at: 9s, crash: n1 }]", "--set", "expect=[]", "--trials", "3")
                         .status())

@@ -104,6 +104,7 @@ class RealProxyImportsTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @MethodSource("files")
     void aFileIsImportedWithoutItsAddresses(Path file) {
         assertThat(imported(file)).content().contains("api:").doesNotContain("127.0.0.1");

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +56,7 @@ class AnswerSentencesTest {
     }
 
     @Test
+    @Tag("simulation")
     void aNewVersionIsWatchedUntilItCrashes() throws IOException {
         Path file = cores(2, "1");
 

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ class BlockedUpdatesTest {
     }
 
     @Test
+    @Tag("simulation")
     void aVolumeOnOneMachineBlocksARollingUpdate() throws IOException {
         Path file = files.write("a.yaml", web("", VOLUME, "") + ONCE);
         assertThat(update(1, file))

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -140,6 +141,7 @@ class ImportCommandTest {
 
     /** Machines have the names, labels and sizes that the files ask for. */
     @Test
+    @Tag("simulation")
     void everythingFindsAPlace() throws IOException {
         Path file = write("stack.yaml", """
             services:

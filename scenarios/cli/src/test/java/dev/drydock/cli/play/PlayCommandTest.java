@@ -309,6 +309,7 @@ class PlayCommandTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource(delimiter = '|', textBlock = """
             rfat | there is no protocol, story, scenario or file 'rfat'; did you mean 'raft'?
             paxos | there is no protocol, story, scenario or file 'paxos'; did you mean 'synod' (basic Paxos), 'multi-paxos', 'fast-paxos' or 'epaxos'?

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +31,7 @@ class SessionTest {
     private static final TextStyle STYLE = new TextStyle(false, true, 80);
 
     @ParameterizedTest
+    @Tag("simulation")
     @ValueSource(strings = {"by-hand", "story", "trial", "mistakes", "take-over", "paxos", "seven", "regression"})
     void aSessionLooksAsInItsFile(String name) throws IOException {
         Path file = FOLDER.resolve(name + ".txt");

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -73,6 +74,7 @@ class RolloutCuresTest {
     }
 
     @Test
+    @Tag("simulation")
     void aSurgeWithoutRoomIsCuredByASettingBeforeMoreMachines() throws IOException {
         String strategy = found("rollingUpdate: \\{.*?}", words(rollout(FULL, "--update=api", "--json")));
         assertThat(rollout(FULL + "  strategy: { " + strategy + " }", "--update=api")
@@ -86,6 +88,7 @@ class RolloutCuresTest {
     }
 
     @Test
+    @Tag("simulation")
     void aSlowStartGetsTimeInTheKeysOfEachKindOfFile() throws IOException {
         Object[] slow = {"--update=api", "--with=ready: 70s", "--json"};
         String liveness = "livenessProbe: { tcpSocket: { port: 80 } }";
@@ -101,6 +104,7 @@ class RolloutCuresTest {
     }
 
     @Test
+    @Tag("simulation")
     void aMissedDeadlineAndALowMemoryLimitAreRaised() throws IOException {
         String late =
                 MANIFEST.formatted("readinessProbe: { tcpSocket: { port: 80 } }") + "  progressDeadlineSeconds: 20";

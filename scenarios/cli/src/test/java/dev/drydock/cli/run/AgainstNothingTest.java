@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,6 +65,7 @@ class AgainstNothingTest {
     }
 
     @Test
+    @Tag("simulation")
     void noRequestIsAnswered() {
         Answered run = nothingIsMet(
                 service("{ poisson: 50/s }", "{ at: 0s, blackHole: all }"),
@@ -75,6 +77,7 @@ class AgainstNothingTest {
     }
 
     @Test
+    @Tag("simulation")
     void allRequestsFail() {
         nothingIsMet(service("{ poisson: 50/s }", "{ at: 0s, sinkhole: all }"), "errors < 99%, " + everyLatency(true));
     }
@@ -87,6 +90,7 @@ class AgainstNothingTest {
     }
 
     @Test
+    @Tag("simulation")
     void noOperationIsAnswered() {
         Answered run = nothingIsMet(
                 GROUP + "nodes: { group: { protocol: raft, count: 3 } }\nfaults: [ { at: 0s, crash: all } ]\n",

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +82,7 @@ final class AnswerFirstTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @ValueSource(strings = {"run", "compare"})
     void theAnswerComesBeforeTheFilesAndThePathAfterThem(String command) throws IOException {
         assertThat(drydock(() -> {}, command)).isEqualTo(Exit.OK);
@@ -91,6 +93,7 @@ final class AnswerFirstTest {
     }
 
     @Test
+    @Tag("simulation")
     void jsonNamesTheFolderAndSoWaitsForIt() throws IOException {
         assertThat(drydock(() -> {}, "run", "--json")).isEqualTo(Exit.OK);
 

@@ -6,6 +6,7 @@ import dev.drydock.report.answer.Answer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,7 @@ class BottleneckAnswerTest {
     }
 
     @Test
+    @Tag("simulation")
     void aQueueWhoseDatabaseIsDownIsNoBottleneck() {
         for (String broker : List.of("kafka: { backOff: 1s }", "rabbitmq: { prefetch: 1 }")) {
             Answered run = run("""
@@ -56,6 +58,7 @@ class BottleneckAnswerTest {
     }
 
     @Test
+    @Tag("simulation")
     void aFailedExpectationIsFollowedByTheCause() {
         assertThat(run(TIERS + "expect: [ p99(sojourn) < 1ms ]").answer())
                 .contains("(expected: less than 1 ms)")
@@ -70,6 +73,7 @@ class BottleneckAnswerTest {
     }
 
     @Test
+    @Tag("simulation")
     void consumersThatNeverCatchUpAreToldFromThoseThatNeedLonger() {
         assertThat(run(BACKLOG).answer()).contains("consumers never catch up at this rate");
         assertThat(run(BACKLOG + "sweep: { queues.jobs.consumers.count: [1, 4] }")
@@ -80,6 +84,7 @@ class BottleneckAnswerTest {
 
     /** 300 messages take 7.5 s with two consumers, and 3.3 s with three. */
     @Test
+    @Tag("simulation")
     void aSearchSaysWhichDurationItNeedsAndThenFindsTheBoundary() {
         String scenario = """
                 duration: 2s

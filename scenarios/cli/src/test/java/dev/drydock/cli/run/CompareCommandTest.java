@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +74,7 @@ class CompareCommandTest {
     }
 
     @Test
+    @Tag("simulation")
     void theEndOfASweptKeyIsEnoughIfItIsUnique() {
         String counts = "--set=sweep.services.api.servers.count=[4, 5]";
         Done twice = compare(
@@ -87,6 +89,7 @@ class CompareCommandTest {
     }
 
     @Test
+    @Tag("simulation")
     void thePoliciesAreRankedAndTheOracleRunsAlong() {
         Done done = compare();
 
@@ -101,6 +104,7 @@ class CompareCommandTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource(delimiter = '|', textBlock = """
             balancer: { policy: round-robin } | balancer: { blind: { policy: random }, wise: { policy: two-choices } }
             ''                                | balancer: { blind: { policy: random }, wise: { policy: two-choices } }
@@ -131,6 +135,7 @@ class CompareCommandTest {
     }
 
     @Test
+    @Tag("simulation")
     void expectationsDoNotApplyToAddedReferences() throws IOException {
         String listed = SCENARIO.replace("random, two-choices", "jsq, two-choices");
         Files.writeString(scenario, listed + "expect: [ sojourn.mean < 32ms ]");
@@ -153,6 +158,7 @@ class CompareCommandTest {
     }
 
     @Test
+    @Tag("simulation")
     void theReportIsMadeAgainFromTheRecord() {
         String out = compare().out();
 
@@ -160,6 +166,7 @@ class CompareCommandTest {
     }
 
     @Test
+    @Tag("simulation")
     void machinesGetAllOfIt() {
         JsonNode json = compare("--json", "--baseline", "random").json();
         JsonNode comparison = json.path("comparisons").path(0);
@@ -208,6 +215,7 @@ class CompareCommandTest {
     }
 
     @Test
+    @Tag("simulation")
     void eachCombinationOfASweepIsComparedByItself() {
         Done done = compare("--json", "--no-references", "--set", "sweep={services.api.servers.count: [4, 5]}");
 
@@ -222,6 +230,7 @@ class CompareCommandTest {
     }
 
     @Test
+    @Tag("simulation")
     void protocolsAreComparedToo() throws IOException {
         Files.writeString(scenario, """
                 scenario: Two protocols
@@ -237,6 +246,7 @@ class CompareCommandTest {
     }
 
     @Test
+    @Tag("simulation")
     void oneTrialTellsNothingSoThereAreMore() {
         JsonNode json = compare("--json", "--no-report", "--set", "measure.trials=1", "--set", "duration=2s")
                 .json();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.report.TextReport;
 import dev.drydock.report.text.TextStyle;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ class CureAnswersTest {
     }
 
     @Test
+    @Tag("simulation")
     void policiesAreComparedUnderTheSameLoad() {
         Answered run = run("""
                 duration: 10s

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -104,6 +105,7 @@ class CureOptionsTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @ValueSource(strings = {"services.api.servers={count: 3}", "sweep={services.api.work: [1ms, 3ms, 1s]}"})
     @DisabledOnOs(OS.WINDOWS)
     void theCommandOnOneScreenPassesWhenPastedIntoAShell(String own) throws IOException {
@@ -149,6 +151,7 @@ class CureOptionsTest {
     }
 
     @Test
+    @Tag("simulation")
     void jsonJunitAndLaterCommandsHaveTheCure() {
         Path tests = folder.resolve("tests.xml");
         Done done = Done.drydock(words("--json", "--junit", tests));

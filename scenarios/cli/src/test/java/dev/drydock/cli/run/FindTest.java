@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,7 @@ class FindTest {
     }
 
     @Test
+    @Tag("simulation")
     void theHighestRateOfAQueueIsTheExactOneInEveryOutput() {
         Answered found = find(
                 "duration: 11s\nmeasure: { warmup: 1s, interval: 11s, trials: 5, maxTrials: 20 }\n"
@@ -78,6 +80,7 @@ class FindTest {
     }
 
     @Test
+    @Tag("simulation")
     void eachOtherVariantGetsItsBoundaryWithinTheSweep() {
         Answered found = find(
                 STEADY + "sweep: { " + COUNT
@@ -96,6 +99,7 @@ class FindTest {
     }
 
     @Test
+    @Tag("simulation")
     void itsFolderAndItsCommandsRepeatItAndNoTrialIsSimulatedTwice() throws IOException {
         Path out = folder.resolve("out");
         Path file = file(STEADY.replace("maxTrials: 10", "maxTrials: 10, warmup: auto")
@@ -140,6 +144,7 @@ class FindTest {
     }
 
     @Test
+    @Tag("simulation")
     void aLatencyIsNotMetInSilenceByFailingRequests() {
         String failing = STEADY.replace("count: 8", "count: 8, faults: [ { errors: all, share: 1% } ]");
         String over = "services.api.servers.faults[0].share=";
@@ -164,6 +169,7 @@ class FindTest {
     }
 
     @Test
+    @Tag("simulation")
     void withoutABoundaryItSaysWhatItSawAndFails() {
         Answered always = find(STEADY, "sojourn.p99 < 1s", "services.api.servers.admission.limit=4..5");
         Answered missing = find(STEADY, "p99(write) < 1s", COUNT);
@@ -186,6 +192,7 @@ class FindTest {
     }
 
     @Test
+    @Tag("simulation")
     void aCheckCanBeSearchedForAndOtherwiseFailsTheRunWhereTheBoundHolds() {
         String late = STEADY.replace("count: 8", "count: 8, faults: [ { at: 500ms, slow: all, factor: 2 } ]");
         String over = "services.api.servers.faults[0].at=995ms..1005ms";

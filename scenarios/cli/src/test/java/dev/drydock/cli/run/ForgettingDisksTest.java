@@ -3,6 +3,7 @@ package dev.drydock.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ class ForgettingDisksTest {
     }
 
     @Test
+    @Tag("simulation")
     void aWipedLeaderCatchesUpWithTheNextOne() {
         assertThat(run("{ at: 1s, crash: leader, wipe: true, for: 1s }").answer())
                 .doesNotContain("behind");

@@ -3,6 +3,7 @@ package dev.drydock.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ class GroupCapacityTest {
     Path folder;
 
     @Test
+    @Tag("simulation")
     void theSmallerGroupCarriesMoreAndItsLeaderIsTheLimit() {
         Answered run = Answered.by(
                 folder,

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ class HeadlineTest {
     }
 
     @Test
+    @Tag("simulation")
     void requestsThatAreNeverAnsweredCountAgainstBounds() {
         Answered run = run("duration: 6s\nmeasure: { trials: 2 }\nexpect: [ errors < 1%, sojourn.p99 < 200ms ]\n"
                 + service(
@@ -83,6 +85,7 @@ class HeadlineTest {
     }
 
     @Test
+    @Tag("simulation")
     void aQueueThatHandlesNothingMeetsNoBoundOnItsTimes() {
         Answered stuck = run("""
                 duration: 10s
@@ -142,6 +145,7 @@ class HeadlineTest {
     }
 
     @Test
+    @Tag("simulation")
     void aLatencyComesWithTheShareThatItLeavesOut() {
         String scenario = "duration: 10s\nmeasure: { trials: 2 }\n"
                 + service(
@@ -163,6 +167,7 @@ class HeadlineTest {
     }
 
     @Test
+    @Tag("simulation")
     void aBacklogThatKeepsGrowingIsNamedAndNotRanked() {
         String servers = "servers: { groups: [ { count: 1 }, { count: 1, speed: 4 } ] }, ";
 
@@ -222,6 +227,7 @@ class HeadlineTest {
     }
 
     @Test
+    @Tag("simulation")
     void anOrdinaryWriteIsNoOutageAfterAHarmlessFault() {
         String scenario = """
                 duration: 4s
@@ -331,6 +337,7 @@ class HeadlineTest {
     }
 
     @Test
+    @Tag("simulation")
     void anExpectationCanBeAboutSomeVariants() throws IOException {
         String scenario = "duration: 2s\nmeasure: { trials: 2 }\nsweep: { services.api.servers.count: [2, 4] }\n"
                 + service("50/s", "servers: { count: 2 }, balancer: { policy: [random, jsq] }");
@@ -385,6 +392,7 @@ class HeadlineTest {
     }
 
     @Test
+    @Tag("simulation")
     void anOutageGoesOnWhenClientsGiveUp() {
         String scenario = "duration: 12s\nmeasure: { trials: 2 }\nexpect: [ outage < 2s ]\n" + RAFT
                 + "workload: { arrivals: { closed: { clients: 3, think: 20ms } }, timeout: 500ms, giveUp: 1s }\n";
@@ -413,6 +421,7 @@ class HeadlineTest {
     }
 
     @Test
+    @Tag("simulation")
     void equalLossesOfTwoServicesAreBothNamedEvenIfTheRunFails() {
         Answered run = run("""
             duration: 2s
@@ -437,6 +446,7 @@ class HeadlineTest {
     }
 
     @Test
+    @Tag("simulation")
     void optionsInAnExpectationMustBeThoseOfAVariantHoweverTheyAreSpelled() throws IOException {
         String options = "{maxAge: 2000ms, rifQuantile: 0.60}";
         String scenario = "duration: 1s\nexpect: [ 'goodput > 1000/s with prequal " + options + "' ]\n"

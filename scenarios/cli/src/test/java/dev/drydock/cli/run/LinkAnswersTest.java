@@ -3,6 +3,7 @@ package dev.drydock.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ class LinkAnswersTest {
     }
 
     @Test
+    @Tag("simulation")
     void reorderingIsNamedOnlyWhereItDecides() {
         assertThat(run(JITTER).answer()).contains("out of order", "network.connections");
         assertThat(run(JITTER, "--set", "network.connections=true").answer()).doesNotContain("out of order");
@@ -49,6 +51,7 @@ class LinkAnswersTest {
     }
 
     @Test
+    @Tag("simulation")
     void groupsSurviveFaultsOfConnections() {
         Answered run = run("""
                 duration: 12s

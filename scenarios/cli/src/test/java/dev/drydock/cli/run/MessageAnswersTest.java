@@ -11,6 +11,7 @@ import dev.drydock.record.files.RunFolder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.DoubleStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ class MessageAnswersTest {
     private Path folder;
 
     @Test
+    @Tag("simulation")
     void aQueueWithTrafficHasNoRequests() {
         Answered run = Answered.by(folder, "run", """
                 duration: 10s
@@ -122,6 +124,7 @@ class MessageAnswersTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource({
         "one-slow-consumer,  sojourn,    prefetch,       prefetch: 250,          2, 0",
         "poison-message,     unfinished, poison,         maxAttempts: not set,   2, 3",

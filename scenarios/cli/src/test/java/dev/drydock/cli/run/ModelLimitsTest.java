@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ class ModelLimitsTest {
     }
 
     @Test
+    @Tag("simulation")
     void aPipeAndThePageGetAllAndOneScreenTheGravest() throws IOException {
         Path scenario = Files.writeString(folder.resolve("three.yaml"), SCENARIO);
         Path out = folder.resolve("run");
@@ -48,6 +50,7 @@ class ModelLimitsTest {
     }
 
     @Test
+    @Tag("simulation")
     void everyFormNamesTheVersions() throws IOException {
         Path scenario = Files.writeString(
                 folder.resolve("three.yaml"), SCENARIO.replace("rabbitmq: {}", "rabbitmq: { version: 4.3 }"));

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -283,6 +284,7 @@ class MonitorTest {
     }
 
     @Test
+    @Tag("simulation")
     void aStoredRunKeepsItsSettingsUnlessTheyAreChanged() throws IOException {
         run(SERVICE + "monitor: { scrape_interval: 2s, startTime: 1970-01-01T00:01:40Z }");
 
@@ -295,6 +297,7 @@ class MonitorTest {
     }
 
     @Test
+    @Tag("simulation")
     void aSettingOfFiguresChangesThemAndWritesNothingForPrometheus() throws IOException {
         run(SERVICE);
 

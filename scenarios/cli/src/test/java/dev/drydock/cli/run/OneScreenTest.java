@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,6 +88,7 @@ class OneScreenTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @MethodSource("scenarios")
     void theResultFitsAndEndsWithTheAnswer(String command, String scenario, List<String> options) throws IOException {
         String screen = screen(command, scenario, options.toArray());
@@ -120,6 +122,7 @@ class OneScreenTest {
     }
 
     @Test
+    @Tag("simulation")
     void anOptionAndAPipeGetEverything() throws IOException {
         assertThat(screen("run", API)).containsOnlyOnce("--full").doesNotContain("Theory");
         String piped = Done.drydock("report", out()).out();
@@ -132,6 +135,7 @@ class OneScreenTest {
     }
 
     @Test
+    @Tag("simulation")
     void aSymbolIsNeverShownWithoutItsMeaning() throws IOException {
         String crowded = API.replace("100/s", "900/s") + "    caller: { timeout: 1s, tell: false }\n";
         screen("run", crowded + "sweep: { " + MANY_LOADS + " }\n");
@@ -147,6 +151,7 @@ class OneScreenTest {
     }
 
     @Test
+    @Tag("simulation")
     void checksThatHeldDoNotHideLosses() throws IOException {
         String failing = API.replace("count: 4", "count: 2, faults: [ { sinkhole: s1 } ]");
 
@@ -174,6 +179,7 @@ class OneScreenTest {
     }
 
     @Test
+    @Tag("simulation")
     void aLargeSweepKeepsItsBestAndItsFailingVariant() throws IOException {
         assertThat(screen("run", API + "expect: [p99(sojourn) < 1s]\nsweep: { " + MANY_LOADS + " }\n", "--no-cure"))
                 .containsPattern("(?m)^✗ poisson = 900/s ")
@@ -225,6 +231,7 @@ class OneScreenTest {
     }
 
     @Test
+    @Tag("simulation")
     void aComparisonThatFailsStillShowsItsRankingsAndBeginsWithItsWinner() throws IOException {
         String screen = screen(
                 "compare",
@@ -260,6 +267,7 @@ class OneScreenTest {
     }
 
     @Test
+    @Tag("simulation")
     void anImportKeepsItsMeasurementsItsWholeNamesAndTheLineForItsProxy() throws IOException {
         Path proxy = Files.writeString(folder.resolve("haproxy.cfg"), """
                 backend api

@@ -3,6 +3,7 @@ package dev.drydock.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ class OverloadedGroupTest {
     }
 
     @Test
+    @Tag("simulation")
     void aFailureSaysSoToo() {
         assertThat(Answered.by(folder, "run", GROUP, "--set", "expect=[p50(write) < 1ms]")
                         .answer())
@@ -36,6 +38,7 @@ class OverloadedGroupTest {
     }
 
     @Test
+    @Tag("simulation")
     void itBreaksALatencyThatLooksFine() {
         Answered found = Answered.by(
                 folder, "run", GROUP, "--find", "p50(write) < 1h", "--over", "workload.arrivals.poisson=50/s..110/s");

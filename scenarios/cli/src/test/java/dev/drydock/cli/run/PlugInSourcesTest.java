@@ -6,6 +6,7 @@ import dev.drydock.cli.Done;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ final class PlugInSourcesTest {
     private Path folder;
 
     @Test
+    @Tag("simulation")
     void aProjectRunsWithoutItsBuildAndItsRunKeepsTheClasses() throws IOException {
         Path project = folder.resolve("mine");
         Path run = folder.resolve("run");

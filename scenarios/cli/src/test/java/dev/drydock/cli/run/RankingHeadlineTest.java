@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,7 @@ class RankingHeadlineTest {
     }
 
     @Test
+    @Tag("simulation")
     void aPolicyThatStillCompetesIsNotNamedBesideThoseThatLoseMore() {
         Answered run = Answered.by(
                 folder,
@@ -59,6 +61,7 @@ class RankingHeadlineTest {
     }
 
     @Test
+    @Tag("simulation")
     void aPolicyThatLosesMoreGetsNoStar() {
         Answered run = Answered.by(
                 folder,
@@ -106,6 +109,7 @@ class RankingHeadlineTest {
     }
 
     @Test
+    @Tag("simulation")
     void aSettingThatTheRealSystemRefusesCannotWin() {
         for (String both : List.of("", "breaker: { wait: 0s }, ")) {
             Answered run = withRefused(both + TTL.formatted("2m"), both + TTL.formatted("10s"));
@@ -122,6 +126,7 @@ class RankingHeadlineTest {
     }
 
     @Test
+    @Tag("simulation")
     void variantsThatAreAllRefusedOrOnlyWarnedOfAreRankedAsUsual() {
         assertThat(List.of(
                         withRefused(TTL.formatted("2m"), TTL.formatted("3m")),
@@ -131,6 +136,7 @@ class RankingHeadlineTest {
     }
 
     @Test
+    @Tag("simulation")
     void severalRankingsAreSummedUp() {
         Answered run = Answered.by(
                 folder,

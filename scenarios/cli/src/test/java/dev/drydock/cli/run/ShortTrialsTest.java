@@ -3,6 +3,7 @@ package dev.drydock.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ class ShortTrialsTest {
     }
 
     @Test
+    @Tag("simulation")
     void aBiasedPercentileIsNamedAndDoesNotMeetABound() {
         Answered run = run("70/s", RANDOM, "answer: goodput\nexpect: [sojourn.p99 < 100ms]");
 

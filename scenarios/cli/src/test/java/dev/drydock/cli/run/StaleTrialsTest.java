@@ -74,6 +74,7 @@ class StaleTrialsTest {
     }
 
     @Test
+    @Tag("simulation")
     void aResourceAnAttributeAndTheOrderOfJarsAreChanges() throws IOException {
         Path other = study.jar(3);
         Path titled = study.jar("titled.jar", 0, "Implementation-Title: Tuned");
@@ -128,6 +129,7 @@ class StaleTrialsTest {
     }
 
     @Test
+    @Tag("simulation")
     void aRestartLastsAlthoughNoCheckSeesTheChange() throws IOException {
         run("a", "--shard", "1/1", "--trials", 8);
         run("a", "--trials", 8, "--merge", folder.resolve("a"));
@@ -168,6 +170,7 @@ class StaleTrialsTest {
     }
 
     @Test
+    @Tag("simulation")
     void aSearchChecksItsPointsAndCountsWhatItReuses() throws IOException {
         Object[] search = {
             "--set", "services.api.balancer.policy=tuned", "--set", "measure.maxTrials=5",
@@ -186,6 +189,7 @@ class StaleTrialsTest {
     }
 
     @Test
+    @Tag("simulation")
     void theRecordAndTheJsonSayHowManyTrialsWereReusedAndFromWhere() {
         assertThat(run("a", "--json").json().has("reused")).isFalse();
 

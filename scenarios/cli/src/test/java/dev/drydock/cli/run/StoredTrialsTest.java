@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,7 @@ class StoredTrialsTest {
     }
 
     @Test
+    @Tag("simulation")
     void moreTrialsGoOnFromTheStoredOnesAndEndInTheSameFiles() throws IOException {
         assertThat(run("a").err()).doesNotContain("stored");
         assertThat(run("a").err()).contains("All 8 trials are already stored");
@@ -77,6 +79,7 @@ class StoredTrialsTest {
     }
 
     @Test
+    @Tag("simulation")
     void aChangedPlugInIsNeverMixedWithStoredTrials() throws IOException {
         Path plugin = PlugIns.folder(folder, PlugIns.Idle.class);
         run("a", "--plugin", plugin);
@@ -91,6 +94,7 @@ class StoredTrialsTest {
     }
 
     @Test
+    @Tag("simulation")
     void aSmallerRunKeepsTheTrialsOfTheLargerOneForLater() throws IOException {
         run("a");
         assertThat(run("a", "--trials", 1).err()).contains("keeps trials that are not part of this run");
@@ -106,6 +110,7 @@ class StoredTrialsTest {
     }
 
     @Test
+    @Tag("simulation")
     void theTrialsOfAnotherRunAreKeptAlsoIfItHasNoVariantInCommon() {
         run("a");
         assertThat(run("a", "--trials", 1, "--set", "duration=2s").err())
@@ -117,6 +122,7 @@ class StoredTrialsTest {
     }
 
     @Test
+    @Tag("simulation")
     void aMergeKeepsTheTrialsOfTheLargerRunThatItReplaces() {
         run("study", "--trials", 6);
         shards(1, 1);
@@ -135,6 +141,7 @@ class StoredTrialsTest {
     }
 
     @Test
+    @Tag("simulation")
     void mergedShardsEqualOneRun() throws IOException {
         shards(3, 0, 1, 2);
         assertThat(folder.resolve("study/run.json")).doesNotExist();
@@ -147,6 +154,7 @@ class StoredTrialsTest {
     }
 
     @Test
+    @Tag("simulation")
     void aShardWithoutTrialsIsAShard() {
         for (int number = 1; number <= 3; number++) {
             assertThat(run("study", "--trials", 1, "--shard", number + "/3").status())
@@ -181,6 +189,7 @@ class StoredTrialsTest {
     }
 
     @Test
+    @Tag("simulation")
     void aShardThatWasCutOffIsNamedAndRunsOnlyWhatItLacks() throws IOException {
         shards(2, 1, 2);
         Path second = folder.resolve("study/shards/2-of-2.bin");
@@ -217,6 +226,7 @@ class StoredTrialsTest {
     }
 
     @Test
+    @Tag("simulation")
     void theTableHasEachTrialWithItsOwnValuesAndGaps() throws IOException {
         run("a", "--trials", 20, "--set", "sweep.network.loss=[0%, 60%]");
         RunRecord record = new RunFolder(folder.resolve("a")).read();
@@ -264,6 +274,7 @@ class StoredTrialsTest {
     }
 
     @Test
+    @Tag("simulation")
     void aTableOfTheUserWithTheSameNameIsNotReplaced() throws IOException {
         run("a");
         Path own = Files.writeString(folder.resolve("a/trials.csv"), "variant,trial\n");

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -89,6 +90,7 @@ class StoryLimitsTest {
     }
 
     @Test
+    @Tag("simulation")
     void theRunIsSavedAndItsFailureToldBeforeASearchThatNeverEnds() throws IOException {
         Blocking.out = folder.resolve("out");
         Done done;
@@ -106,6 +108,7 @@ class StoryLimitsTest {
     }
 
     @Test
+    @Tag("simulation")
     void nodesThatActDifferentlyInAScriptAreNotFollowedToTheEnd() throws IOException {
         run("300ms", PlugIns.folder(folder, Mirror.class), "--story-time", "1h");
 

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -95,6 +96,7 @@ class PairedRunsTest {
     }
 
     @Test
+    @Tag("simulation")
     void aFailedExpectationThatWasRemovedIsNamed() throws IOException {
         Path failed = lab.run("failed", Even.class, "--trials", 2, "--set", "expect=[sojourn.mean < 1ms]");
 
@@ -114,6 +116,7 @@ class PairedRunsTest {
     }
 
     @Test
+    @Tag("simulation")
     void noDifferenceNeedsIdenticalTrialsOrANarrowInterval() throws IOException {
         Path run = lab.run("run", Even.class);
         Path near = lab.run("near", Even.class, "--set", "services.api.balancer.latency=10us");
@@ -173,6 +176,7 @@ class PairedRunsTest {
     }
 
     @Test
+    @Tag("simulation")
     void oneTrialOrNothingInCommonIsNotChecked() throws IOException {
         Path one = lab.run("one", Even.class, "--trials", 1);
         Path other = lab.run("other", Lopsided.class, "--trials", 1);
@@ -189,6 +193,7 @@ class PairedRunsTest {
     }
 
     @Test
+    @Tag("simulation")
     void trialsWithoutAValueDoNotShiftThePairs() throws IOException {
         String rare = "services.api.traffic.arrivals={poisson: 0.5/s}";
         Path run = lab.run("run", Even.class, "--trials", 30, "--set", rare);

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -135,6 +136,7 @@ class RepetitionTest {
     }
 
     @Test
+    @Tag("simulation")
     void aFolderOfAnEarlierVersionAsksForItsPlugInAndIsComparedByItsRecord() throws IOException {
         Path run = lab.run("run", Even.class, "--trials", 25);
         Lab.asOfEarlierVersion(run);

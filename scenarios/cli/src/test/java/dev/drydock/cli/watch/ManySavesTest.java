@@ -63,6 +63,7 @@ final class ManySavesTest {
     }
 
     @Test
+    @Tag("simulation")
     void aFewBuildsOfAPlugInLeaveNothing() throws IOException {
         savePlugIn(1, 3);
     }

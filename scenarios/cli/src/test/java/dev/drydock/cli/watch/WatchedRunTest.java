@@ -13,6 +13,7 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,6 +79,7 @@ class WatchedRunTest {
     }
 
     @Test
+    @Tag("simulation")
     void itSaysWhatChangedAndSimulatesOnlyThat() throws IOException {
         try (Saves saves = watched("run")) {
             assertThat(saves.answer()).contains("Passed", "Simulated 6 trials").doesNotContain("Since");
@@ -125,6 +127,7 @@ class WatchedRunTest {
     }
 
     @Test
+    @Tag("simulation")
     void aFailedComparisonNamesTheBestAndBeginsWithTheBrokenBound() throws IOException {
         String two = SERVICE.replace("two-choices", "[round-robin, jsq]");
         Files.writeString(file, two);
@@ -165,6 +168,7 @@ class WatchedRunTest {
     }
 
     @Test
+    @Tag("simulation")
     void oneTrialProvesNothingAndManyAreKeptForTheComparison() throws IOException {
         String one = SERVICE.replace("trials: 6", "trials: 1");
         String many = SERVICE.replace("trials: 6", "trials: 130").replace("4s", "300ms");
@@ -180,6 +184,7 @@ class WatchedRunTest {
     }
 
     @Test
+    @Tag("simulation")
     void aDataFileIsWatchedBeforeItExists() throws IOException {
         Files.writeString(file, SERVICE.replace("exponential: 2ms", "empirical: { file: times.csv, unit: 1ms }"));
         try (Saves saves = watched("run")) {
@@ -216,6 +221,7 @@ class WatchedRunTest {
     }
 
     @Test
+    @Tag("simulation")
     void aShortScreenKeepsTheRankingAndTheTableOfASweep() throws IOException {
         String two = SERVICE.replace("two-choices", "[round-robin, two-choices]")
                 .replace("arrivals: { poisson: 50/s }", "load: 80%")
@@ -240,6 +246,7 @@ class WatchedRunTest {
     }
 
     @Test
+    @Tag("simulation")
     void aRunWhoseAnswerWasPrintedIsNotCalledCancelled() throws IOException {
         try (Saves saves = new Saves(file, "run", file, "--out", out)) {
             saves.await("Simulated 6 trials");
@@ -251,6 +258,7 @@ class WatchedRunTest {
     }
 
     @Test
+    @Tag("simulation")
     void aSaveCancelsALongTrialAndTheFolderIsThatOfAFreshRun() throws IOException {
         String last = SERVICE.replace("2ms", "3ms");
         Files.writeString(file, SERVICE + "sweep: { duration: [2s, 3s, 1000h] }");
@@ -309,6 +317,7 @@ class WatchedRunTest {
     }
 
     @Test
+    @Tag("simulation")
     void theJsonSaysWhatWasReplacedAndWhatWasNotCompared() throws IOException {
         String swept = SERVICE + "sweep: { services.api.servers.count: [2, 3] }";
         Files.writeString(file, swept);
@@ -328,6 +337,7 @@ class WatchedRunTest {
     }
 
     @Test
+    @Tag("simulation")
     void compareSaysWhenTheBestHasChanged() throws IOException {
         String busy = SERVICE.replace("2ms", "25ms").replace("two-choices", "[random, jsq]");
         Files.writeString(file, busy);

@@ -11,6 +11,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -92,6 +93,7 @@ final class WatchedSearchTest {
     }
 
     @Test
+    @Tag("simulation")
     void aSourceIsCompiledAfterEachSave() throws IOException {
         Path source = Files.writeString(folder.resolve("Edited.java"), EditedPlugIn.source("wrong"));
         try (Saves saves = explore(source, source)) {
@@ -106,6 +108,7 @@ final class WatchedSearchTest {
     }
 
     @Test
+    @Tag("simulation")
     void aSaveEndsAStepThatNeverReturns() throws IOException {
         EditedPlugIn.stuck = null;
         Path jar = jar("stuck");

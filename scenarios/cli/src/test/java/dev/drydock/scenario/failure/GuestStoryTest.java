@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,6 +65,7 @@ class GuestStoryTest {
     }
 
     @Test
+    @Tag("simulation")
     void aStaleReadNeedsThreeRequestsAndOnePartition() throws IOException {
         Done done = run(RAFT + PARTITIONS);
 
@@ -76,6 +78,7 @@ class GuestStoryTest {
     }
 
     @Test
+    @Tag("simulation")
     void theCallsOfAServiceBecomeListedRequests() throws IOException {
         run(RAFT.replace("arrivals: { poisson: 40/s }, keys: { uniform: 2 }, ", "")
                         .replace("1ms..5ms", "1ms") + """
@@ -139,6 +142,7 @@ class GuestStoryTest {
     }
 
     @Test
+    @Tag("simulation")
     void logsGetStories() throws IOException {
         run(store("hides-the-last", "kind: kafka"));
         assertThat(requests(storyThatFails("logged")))
@@ -176,6 +180,7 @@ class GuestStoryTest {
     }
 
     @Test
+    @Tag("simulation")
     void aStaleTransactionNeedsTwoRequestsAndItsStoredHistoryGetsTheSameVerdicts() throws IOException {
         run(store("stale", "kind: txn-list-append"));
 
@@ -197,6 +202,7 @@ class GuestStoryTest {
     }
 
     @Test
+    @Tag("simulation")
     void countersAndIdsGetStories() throws IOException {
         run(FLOOD.replace("broadcast", "pn-counter") + PARTITIONS);
         assertThat(requests(storyThatFails("converged")))
@@ -211,6 +217,7 @@ class GuestStoryTest {
     }
 
     @Test
+    @Tag("simulation")
     void aNodeThatStaysBehindGetsAStoryWithTheWholeQuietTime() throws IOException {
         run(RAFT.replace("local-reads", "empty-heartbeats")
                         .replace("timeout:", "quiet: 12s, timeout:")
@@ -225,6 +232,7 @@ class GuestStoryTest {
     }
 
     @Test
+    @Tag("simulation")
     void listingWhatWasDrawnRepeatsTheTrial() {
         ScenarioRun run = read(RAFT + """
             faults:
@@ -248,6 +256,7 @@ class GuestStoryTest {
     }
 
     @Test
+    @Tag("simulation")
     void theSearchIsDeterministicAndKeepsItsBestStoryWhenItIsStopped() {
         ScenarioRun run = read(FLOOD + PARTITIONS);
         ShortStories.Search search = ShortStories.ofFailure(run.run(), run).orElseThrow();
@@ -319,6 +328,7 @@ class GuestStoryTest {
     }
 
     @Test
+    @Tag("simulation")
     void exploreFindsAWrongRaftAndSavesItsStory() {
         Path saved = folder.resolve("bug.yaml");
         Done wrong =
@@ -349,6 +359,7 @@ class GuestStoryTest {
     }
 
     @Test
+    @Tag("simulation")
     void listedRequestsMustFitTheirWorkload() throws IOException {
         String start = "scenario: A\nnodes: { group: { protocol: flood } }\nworkload: { kind: broadcast, requests: ";
 

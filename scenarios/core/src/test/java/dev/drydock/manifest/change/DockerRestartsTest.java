@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,7 @@ class DockerRestartsTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
         command: [a, b] | command: ["a b"] | new | new
         command: echo a && b | command: [echo, a] | kept | new

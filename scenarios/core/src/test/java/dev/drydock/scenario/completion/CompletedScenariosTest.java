@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -90,6 +91,7 @@ class CompletedScenariosTest {
 
     /** At least 99.5% is found; the rest are zones, and paths in a sweep of which only a part was typed. */
     @Test
+    @Tag("simulation")
     void whatWasCutOffIsProposed() {
         Random random = new Random(7);
         List<String> missing = new ArrayList<>();
@@ -107,6 +109,7 @@ class CompletedScenariosTest {
 
     /** An accepted key is one that the loader knows, beside the keys that are there. */
     @Property(tries = 300, seed = "5")
+    @net.jqwik.api.Tag("simulation")
     void proposedKeysAreValid(@ForAll Random random) {
         Word word = WORDS.get(random.nextInt(WORDS.size()));
         String text = word.cut(0, false);

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,11 +67,13 @@ class CompressedDataTest {
     }
 
     @Test
+    @Tag("simulation")
     void oneThatIsLargeWhenUnpackedIsStreamed() throws IOException {
         assertThat(with(padded(65))).isEqualTo(with(gzip(LOG.repeat(101))));
     }
 
     @Test
+    @Tag("simulation")
     void theLimitHoldsForTheContent() {
         assertThatThrownBy(() -> with(padded(1025)))
                 .hasMessageContaining("at most 1024 MiB, but has more when unpacked");

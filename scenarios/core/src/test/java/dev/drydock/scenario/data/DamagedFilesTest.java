@@ -48,6 +48,7 @@ class DamagedFilesTest {
             " : ");
 
     @Test
+    @org.junit.jupiter.api.Tag("simulation")
     void damagedTextIsReadOrRefused() {
         Random random = new Random(1);
         for (String whole : List.of(

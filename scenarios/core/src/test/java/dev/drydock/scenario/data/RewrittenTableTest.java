@@ -145,6 +145,7 @@ class RewrittenTableTest {
 
     /** Parts of tables in random order. */
     @Property(tries = 3000, seed = "20240308")
+    @Tag("simulation")
     void whateverStandsInAFileIsReadOrRefusedWithAMessage(@ForAll long seed) {
         Random random = new Random(seed);
         StringBuilder text = new StringBuilder();

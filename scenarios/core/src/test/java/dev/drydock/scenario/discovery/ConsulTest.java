@@ -19,6 +19,7 @@ import dev.drydock.trial.TrialSpec;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +33,7 @@ class ConsulTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource({
         "'', crash, 0, 10",
         "'interval: 100ms', crash, 0, 1",

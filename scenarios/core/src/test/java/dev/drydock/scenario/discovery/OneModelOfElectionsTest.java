@@ -8,6 +8,7 @@ import dev.drydock.record.Measures;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.sim.cluster.ClusterSpec;
 import java.util.DoubleSummaryStatistics;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +35,7 @@ class OneModelOfElectionsTest {
 
     /** Each expected mean follows from the system's rules: the wait from the last heartbeat, plus the election. */
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource(delimiter = '|', textBlock = """
             zookeeper: {}                                 | zookeeper | crash | 4  | 10  | 0.40 | 0.005
             zookeeper: {}                                 | zookeeper | pause | 14 | 60  | 9.90 | 0.12

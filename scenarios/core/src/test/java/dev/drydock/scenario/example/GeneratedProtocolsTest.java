@@ -79,6 +79,7 @@ class GeneratedProtocolsTest {
     }
 
     @Test
+    @Tag("simulation")
     void theSearchFindsWhatTrialsFind() {
         assertThat(compare(2, 32, 1)).hasSizeGreaterThanOrEqualTo(5);
     }
@@ -90,6 +91,7 @@ class GeneratedProtocolsTest {
     }
 
     @Test
+    @Tag("simulation")
     void rightProtocolsPassBoth() {
         SearchBounds bounds = SearchBounds.DEFAULTS
                 .with(Bound.WRITES, 1)

@@ -17,6 +17,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -73,6 +74,7 @@ class EveryFaultTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @MethodSource(ALL)
     void aScriptRepeatsWhatAFaultDidToTheNodes(String fault) {
         assertScriptRepeats(trial(fault));

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Forms are built when a scenario needs them, so the classes that hold them are initialised in any order, or never. */
@@ -69,6 +70,7 @@ final class DeferredKeysTest {
     }
 
     @Test
+    @Tag("simulation")
     void theKeysAreTheSameWhicheverClassIsInitialisedFirst() throws ReflectiveOperationException {
         Fresh usual = new Fresh();
         Map<?, ?> schema = (Map<?, ?>) usual.keys("schema");

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +61,7 @@ class LimitsTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @MethodSource("cases")
     void appearsWhereItMattersAndNotNearby(Case each) {
         assertThat(names(each.scenario())).contains(each.limit().id());

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /** Random typing errors in a valid scenario always lead to a scenario or to errors with a position. */
 class EditedScenariosTest {
@@ -40,6 +41,7 @@ class EditedScenariosTest {
     private static final String TYPED = " \t\n:,-{}[]&*<\"'#%|>!?@`\\0159.emsk~é–“\u00A0";
 
     @Property(tries = 400, seed = "20")
+    @Tag("simulation")
     void aSlipGivesAScenarioOrAMistakeWithItsPlace(@ForAll Random random) {
         String text = SCENARIO;
         for (int edits = 1 + random.nextInt(3); edits > 0; edits--) {

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -256,6 +257,7 @@ class RemarksTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @MethodSource("files")
     @ValueSource(strings = {"../reference.yaml", "../reference-services.yaml", "../reference-containers.yaml"})
     void readyMadeScenariosHaveNothingInVain(Path file) throws Mistakes {

@@ -19,6 +19,7 @@ import dev.drydock.trial.TrialSpec;
 import dev.drydock.trial.Trials;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,7 @@ class LongHistoryTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @ValueSource(strings = {OPEN, "{ closed: { clients: 2 } }"})
     void haveTheSameRecordAndABeginningThatIsLinearizableByItself(String arrivals, @TempDir Path path) {
         CheckedTrial whole = TrialChecks.of(Trials.run(spec(arrivals), 1, 1));

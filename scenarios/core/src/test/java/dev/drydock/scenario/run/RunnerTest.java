@@ -31,6 +31,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the runner with real trials, and with artificial ones for errors. */
@@ -61,6 +62,7 @@ class RunnerTest {
     }
 
     @Test
+    @Tag("simulation")
     void anyNumberOfThreadsGivesTheSameRecord() {
         Runner serial = runner(SCENARIO, 30, Trials::run);
         serial.run(1);

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +97,7 @@ class ScenarioRunTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @ValueSource(
             strings = {
                 GROUP + "measure: { trials: 2 }\nsweep: { network.loss: [0%, 2%] }",

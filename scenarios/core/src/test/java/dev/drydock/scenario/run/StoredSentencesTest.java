@@ -33,6 +33,7 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,7 @@ class StoredSentencesTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource({
         "wiped, DISK_LOSS",
         "lied, DISK_LOSS",

@@ -10,6 +10,7 @@ import dev.drydock.trial.TrialSpec;
 import dev.drydock.trial.Trials;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +36,7 @@ class BrokerTheoryTest {
 
     /** The first two rows are oracle 18. */
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource(
             delimiter = '|',
             value = {

@@ -15,6 +15,7 @@ import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.trial.Trials;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +62,7 @@ class TheoryTest {
     }
 
     @Test
+    @Tag("simulation")
     void simulatedQueuesAgreeWithTheory() {
         for (String parts : List.of(
                 "work: { exponential: 10ms }, servers: { count: 2 }, load: 50%",

@@ -10,6 +10,7 @@ import dev.drydock.scenario.text.ScenarioText;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -52,6 +53,7 @@ class ContainersTest {
     }
 
     @Test
+    @Tag("simulation")
     void answersNameWhatTheyIgnore() {
         String given = files("compose.yaml", "services: { db: { image: a:1, provider: { type: cloud } } }");
         for (String answer : List.of(containers.lint(given, "{}"), containers.place(given, "{}"))) {
@@ -104,6 +106,7 @@ class ContainersTest {
     }
 
     @Test
+    @Tag("simulation")
     void filesCanNameEachOther() {
         String web = "services: { web: { extends: { file: base.yaml, service: base }, env_file: web.env } }";
         String base = "services: { base: { image: \"nginx:${TAG}\" } }";

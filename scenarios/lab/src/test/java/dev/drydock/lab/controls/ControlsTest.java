@@ -43,6 +43,7 @@ class ControlsTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @ValueSource(
             strings = {
                 "balancing/two-slow-servers",

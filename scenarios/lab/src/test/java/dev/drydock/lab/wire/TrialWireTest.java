@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Trials are made by reflection, so a component that is added to one of their records is tested too. */
@@ -31,6 +32,7 @@ class TrialWireTest {
     private final Random random = new Random(1);
 
     @Test
+    @Tag("simulation")
     void everyComponentOfATrialArrives() throws Exception {
         for (int i = 0; i < 100; i++) {
             CheckedTrial sent = (CheckedTrial) any(CheckedTrial.class);

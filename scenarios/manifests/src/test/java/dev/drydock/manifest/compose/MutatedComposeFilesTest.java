@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /** Reading a modified file always gives findings or workloads, never an exception. */
 class MutatedComposeFilesTest {
@@ -82,6 +83,7 @@ class MutatedComposeFilesTest {
             ".inf");
 
     @Property(tries = 400)
+    @Tag("simulation")
     void neverThrows(@ForAll Random random) throws IOException {
         StringBuilder text = new StringBuilder(FILE);
         for (int i = random.nextInt(4); i >= 0; i--) {

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -207,6 +208,7 @@ class TargetTest {
     }
 
     @Test
+    @Tag("simulation")
     void manyServicesAreCheckedQuickly() throws IOException {
         StringBuilder text = new StringBuilder("services:\n");
         IntStream.range(0, 5_000)

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -71,6 +72,7 @@ class EveryFieldTest {
     private final Set<String> silent = new TreeSet<>();
 
     @Test
+    @Tag("simulation")
     void everyFieldIsUsedOrReported() {
         SPECS.keySet()
                 .forEach(kind -> visit(kind, Kinds.named(kind).orElseThrow().type(), List.of()));

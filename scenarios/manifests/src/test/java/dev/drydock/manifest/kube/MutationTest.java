@@ -15,6 +15,7 @@ import java.util.Random;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /** Reading a modified manifest reports errors and throws nothing. */
@@ -123,6 +124,7 @@ class MutationTest {
     };
 
     @Property(tries = 700)
+    @Tag("simulation")
     void aMutatedManifestIsReadOrRefused(@ForAll long seed, @ForAll @IntRange(min = 1, max = 4) int times) {
         Random random = new Random(seed);
         StringBuilder text = new StringBuilder(WHOLE);
@@ -154,6 +156,7 @@ class MutationTest {
     }
 
     @Property(tries = 300)
+    @Tag("simulation")
     void aLineThatIsMissingOrTwiceThereIsNoCrash(@ForAll long seed) {
         Random random = new Random(seed);
         var lines = new ArrayList<>(WHOLE.lines().toList());

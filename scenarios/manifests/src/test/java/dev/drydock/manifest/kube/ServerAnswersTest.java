@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -21,6 +22,7 @@ class ServerAnswersTest {
     private static final JsonMapper JSON = new JsonMapper();
 
     @Test
+    @Tag("simulation")
     void agreesWithARealServer() {
         Map<String, JsonNode> manifests = new LinkedHashMap<>();
         List<String> different = new ArrayList<>();

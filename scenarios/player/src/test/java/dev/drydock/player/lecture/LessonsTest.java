@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -29,6 +30,7 @@ class LessonsTest {
     private static final Path SOLUTIONS = Path.of("src/test/resources/solutions");
 
     @TestFactory
+    @Tag("simulation")
     Stream<DynamicTest> everyLessonPlaysAndCanBeSolved() throws IOException {
         return Stories.in(LIBRARY).stream().map(entry -> DynamicTest.dynamicTest(entry.name(), () -> check(entry)));
     }

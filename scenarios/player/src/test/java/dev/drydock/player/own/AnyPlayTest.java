@@ -7,6 +7,7 @@ import dev.drydock.scenario.Protocols;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -40,6 +41,7 @@ class AnyPlayTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @MethodSource("protocols")
     void canBeTakenBackSavedAndContinued(String protocol) {
         for (int seed = 1; seed <= 4; seed++) {

@@ -10,6 +10,7 @@ import dev.drydock.protocol.StateView;
 import dev.drydock.scenario.Protocols;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -117,6 +118,7 @@ class FramesTest {
     }
 
     @Test
+    @Tag("simulation")
     void aRunThatIsTooLongChangesNothing() {
         OwnPlay play = OwnPlay.open(PROTOCOLS, "$ group 3\n$ start\n$ run 1s\n");
         List<Outlook> before = frames(play);

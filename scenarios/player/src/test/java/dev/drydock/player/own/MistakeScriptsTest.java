@@ -34,6 +34,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -61,6 +62,7 @@ class MistakeScriptsTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @MethodSource("mistakes")
     void itsScriptDoesHarmOnlyWithTheMistake(String protocol, SeededMistake<?, ?, ?> mistake) throws IOException {
         String script = script(protocol, mistake);

@@ -7,6 +7,7 @@ import dev.drydock.player.Player;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,6 +78,7 @@ class DigestTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @ValueSource(strings = {"raft", "multi-paxos", "synod", "fast-paxos", "epaxos"})
     void everyTimeoutComesWhenTheSceneBeforeSaidSo(String protocol) {
         // Before time 0, timers run while the clock of the scenes stands still.

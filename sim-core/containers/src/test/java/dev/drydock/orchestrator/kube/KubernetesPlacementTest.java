@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /** The answers of the scheduler alone compared with those of the whole simulated cluster. */
 class KubernetesPlacementTest {
@@ -31,6 +32,7 @@ class KubernetesPlacementTest {
     private static final String ZONE = "topology.kubernetes.io/zone";
 
     @Property(tries = 100)
+    @Tag("simulation")
     void machinesSufficeIfTheSimulationLeavesNothingPending(@ForAll long seed) {
         RandomStream random = new RandomStream(seed);
         int count = 3 + random.nextInt(8);

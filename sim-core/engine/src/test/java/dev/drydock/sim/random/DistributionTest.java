@@ -15,6 +15,7 @@ import org.apache.commons.math3.distribution.LogNormalDistribution;
 import org.apache.commons.math3.distribution.NormalDistribution;
 import org.apache.commons.math3.distribution.ParetoDistribution;
 import org.apache.commons.math3.distribution.UniformRealDistribution;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -72,6 +73,7 @@ class DistributionTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @MethodSource("sampled")
     void followsItsLaw(Distribution distribution, DoubleUnaryOperator law) {
         RandomStream random = new RandomStream(11);

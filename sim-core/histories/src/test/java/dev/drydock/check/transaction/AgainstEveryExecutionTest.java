@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class AgainstEveryExecutionTest {
     @Test
+    @Tag("simulation")
     void agreesOnEveryLevelAndMeetsEveryAnomaly() {
         Map<String, Integer> met =
                 compare(2_500, seed -> SmallHistories.draw(seed, 6), List.of(IsolationLevel.values()));
@@ -40,6 +41,7 @@ class AgainstEveryExecutionTest {
     }
 
     @Test
+    @Tag("simulation")
     void agreesWhereOnlyASearchCanDecide() {
         Map<String, Integer> met = compare(
                 200,

@@ -11,6 +11,7 @@ import dev.drydock.record.Verdict;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -187,6 +188,7 @@ class TransactionCheckerTest {
     }
 
     @Test
+    @Tag("simulation")
     void followsACycleThatIsDeeperThanAnyStack() {
         int count = 30_000;
         List<Txn> ring = IntStream.range(0, count)

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The reader recognizes keys and vectors that it has seen, but only within its buffer, which a trickle never fills. */
@@ -48,6 +49,7 @@ class RepeatedTextTest {
     }
 
     @Test
+    @Tag("simulation")
     void givesTheSameOperationsAndErrorsAsReadingEachCharacter() throws IOException {
         Random random = new Random(1);
         for (int round = 0; round < 1_000; round++) {

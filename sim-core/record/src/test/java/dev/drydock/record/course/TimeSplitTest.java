@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +54,7 @@ class TimeSplitTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @ValueSource(ints = {2_000, 200_000})
     void agreesWithSortingAllRequests(int count) {
         SplittableRandom random = new SplittableRandom(7);

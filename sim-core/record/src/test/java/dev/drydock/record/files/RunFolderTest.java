@@ -22,6 +22,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ class RunFolderTest {
     }
 
     @Property(tries = 60)
+    @Tag("simulation")
     void aRecordReadBackIsTheRecordWritten(@ForAll("runs") RunRecord run) throws IOException {
         Path folder = Files.createTempDirectory("drydock");
         RunFolder.create(folder).write(run);

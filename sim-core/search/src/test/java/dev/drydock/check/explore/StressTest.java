@@ -16,6 +16,7 @@ import dev.drydock.protocol.SearchBounds.Bound;
 import dev.drydock.protocol.SearchBounds.Switch;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -28,6 +29,7 @@ class StressTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @EnumSource(names = {"FILTERS_RETRIES_ONLY_ON_ARRIVAL", "FORGETS_PROMISE"})
     void repliesAloneShowAFlawThatNeedsSeveralKindsOfTrouble(Flaw flaw) {
         Failure failure =
@@ -48,6 +50,7 @@ class StressTest {
     }
 
     @Test
+    @Tag("simulation")
     void withoutRetriesNoRequestIsRepeated() {
         Limits limits = Limits.of(3).without(Fault.RETRY);
 
@@ -72,6 +75,7 @@ class StressTest {
     }
 
     @Test
+    @Tag("simulation")
     void aWideningReportsWhatOnlyStressSchedulesFind() {
         Widening<?, ?, ?> plan = Widening.of(new LeaderPaxos(Flaw.FORGETS_PROMISE, false))
                 .from(SearchBounds.DEFAULTS

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +35,7 @@ class ContractFailuresTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @EnumSource(names = {"NONE", "GREETS_ALL"})
     void aCorrectRegisterPasses(Flaw flaw) {
         assertThat(contract(flaw).checks())
@@ -41,6 +43,7 @@ class ContractFailuresTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource(
             delimiter = '|',
             value = {
@@ -137,6 +140,7 @@ class ContractFailuresTest {
     }
 
     @Test
+    @Tag("simulation")
     void aStepThatDoesNotReturnFailsOneCheckAndEndsTheOthers() {
         List<ContractCheck> checks = contract(Flaw.BLOCKS).checks();
 
