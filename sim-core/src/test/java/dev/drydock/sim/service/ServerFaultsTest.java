@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.drydock.engine.server.Discipline;
 import dev.drydock.engine.server.Trouble;
+import dev.drydock.protocol.balance.Context;
+import dev.drydock.protocol.balance.Request;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TrialRecord;
@@ -12,12 +14,14 @@ import dev.drydock.record.Verdict;
 import dev.drydock.record.files.OldFaults;
 import dev.drydock.sim.measure.MeasureSpec;
 import dev.drydock.sim.random.Distribution;
+import dev.drydock.sim.service.spec.BalancerSpec;
 import dev.drydock.sim.service.spec.ServerFault;
 import dev.drydock.sim.service.spec.ServerSelector;
 import dev.drydock.sim.service.spec.ServerSpec;
 import dev.drydock.sim.service.spec.ServersSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.ServicesSpec;
+import dev.drydock.sim.service.spec.TrafficSpec;
 import dev.drydock.sim.workload.ArrivalSpec;
 import dev.drydock.trial.TrialSpec;
 import dev.drydock.trial.Trials;
@@ -32,7 +36,7 @@ import org.junit.jupiter.api.Test;
 
 /** Faults of the only server of a service under a load of 50 %, by default for the last 20 of 100 seconds. */
 class ServerFaultsTest {
-    private static final long SECOND = Lab.SECOND;
+    private static final long SECOND = Worlds.SECOND;
 
     private static ServerFault fault(Trouble trouble, long from, long lasting) {
         return new ServerFault(
@@ -54,7 +58,20 @@ class ServerFaultsTest {
     }
 
     private static TrialRecord run(ServersSpec servers) {
-        ServiceSpec service = Lab.spec(servers, new ArrivalSpec.Constant(100), 5e6);
+        ServiceSpec service = new ServiceSpec(
+                "api",
+                Optional.of(new TrafficSpec(new ArrivalSpec.Constant(100), Optional.empty())),
+                Distribution.exponential(5e6),
+                servers,
+                new BalancerSpec(
+                        List.of(Worlds.policy(setup -> new Seen() {
+                            @Override
+                            protected int choose(Request request, Context context) {
+                                return servers().at(0);
+                            }
+                        })),
+                        1,
+                        Optional.empty()));
         ServicesSpec services = new ServicesSpec(List.of(service), MeasureSpec.lasting(100 * SECOND));
         TrialRecord record = Trials.run(TrialSpec.of(services), 3, 1).record();
         assertThat(record.verdicts()).extracting(Verdict::status).containsOnly(Verdict.Status.HELD);
