@@ -7,12 +7,15 @@
 . "$(dirname "$0")/shipped.sh"
 # shellcheck source=scenarios/guards/src/test/sh/prometheus.sh
 . "$top/scenarios/guards/src/test/sh/prometheus.sh"
+# Real processes remain for signals, memory limits, standard input, commands that start others, and each set of options in start.sh.
+# shellcheck source=scenarios/guards/src/test/sh/one-jvm.sh
+. "$top/scenarios/guards/src/test/sh/one-jvm.sh"
 
 ends 0 drydock --help
 commands=$(sed -n '/^Simulate a scenario:/,/^Exit status:/s/^  \([a-z][a-z-]*\) .*/\1/p' "$work/out")
 [ "$(wc -w <<<"$commands")" -gt 20 ] || fail "it must list the commands"
 for each in $commands; do
-  grep -qE "^ *(ends [0-9,]+ )?drydock $each( |$)" "$top"/scenarios/guards/src/test/sh/{commands-test,live-test,shipped}.sh ||
+  grep -qE "^ *(ends [0-9,]+ )?(env )?drydock $each( |$)" "$top"/scenarios/guards/src/test/sh/{commands-test,live-test,shipped}.sh ||
     fail "the command $each needs a test here or in live-test.sh"
 done
 
@@ -30,12 +33,12 @@ holds '.distinctStates == 8832 and .complete'
 ends 1 drydock explore raft preVote=false mistake=votes-for-stale-logs --save bug.txt
 ends 1 drydock play bug.txt --check
 prints 'Leader Completeness'
-DRYDOCK_OPTS="$DRYDOCK_OPTS -Xmx48m" ends 3 drydock explore raft --timeouts any --quiet
+DRYDOCK_OPTS="$DRYDOCK_OPTS -Xmx48m" ends 3 env drydock explore raft --timeouts any --quiet
 prints '^Stopped at depth [0-9]+, not complete: the memory is full'
 
 # The skeleton compiles and earns nothing, here and from the zip for Gradescope. Its failing script plays.
 ends 0 drydock new lab raft
-ends 1 drydock grade raft --only 1.1 --json
+ends 1 env drydock grade raft --only 1.1 --json
 holds '.submissions[0] | .status == "graded" and .points == 0 and .checks[0].status == "failed"'
 ends 1 drydock play raft/build/failed --check --plugin raft/build/classes
 prints '^Failed'
@@ -106,7 +109,7 @@ cat >stale.edn <<'EDN'
 {:process 1, :type :invoke, :f :read, :value nil}
 {:process 1, :type :ok, :f :read, :value 1}
 EDN
-ends 1 drydock check stale.edn
+ends 1 env drydock check stale.edn
 prints '[Nn]ot linearizable'
 cat >skew.edn <<'EDN'
 {:process 0, :start 1, :end 3, :value [[:r :x nil] [:append :y 1]]}
@@ -140,9 +143,9 @@ complains '^2 of 3 trials are already stored'
 
 ends 0 drydock run grown --out repeated --no-report
 prints '^The same: all 3 trials'
-ends 0 drydock compare grown repeated
+ends 0 env drydock compare grown repeated
 prints '^No difference: all'
-ends 0 drydock run group.yaml --out curve --set 'sweep.network.latency=[2ms, 8ms, 32ms]'
+ends 0 env drydock run group.yaml --out curve --set 'sweep.network.latency=[2ms, 8ms, 32ms]'
 prints 'rose from'
 grep -qs '<svg' curve/figures/sweep-*-over-latency.svg || fail "the curves must be there as SVG"
 ends 0 drydock run group.yaml --find 'throughput > 30/s' --over workload.arrivals.poisson=10/s..80/s --set measure.maxTrials=5 --out found --no-report --json
@@ -218,13 +221,13 @@ dashboard_works group simulated
 stop_prometheus
 ends 0 "$top/.ci/javascript" dashboards {monitored,group}/monitor/dashboard.json
 
-ends 0 drydock play raft <<<$'timeout n1 election\ndeliver\nshow'
+ends 0 env drydock play raft <<<$'timeout n1 election\ndeliver\nshow'
 prints 'n1 +leader +1'
 ends 0 drydock play election --check
 prints '^Passed\. '
 printf '%s\n' '$ group 3' '$ start' '! Elect n2.' '! goal: n2 leader' >lesson.txt
 mkdir submissions
-ends 0 drydock play lesson.txt <<<$'timeout n2 election\ndeliver\nsave submissions/ada.txt'
+ends 0 env drydock play lesson.txt <<<$'timeout n2 election\ndeliver\nsave submissions/ada.txt'
 prints '^Goal reached\.'
 cp lesson.txt submissions/bob.txt
 ends 1 drydock play lesson.txt --check submissions --csv grades.csv
@@ -232,7 +235,7 @@ prints '^1 of 2 scripts reached the goal\.' '^bob.txt +1 +not attempted'
 grep -q '^ada.txt,1,reached,1,2,' grades.csv || fail "the CSV file must have the grade"
 
 command='drydock view group'
-drydock view group >"$work/out" 2>"$work/err" &
+env drydock view group >"$work/out" 2>"$work/err" &
 background=$!
 until grep -q '^Open ' "$work/out"; do
   kill -0 "$background" 2>/dev/null || fail "it must print its address"
@@ -244,11 +247,11 @@ kill "$background"
 wait "$background" || true
 background=
 
-ends 0 drydock bench group.yaml --counts counts.json --accept
+ends 0 env drydock bench group.yaml --counts counts.json --accept
 holds '[.. | numbers] | max > 1000' counts.json
 
 node=$top/scenarios/programs/src/test/resources/services/node.py
-ends 0 drydock maelstrom test -w broadcast --bin python3 "$node" flood --node-count 2 --time-limit 2 --rate 10 --no-report
+ends 0 env drydock maelstrom test -w broadcast --bin python3 "$node" flood --node-count 2 --time-limit 2 --rate 10 --no-report
 prints '^Passed: broadcast on 2 nodes' '^  msgs-per-op ' '^  stable-latencies '
 ends 254 drydock maelstrom test -w kafak --bin "$node"
 complains 'workload must be'
