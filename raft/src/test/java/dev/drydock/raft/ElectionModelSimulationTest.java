@@ -14,6 +14,7 @@ import dev.drydock.sim.cluster.GroupSpec;
 import dev.drydock.sim.cluster.Trial;
 import dev.drydock.sim.measure.MeasureSpec;
 import dev.drydock.sim.random.Distribution;
+import dev.drydock.testing.FixedSeeds;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -44,7 +45,7 @@ class ElectionModelSimulationTest {
     @ParameterizedTest
     @CsvSource({"3,1", "5,0", "5,1", "5,2", "7,3", "9,4"})
     void manyElectionsAreSplitAsOftenAsTheModelSays(int servers, int failed) {
-        assertAsInTheModel(servers, failed, MANY_ELECTIONS);
+        assertAsInTheModel(servers, failed, FixedSeeds.ofLongSearch(MANY_ELECTIONS, 7_500));
     }
 
     private static void assertAsInTheModel(int servers, int failed, int count) {

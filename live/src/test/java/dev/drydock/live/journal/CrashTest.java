@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.live.journal.NodeJournal.Found;
 import dev.drydock.protocol.Start.Condition;
+import dev.drydock.testing.FixedSeeds;
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;
@@ -31,7 +32,7 @@ class CrashTest {
     @Test
     @Tag("long")
     void aPrefixSurvivesAnyCrashInManyLives() throws IOException {
-        for (int seed = 0; seed < 500_000; seed++) {
+        for (int seed = 0; seed < FixedSeeds.ofLongSearch(500_000); seed++) {
             play(seed, seed % 61);
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.live.journal.NodeJournal.Found;
 import dev.drydock.protocol.Start.Condition;
+import dev.drydock.testing.FixedSeeds;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ class KillTest {
     @Test
     @Tag("long")
     void everyAcknowledgedRecordSurvivesManyKills() throws Exception {
-        killAndRead(100);
+        killAndRead(FixedSeeds.ofLongSearch(100));
     }
 
     private void killAndRead(int lives) throws Exception {

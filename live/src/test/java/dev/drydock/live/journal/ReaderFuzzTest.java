@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 @Tag("simulation")
 class ReaderFuzzTest {
     private static final int DEFAULT_INPUTS = FixedSeeds.ofCostlySearch(100_000);
-    private static final int LONG_INPUTS = 10_000_000;
+    private static final int LONG_INPUTS = FixedSeeds.ofLongSearch(10_000_000);
 
     @Test
     void readsAnything() throws IOException {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
  */
 class FuzzTest {
     private static final int INPUTS = 200_000;
-    private static final long LONG_INPUTS = 10_000_000;
+    private static final long LONG_INPUTS = FixedSeeds.ofLongSearch(10_000_000);
 
     private final List<Subject> subjects = Protocols.subjects();
 

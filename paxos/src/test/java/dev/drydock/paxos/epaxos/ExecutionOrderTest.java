@@ -12,6 +12,7 @@ import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.RecordedEffects;
 import dev.drydock.protocol.RequestId;
 import dev.drydock.protocol.Start;
+import dev.drydock.testing.FixedSeeds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -42,7 +43,7 @@ class ExecutionOrderTest {
     @Test
     @Tag("long")
     void executesManyMoreGraphsAsThePlainAlgorithmDoes() {
-        compare(1_000);
+        compare(FixedSeeds.ofLongSearch(1_000, 200));
     }
 
     private static void compare(int graphs) {

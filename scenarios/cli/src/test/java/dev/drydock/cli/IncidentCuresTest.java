@@ -12,11 +12,11 @@ import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.YamlPrinter;
 import dev.drydock.scenario.text.YamlValue;
+import dev.drydock.testing.FixedSeeds;
 import dev.drydock.verdict.RunVerdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,8 +25,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Without its cure, each incident gets a setting that does what the file claims of that cure, for the measures of its answer. */
 @Tag("long")
 class IncidentCuresTest {
-    static Stream<Named<Library.Entry>> incidents() {
-        return IncidentsTest.incidents();
+    static List<Named<Library.Entry>> incidents() {
+        return FixedSeeds.ofLongSearch(IncidentsTest.incidents().toList());
     }
 
     @ParameterizedTest

@@ -19,6 +19,7 @@ import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.sim.cluster.Trial;
+import dev.drydock.testing.FixedSeeds;
 import dev.drydock.trial.Trials;
 import dev.drydock.verdict.Finding;
 import dev.drydock.verdict.Selection;
@@ -164,8 +165,9 @@ class LibraryTest {
                         file -> !file.equals(LEASE_DRIFT) && LARGEST.stream().noneMatch(file::endsWith));
     }
 
-    static Stream<Path> largestFiles() throws IOException {
-        return files().filter(file -> LARGEST.stream().anyMatch(file::endsWith));
+    static List<Path> largestFiles() throws IOException {
+        return FixedSeeds.ofLongSearch(files().filter(file -> LARGEST.stream().anyMatch(file::endsWith))
+                .toList());
     }
 
     /** Under a permanent fault, a scenario may show that a group makes no progress. */

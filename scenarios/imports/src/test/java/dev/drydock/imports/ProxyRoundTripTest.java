@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each line that Drydock can advise gives its setting when it is imported. */
-@Tag("long")
+@Tag("simulation")
 class ProxyRoundTripTest {
     private static final Protocols PROTOCOLS = Protocols.builtIn();
 

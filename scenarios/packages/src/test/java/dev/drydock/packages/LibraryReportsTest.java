@@ -24,7 +24,7 @@ class LibraryReportsTest {
             List<Path> files = all.filter(file -> file.toString().endsWith(".yaml"))
                     .sorted()
                     .toList();
-            for (Path file : files.subList(0, FixedSeeds.ofLongSearch(files.size()))) {
+            for (Path file : FixedSeeds.ofLongSearch(files)) {
                 String page = HtmlReport.render(ScenarioRun.of(ScenarioText.read(file), "measure.trials=1")
                         .run());
                 browser.open(Files.writeString(temp.resolve("report.html"), page));

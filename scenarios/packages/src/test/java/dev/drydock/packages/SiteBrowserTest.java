@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.report.browser.Browser;
 import dev.drydock.report.text.JsonText;
+import dev.drydock.testing.FixedSeeds;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -158,11 +159,15 @@ class SiteBrowserTest {
     @Tag("long")
     void everyPageIsAccessibleAndFitsAPhone() throws Exception {
         List<String> findings = new ArrayList<>();
+        List<Path> pages = new ArrayList<>();
         for (Path page : site.pages()) {
             if (!Files.readString(page).contains("http-equiv=\"refresh\"")) {
-                open(page, PHONE, "light");
-                findings().forEach(finding -> findings.add(page.getFileName() + ": " + finding));
+                pages.add(page);
             }
+        }
+        for (Path page : FixedSeeds.ofLongSearch(pages)) {
+            open(page, PHONE, "light");
+            findings().forEach(finding -> findings.add(page.getFileName() + ": " + finding));
         }
         assertThat(findings).isEmpty();
     }

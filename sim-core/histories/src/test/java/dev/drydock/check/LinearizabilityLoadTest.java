@@ -58,7 +58,7 @@ class LinearizabilityLoadTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("simulation")
     void decidesAMillionOperationsOnOneKey() {
         History history =
                 new LoadedStore(1_000_000, 20, 1, 0, 5, new LoadedStore.Pause(20_000, 22_000, 0.1), 1).history();

@@ -1,6 +1,7 @@
 package dev.drydock.testing;
 
 import java.lang.reflect.AnnotatedElement;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import net.jqwik.api.Tag;
@@ -35,7 +36,17 @@ public final class FixedSeeds implements AroundPropertyHook {
 
     /** Returns how many of its tries a long search makes: all, unless {@value #PERCENT} gives a smaller share. */
     public static int ofLongSearch(int tries) {
-        return Math.max(1, tries * Integer.getInteger(PERCENT, 100) / 100);
+        return Math.max(1, Math.toIntExact((long) tries * Integer.getInteger(PERCENT, 100) / 100));
+    }
+
+    /** Returns that number, but at least the {@code fewest} tries with which the search's assertions make sense. */
+    public static int ofLongSearch(int tries, int fewest) {
+        return Math.max(fewest, ofLongSearch(tries));
+    }
+
+    /** Returns the same share of a long search's cases. It takes the first ones, so put the quickest first. */
+    public static <T> List<T> ofLongSearch(List<T> cases) {
+        return cases.subList(0, ofLongSearch(cases.size()));
     }
 
     /** Returns how many of its tries a search that takes seconds makes: all with fresh seeds, otherwise a quarter. */

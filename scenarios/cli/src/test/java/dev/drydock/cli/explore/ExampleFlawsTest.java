@@ -30,7 +30,7 @@ class ExampleFlawsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"abd", "chain-replication"})
-    @Tag("long")
+    @Tag("simulation")
     void withoutItTheSameSearchPasses(String protocol) {
         Done done = Done.drydock("explore", protocol, "--reads", "2");
         assertThat(done.status()).as(done.out()).isZero();

@@ -8,6 +8,7 @@ import dev.drydock.record.Reuse;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.files.RunHead;
 import dev.drydock.record.files.TrialFiles;
+import dev.drydock.testing.FixedSeeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +71,7 @@ class StoredSequencesTest {
     @Tag("long")
     @EnabledOnOs(OS.LINUX)
     void alsoInManyMoreSequences() throws Exception {
-        play(103, 6, true);
+        play(103, FixedSeeds.ofLongSearch(6), true);
     }
 
     private void play(int firstSeed, int sequences, boolean realDisk) throws Exception {

@@ -94,7 +94,7 @@ final class ManySavesTest {
 
     /** With less than a tenth, the warm-up would be too short. */
     private static int share(int count) {
-        return Math.max(count / 10, FixedSeeds.ofLongSearch(count));
+        return FixedSeeds.ofLongSearch(count, count / 10);
     }
 
     private static String spread(boolean isEven) {

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 class CombinationTest {
     private static final int MOST_SHOWN = 5;
 
+    private static final int MOST_FURTHER_DRAWS = 2_000;
+
     /** Writing and printing the results takes longer than the trials. */
     private static final int PRINTED_ONE_IN = 5;
 
@@ -39,22 +41,22 @@ class CombinationTest {
     @Test
     @Tag("long")
     void featuresWorkTogetherInManyMoreScenarios() throws IOException {
-        // Fewer scenarios may not use every rule.
-        int count = Math.max(500, FixedSeeds.ofLongSearch(5_000));
-
-        assertThat(check(FixedSeeds.root() << Integer.SIZE, count))
-                .as("rules of accepted scenarios")
-                .containsAll(grammar().rules());
+        check(FixedSeeds.root() << Integer.SIZE, FixedSeeds.ofLongSearch(5_000));
     }
 
-    /** Returns the rules that accepted scenarios have used. */
-    private Set<String> check(long firstSeed, int count) throws IOException {
+    /** Checks this many scenarios, and then those with a rule that no accepted scenario has used yet. */
+    private void check(long firstSeed, int count) throws IOException {
         Grammar grammar = grammar();
         List<String> failures = new ArrayList<>();
         List<String> refusals = new ArrayList<>();
         Set<String> occurred = new TreeSet<>();
-        for (long seed = firstSeed; seed < firstSeed + count && failures.size() < MOST_SHOWN; seed++) {
+        for (long seed = firstSeed;
+                seed < firstSeed + count + MOST_FURTHER_DRAWS && failures.size() < MOST_SHOWN;
+                seed++) {
             Grammar.Drawn drawn = grammar.draw("scenario", seed);
+            if (seed >= firstSeed + count && occurred.containsAll(drawn.rules())) {
+                continue;
+            }
             Combination combination = new Combination(drawn.text());
             try {
                 combination.check();
@@ -73,8 +75,10 @@ class CombinationTest {
 
         assertThat(failures).withFailMessage(() -> String.join("", failures)).isEmpty();
         assertThat(refusals).as("refused scenarios").hasSizeLessThan(count / 3);
-        assertThat(occurred).as("rules of accepted scenarios").containsAll(Combination.PROTOCOLS.names());
-        return occurred;
+        assertThat(occurred)
+                .as("rules of accepted scenarios")
+                .containsAll(grammar.rules())
+                .containsAll(Combination.PROTOCOLS.names());
     }
 
     private static Grammar grammar() throws IOException {

@@ -24,14 +24,21 @@ import org.junit.jupiter.api.Test;
 class CuredQuestionsTest {
     static final Path FOLDER = Path.of("src/test/resources/questions");
 
+    private static final int QUESTIONS = 43;
+
+    /** The share that may stay uncured is rounded down, so each question of this sample must get a cure. */
+    private static final int SMALLEST_SAMPLE = 2;
+
     @Test
     void theSmallBudgetCuresMost() throws IOException {
-        assertThat(uncured(CureBudget.SMALL)).hasSizeLessThanOrEqualTo(FixedSeeds.ofLongSearch(10));
+        assertThat(uncured(CureBudget.SMALL))
+                .hasSizeLessThanOrEqualTo(questions().size() * 10 / QUESTIONS);
     }
 
     @Test
     void theLargeBudgetCuresNearlyAll() throws IOException {
-        assertThat(uncured(CureBudget.LARGE)).hasSizeLessThanOrEqualTo(FixedSeeds.ofLongSearch(5));
+        assertThat(uncured(CureBudget.LARGE))
+                .hasSizeLessThanOrEqualTo(questions().size() * 5 / QUESTIONS);
     }
 
     private static List<Path> uncured(CureBudget budget) throws IOException {
@@ -65,7 +72,9 @@ class CuredQuestionsTest {
             List<Path> all = files.filter(file -> file.getFileName().toString().matches(pattern))
                     .sorted()
                     .toList();
-            return all.stream().limit(FixedSeeds.ofLongSearch(all.size())).toList();
+            return all.stream()
+                    .limit(FixedSeeds.ofLongSearch(all.size(), SMALLEST_SAMPLE))
+                    .toList();
         }
     }
 

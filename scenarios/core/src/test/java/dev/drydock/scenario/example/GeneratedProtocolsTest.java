@@ -14,6 +14,7 @@ import dev.drydock.protocol.SearchBounds.Switch;
 import dev.drydock.record.Verdict;
 import dev.drydock.scenario.example.Mutant.Mutation;
 import dev.drydock.scenario.example.TinyTrials.Outcome;
+import dev.drydock.testing.FixedSeeds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -87,7 +88,7 @@ class GeneratedProtocolsTest {
     @Test
     @Tag("long")
     void theSearchFindsWhatManyTrialsFind() {
-        assertThat(compare(6, 160, 3)).hasSizeGreaterThanOrEqualTo(8);
+        assertThat(compare(6, 160, FixedSeeds.ofLongSearch(3))).hasSizeGreaterThanOrEqualTo(8);
     }
 
     @Test

@@ -121,7 +121,7 @@ class ServingExamplesTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("simulation")
     void onlyTheSingleWriterSurvivesARepeatedWrite() {
         SearchBounds bounds = ABD.searchBounds()
                 .with(Bound.MEMBERS, 2)

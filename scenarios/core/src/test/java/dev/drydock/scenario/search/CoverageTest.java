@@ -21,6 +21,7 @@ import dev.drydock.scenario.run.Shard;
 import dev.drydock.scenario.run.StoredRun;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.stats.Summaries;
+import dev.drydock.testing.FixedSeeds;
 import dev.drydock.verdict.Ruling;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -102,7 +103,7 @@ class CoverageTest {
                 servers: { count: 1 }
                 balancer: { policy: random }
             """);
-        int seeds = 100;
+        int seeds = FixedSeeds.ofLongSearch(100);
         List<Boundary> found = new ArrayList<>();
         for (int seed = 1; seed <= seeds; seed++) {
             try (TrialStore store = new TrialStore(new RunFolder(folder.resolve("run" + seed)), "run", List.of())) {
@@ -137,7 +138,7 @@ class CoverageTest {
                                 .mapToDouble(each -> Math.abs(each.estimate().number() - RATE))
                                 .sum()
                         / seeds);
-        assertThat(found).filteredOn(CoverageTest::covers).hasSizeGreaterThanOrEqualTo(seeds * 95 / 100);
+        assertThat(found).filteredOn(CoverageTest::covers).hasSizeGreaterThanOrEqualTo(Math.ceilDiv(seeds * 95, 100));
     }
 
     private static Runner stored(ScenarioRun run, StoredRun first) {

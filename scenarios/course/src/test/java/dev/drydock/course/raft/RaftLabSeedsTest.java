@@ -23,17 +23,13 @@ class RaftLabSeedsTest {
     private Path folder;
 
     /** Here and below, what {@link RaftLabTest} leaves out comes first. */
-    static Stream<String> solutions() {
-        return share(List.of("eager", "patient", "plain"));
+    static List<String> solutions() {
+        return FixedSeeds.ofLongSearch(List.of("eager", "patient", "plain"));
     }
 
-    static Stream<Bug> bugs() {
-        return share(
+    static List<Bug> bugs() {
+        return FixedSeeds.ofLongSearch(
                 Stream.concat(Bug.OF_LONG_LOGS.stream(), RaftLabTest.bugs()).toList());
-    }
-
-    private static <T> Stream<T> share(List<T> all) {
-        return all.stream().limit(FixedSeeds.ofLongSearch(all.size()));
     }
 
     @ParameterizedTest

@@ -8,12 +8,14 @@ import dev.drydock.record.Verdict;
 import dev.drydock.record.Verdict.Status;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.testing.FixedSeeds;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the simulator finds in MicroRaft 0.7, and what it must not find. */
 class MicroRaftTest {
+    private static final int MANY = FixedSeeds.ofLongSearch(150, 30);
     private static final String NO_SNAPSHOTS = "nodes.microraft.snapshotEvery=50000";
     private static final String ALL_FAULTS =
             "faults=[{ random: [crash, partition, pause], every: 1s, lasting: 1s..3s, from: 1s, until: 10s }]";
@@ -63,18 +65,23 @@ class MicroRaftTest {
     @Test
     @Tag("long")
     void itBreaksCatchesUpInAtLeastOneTrialOfTenButIsLinearizable() {
-        VariantRecord run = run();
+        VariantRecord run = run("measure.trials=" + MANY);
 
         assertThat(check(run, Checks.CATCHES_UP).status()).isEqualTo(Status.BROKEN);
-        assertThat(check(run, Checks.CATCHES_UP).detail()).matches("(1[5-9]|[2-9]\\d) of 150 trials.*");
+        assertThat(Integer.parseInt(
+                        check(run, Checks.CATCHES_UP).detail().replaceFirst("failed in (\\d+) of .*", "$1")))
+                .isBetween(MANY / 10, MANY * 2 / 3 - 1);
         assertThat(check(run, Checks.LINEARIZABLE).status()).isEqualTo(Status.HELD);
     }
 
     @Test
     @Tag("long")
     void theLawGivesNoFalseAlarmWithoutSnapshots() {
-        assertThat(check(run(NO_SNAPSHOTS), Checks.CATCHES_UP).status()).isEqualTo(Status.HELD);
-        assertThat(check(run(NO_SNAPSHOTS, ALL_FAULTS), Checks.CATCHES_UP).status())
+        assertThat(check(run(NO_SNAPSHOTS, "measure.trials=" + MANY), Checks.CATCHES_UP)
+                        .status())
+                .isEqualTo(Status.HELD);
+        assertThat(check(run(NO_SNAPSHOTS, ALL_FAULTS, "measure.trials=" + MANY), Checks.CATCHES_UP)
+                        .status())
                 .isEqualTo(Status.HELD);
     }
 }

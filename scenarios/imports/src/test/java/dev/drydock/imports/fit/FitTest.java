@@ -48,7 +48,7 @@ class FitTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("simulation")
     void shortRequestsThatWaitBehindLongOnesAreNotTakenForLongWork() throws IOException {
         Random random = new Random(1);
         StringBuilder times = new StringBuilder("latency_s\n");

@@ -8,6 +8,7 @@ import dev.drydock.report.lead.MainPicture;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.testing.FixedSeeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,9 +33,9 @@ class ControlsTest {
 
     static List<Path> library() throws IOException {
         try (Stream<Path> files = Files.walk(Path.of("../library"))) {
-            return files.filter(file -> file.toString().endsWith(".yaml"))
+            return FixedSeeds.ofLongSearch(files.filter(file -> file.toString().endsWith(".yaml"))
                     .sorted()
-                    .toList();
+                    .toList());
         }
     }
 

@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.check.explore.Exploration;
 import dev.drydock.record.Verdict;
+import dev.drydock.testing.FixedSeeds;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The searches that {@code docs/correctness.md} lists: three nodes, all states within the bounds. */
 class CompleteSearchTest {
@@ -27,14 +31,17 @@ class CompleteSearchTest {
         assertThat(result.status()).isEqualTo(Verdict.Status.HELD);
     }
 
+    static List<Arguments> largerWorlds() {
+        return FixedSeeds.ofLongSearch(List.of(
+                Arguments.of("multi-paxos", "writes=2 timeouts=1 crashes=1 slow"),
+                Arguments.of("multi-paxos", "writes=1 timeouts=2"),
+                Arguments.of("raft", "writes=2 timeouts=1 crashes=1 slow"),
+                Arguments.of("synod", "writes=2 timeouts=1")));
+    }
+
     @ParameterizedTest
     @Tag("long")
-    @CsvSource({
-        "raft, writes=2 timeouts=1 crashes=1 slow",
-        "synod, writes=2 timeouts=1",
-        "multi-paxos, writes=1 timeouts=2",
-        "multi-paxos, writes=2 timeouts=1 crashes=1 slow"
-    })
+    @MethodSource("largerWorlds")
     void norInLargerWorlds(String protocol, String bounds) {
         noStateBreaksALaw(protocol, bounds);
     }

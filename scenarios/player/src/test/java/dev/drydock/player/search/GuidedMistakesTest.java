@@ -86,8 +86,8 @@ class GuidedMistakesTest {
         return all().filter(each -> !each.isRare());
     }
 
-    static Stream<Case> rare() {
-        return all().filter(Case::isRare);
+    static List<Case> rare() {
+        return FixedSeeds.ofLongSearch(all().filter(Case::isRare).toList());
     }
 
     static Stream<Case> correct() {

@@ -32,7 +32,7 @@ class CallCheckerTest {
     @EnumSource
     @Tag("long")
     void agreesOnAHundredThousandHistories(PlainObject object) {
-        compare(object, 100_000);
+        compare(object, FixedSeeds.ofLongSearch(100_000));
     }
 
     private static void compare(PlainObject object, int histories) {

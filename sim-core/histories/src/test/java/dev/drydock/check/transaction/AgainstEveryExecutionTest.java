@@ -7,6 +7,7 @@ import dev.drydock.record.Dependency;
 import dev.drydock.record.IsolationLevel;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.Verdict;
+import dev.drydock.testing.FixedSeeds;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -32,12 +33,13 @@ class AgainstEveryExecutionTest {
     @Test
     @Tag("long")
     void agreesOnLongerHistories() {
-        assertThat(compare(20_000, seed -> SmallHistories.draw(seed, 7), List.of(IsolationLevel.values()))
+        int histories = FixedSeeds.ofLongSearch(20_000, 1_000);
+        assertThat(compare(histories, seed -> SmallHistories.draw(seed, 7), List.of(IsolationLevel.values()))
                         .get("by search"))
-                .isGreaterThan(400);
-        assertThat(compare(2_000, seed -> SmallHistories.blind(seed, 5), List.of(IsolationLevel.SERIALIZABLE))
+                .isGreaterThan(histories / 50);
+        assertThat(compare(histories / 10, seed -> SmallHistories.blind(seed, 5), List.of(IsolationLevel.SERIALIZABLE))
                         .get("by search"))
-                .isGreaterThan(200);
+                .isGreaterThan(histories / 100);
     }
 
     @Test

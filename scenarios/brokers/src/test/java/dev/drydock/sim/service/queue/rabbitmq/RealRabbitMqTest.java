@@ -8,6 +8,7 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.drydock.live.service.HangGuard;
 import dev.drydock.sim.service.queue.rabbitmq.RabbitMqSpec.Overflow;
+import dev.drydock.testing.FixedSeeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -90,7 +91,7 @@ class RealRabbitMqTest extends RabbitMqOracles {
     }
 
     static IntStream moreSeeds() {
-        return IntStream.range(12, 150);
+        return IntStream.range(12, 12 + FixedSeeds.ofLongSearch(138));
     }
 
     @ParameterizedTest
