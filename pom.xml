@@ -147,13 +147,10 @@
     <jetcd.version>0.8.6</jetcd.version>
     <grpc.version>1.76.0</grpc.version>
 
-    <!-- Warnings are errors, and Error Prone looks for more; the profile "quick" does without both. -->
-    <warnings>-Werror</warnings>
-    <analysis.excluded>-XepExcludedPaths:.*/generated-sources/.*</analysis.excluded>
-    <!-- Hashing and random numbers overflow on purpose. -->
-    <analysis.off>-Xep:ConstantOverflow:OFF</analysis.off>
-    <analysis>-Xplugin:ErrorProne ${analysis.excluded} ${analysis.off}</analysis>
-    <analysis.more>-Xdiags:compact</analysis.more>
+    <!-- Classes of docker-java carry annotations that it does not bring along (classfile). -->
+    <javac.lints>-Xlint:all,-classfile,-processing,-serial,-options,-this-escape</javac.lints>
+    <!-- An option without effect; see the profile "strict". -->
+    <warnings>-Xdiags:compact</warnings>
 
     <!-- Most tests are over before Java's second compiler pays for itself. -->
     <surefire.jvm.args>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</surefire.jvm.args>
@@ -526,36 +523,14 @@
             <release>${maven.compiler.release}</release>
             <showWarnings>true</showWarnings>
             <parameters>true</parameters>
+            <proc>none</proc>
             <compilerArgs>
-              <!-- Classes of docker-java carry annotations that it does not bring along (classfile). -->
-              <arg>-Xlint:all,-classfile,-processing,-serial,-options,-this-escape</arg>
+              <arg>${javac.lints}</arg>
               <arg>${warnings}</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>${analysis}</arg>
-              <arg>${analysis.more}</arg>
               <!-- For a compiler of another JDK than Maven's. Otherwise it runs inside Maven, with .mvn/jvm.config. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${error-prone.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>
@@ -742,16 +717,26 @@
 
   <profiles>
     <profile>
-      <!-- What runs inside Maven's own JVM, which must know the language level; ./mvnw sees to that. Before "quick", which overrides it. -->
-      <id>checks-inside-maven</id>
+      <!-- Warnings are errors with the JDK of CI. A warning that only another JDK has must not stop a user's build. -->
+      <id>strict</id>
       <activation>
-        <jdk>[21,)</jdk>
+        <jdk>25</jdk>
       </activation>
       <properties>
-        <maven.compiler.compilerId>javac-with-errorprone</maven.compiler.compilerId>
-        <analysis>${analysis.excluded}</analysis>
-        <analysis.more>${analysis.off}</analysis.more>
+        <warnings>-Werror</warnings>
       </properties>
+    </profile>
+    <profile>
+      <!-- For .ci/lint, which copies the files to check into target/lint. -->
+      <id>lint</id>
+      <activation>
+        <property>
+          <name>lint</name>
+        </property>
+        <file>
+          <exists>${basedir}/target/lint/src</exists>
+        </file>
+      </activation>
       <build>
         <plugins>
           <!-- Error Prone is loaded once and stays warm for all modules, which halves its time. -->
@@ -770,6 +755,35 @@
                 <version>${error-prone.version}</version>
               </dependency>
             </dependencies>
+            <executions>
+              <execution>
+                <id>error-prone</id>
+                <phase>test-compile</phase>
+                <!-- This goal has the built classes of both the module and its tests on its class path. -->
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
+                <configuration>
+                  <compilerId>javac-with-errorprone</compilerId>
+                  <compileSourceRoots>
+                    <root>${project.build.directory}/lint/src/main/java</root>
+                    <root>${project.build.directory}/lint/src/test/java</root>
+                  </compileSourceRoots>
+                  <outputDirectory>${project.build.directory}/lint/classes</outputDirectory>
+                  <generatedTestSourcesDirectory>${project.build.directory}/lint/generated</generatedTestSourcesDirectory>
+                  <proc>none</proc>
+                  <compilerArgs combine.self="override">
+                    <arg>${javac.lints},-path</arg>
+                    <arg>-Werror</arg>
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                    <!-- Hashing and random numbers overflow on purpose. -->
+                    <arg>-Xep:ConstantOverflow:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
@@ -804,26 +818,17 @@
       </dependencies>
     </profile>
     <profile>
-      <!-- For ./drydock, .ci/test and packages: no checks. It has an output folder of its own, because Maven would take its classes
-           for checked ones. -->
-      <id>quick</id>
+      <!-- For ./drydock and the packages. It compiles exactly as other builds do, so all of them share their classes. -->
+      <id>without-tests</id>
       <activation>
         <property>
           <name>maven.test.skip</name>
         </property>
       </activation>
       <properties>
-        <warnings>-Xdiags:compact</warnings>
-        <maven.compiler.compilerId>javac</maven.compiler.compilerId>
-        <analysis>-Xdiags:compact</analysis>
-        <analysis.more>-Xdiags:compact</analysis.more>
         <forbiddenapis.skip>true</forbiddenapis.skip>
-        <spotless.check.skip>true</spotless.check.skip>
         <skip.products>false</skip.products>
       </properties>
-      <build>
-        <directory>${project.basedir}/target/quick</directory>
-      </build>
     </profile>
     <profile>
       <!-- For .ci/test: only the modules that have this file are tested, not those that they need. -->

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Sourced by .ci/run and .ci/quick, at the top of a checkout: reads .ci/groups.
+# Sourced by .ci/run, .ci/quick and .ci/lint, at the top of a checkout: tells what has changed, and what checks it.
 
 # The groups in the order of the file, and the values of each key as table[GROUP.KEY].
 groups=()
@@ -48,13 +48,14 @@ matches() {
   return 1
 }
 
-# test_classes REGEX: prints the files of the classes of tests that contain it.
+# test_classes REGEX [PATHSPEC]: prints the files of the classes of tests that contain it.
 test_classes() {
-  git grep --untracked -lE "$1" -- '*/src/test/java/*Test.java' || [ $? = 1 ]
+  git grep --untracked -lE "$1" -- "${2:-*/src/test/java/*Test.java}" || [ $? = 1 ]
 }
 
+# slow_classes [PATHSPEC]
 slow_classes() {
-  test_classes 'Tag\("(simulation|process|browser|docker)"\)|@WithDocker'
+  test_classes 'Tag\("(simulation|process|browser|docker)"\)|@WithDocker' "${1-}"
 }
 
 long_classes() {
@@ -69,9 +70,13 @@ group_of() {
   done
 }
 
-# owners_of PATH: prints the groups that own it. A class of tests also belongs to the group that runs it.
+# owners_of PATH: prints the groups that own it. A class of tests also belongs to the group that runs it, and a source file to the
+# groups that run the slow tests of its package.
 owners_of() {
-  local group owned=
+  local group owned='' file tests=${1/\/src\/main\/java\///src/test/java/}
+  if [[ $tests != "$1" && -d ${tests%/*} ]]; then
+    slow_classes ":(glob)${tests%/*}/*Test.java" | while read -r file; do group_of "$file"; done
+  fi
   [[ $1 != */src/test/java/*Test.java ]] || group_of "$1"
   for group in "${groups[@]}"; do
     ! matches "$1" "$group.owns" || { echo "$group"; owned=1; }
@@ -79,4 +84,23 @@ owners_of() {
   for group in "${groups[@]}"; do
     [[ -n $owned || -z ${table[$group.unowned]-} ]] || echo "$group"
   done
+}
+
+# changed_paths COMMIT: prints the paths that differ from it, and the untracked ones. A moved file counts at both places.
+changed_paths() {
+  { git diff -z --name-only --no-renames "$1" -- && git ls-files -z --others --exclude-standard; } | tr '\0' '\n'
+}
+
+# Prints the folders of the modules.
+all_modules() {
+  sed -n '/\.xml</d; s#.*<module>\(.*\)</module>.*#\1#p' pom.xml
+}
+
+# also_tested_in PATH: prints the modules that .ci/tested-in lists for it.
+also_tested_in() {
+  local pattern modules
+  while read -r pattern modules; do
+    # shellcheck disable=SC2053 # It is a pattern.
+    [[ $pattern == '#'* || $1 != $pattern ]] || echo "${modules// /$'\n'}"
+  done <.ci/tested-in
 }

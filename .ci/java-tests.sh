@@ -2,35 +2,24 @@
 # Sourced by .ci/run: the README's test command, and the tests in Java that it leaves out.
 # shellcheck disable=SC2154,SC2317 # .ci/run sets the variables, and functions are called by name.
 
-slow_tags='simulation | process | browser | docker'
-slow_title="tests with many trials, processes, browsers or Docker"
-
-# Every Java file of this commit has passed Error Prone and the format check. Any later commit that has passed CI can replace it.
-linted=740962716
-
-# Prints a regular expression for the paths of the files to lint: the changed ones, or all if a linter changed or that commit is missing.
-files_to_lint() {
-  if git diff --quiet -G'error-prone|analysis|palantir|spotless' "$linted" -- pom.xml 2>/dev/null; then
-    echo ".*/($({ git diff --name-only --no-renames "$linted" -- && git ls-files --others --exclude-standard; } |
-      sed -n 's#.*/\(.*\)\.java$#\1#p' | sort -u | paste -sd'|'))[.]java"
-  else
-    echo '.*'
-  fi
-}
-
-readme_command() {
-  local files
-  files=$(files_to_lint)
-  ./mvnw -B -ntp verify "-DspotlessFiles=$files" "-Danalysis.excluded=-XepExcludedPaths:.*/generated-sources/.*|(?!$files).*"
-}
+# These tests must not run beside the scripts' live runs, and some need the lab page.
+outside_tags='process | browser | docker'
 
 # maven_tests SUFFIX OPTION...: the suffix keeps the reports apart.
 # The page is the one that was built before. Tests that stop a program need signals, which a caller may have turned off.
-# The README's command has compiled and checked everything; without the last two options Maven would do much of that again.
 # Other lanes keep the second core busy, so a second JVM for a module would only warm up a second time.
 maven_tests() {
   env --default-signal MAVEN_OPTS="$short_lived" ./mvnw -B -ntp verify -fae -Pall -Dskip.products=true "${@:2}" \
-    "-Dsurefire.reportNameSuffix=$1" -Dtest.forks=1 -Dmaven.compiler.useIncrementalCompilation=false -Dspotless.check.skip
+    "-Dsurefire.reportNameSuffix=$1" -Dtest.forks=1
+}
+
+# In a whole run, the tests tagged "simulation" share the warm JVMs of the quick ones.
+readme_command() {
+  if [ "$whole" = 1 ]; then
+    maven_tests first "-Dexcluded.test.groups=long | timed | $outside_tags"
+  else
+    ./mvnw -B -ntp verify
+  fi
 }
 
 # tests_of SUFFIX OPTION... <FILES: only these classes, in their modules.
@@ -51,7 +40,7 @@ classes_of_groups() {
 }
 
 tests_of_groups() {
-  classes_of_groups | tests_of slow "-Dgroups=$slow_tags"
+  classes_of_groups | tests_of slow "-Dgroups=simulation | $outside_tags"
 }
 
 # No tag is left out, but the seeds stay fixed, as they would not with -Plong.
@@ -67,9 +56,10 @@ long_class() {
   echo "${classes[16#${hash:0:7} % ${#classes[@]}]}"
 }
 
-# Searches over many seeds make 2 % of their tries: whole, a single class can take hours.
+# With 2 % of its tries, each class takes at most a minute.
 long_tests() {
-  long_class | tests_of long -Dgroups=long -Dexcluded.test.groups=none "-Dsurefire.jvm.args=@$PWD/.mvn/jvm.config -Xmx1g -Ddrydock.long.percent=2"
+  long_class | tests_of long -Dgroups=long -Dexcluded.test.groups=none -Dforbiddenapis.skip \
+    "-Dsurefire.jvm.args=@$PWD/.mvn/jvm.config -Xmx1g -Ddrydock.long.percent=2"
 }
 
 one_long_class() {
@@ -78,10 +68,10 @@ one_long_class() {
 
 java_tests() {
   if [ "$whole" = 1 ]; then
-    part "$slow_title" maven_tests slow "-Dgroups=$slow_tags"
+    part "tests with processes, browsers or Docker" maven_tests slow "-Dgroups=$outside_tags" -Dforbiddenapis.skip
     return
   fi
-  [ -z "$(classes_of_groups)" ] || part "$slow_title" tests_of_groups
+  [ -z "$(classes_of_groups)" ] || part "tests with many trials, processes, browsers or Docker" tests_of_groups
   [ ${#given_tests[@]} = 0 ] || part "all tests of the given classes" given_classes
 }
 

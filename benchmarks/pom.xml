@@ -152,7 +152,8 @@
             <!-- The manifest of cloudsimplus names files of its author's machine. -->
             <arg>-Xlint:-path</arg>
           </compilerArgs>
-          <annotationProcessorPaths combine.children="append">
+          <proc>full</proc>
+          <annotationProcessorPaths>
             <path>
               <groupId>org.openjdk.jmh</groupId>
               <artifactId>jmh-generator-annprocess</artifactId>

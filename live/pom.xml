@@ -110,7 +110,29 @@
               <excludeGroupIds>com.github.docker-java,com.google,org.slf4j,org.jspecify,net.java.dev.jna,commons-io,commons-codec</excludeGroupIds>
               <excludeArtifactIds>commons-compress,commons-lang3</excludeArtifactIds>
               <sort>true</sort>
-              <outputFile>${project.build.outputDirectory}/dev/drydock/live/fleet/image/libraries.txt</outputFile>
+              <outputFile>${project.build.directory}/generated-resources/dev/drydock/live/fleet/image/libraries.txt</outputFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Every build writes that list, but this copies it only if it differs. A new jar would have its dependants compiled again. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>libraries-of-processes</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${project.build.directory}/generated-resources</directory>
+                </resource>
+              </resources>
             </configuration>
           </execution>
         </executions>

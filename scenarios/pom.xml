@@ -12,6 +12,11 @@
   <name>Drydock: scenarios</name>
   <description>All that the command line has. It has no classes of its own; most projects need only drydock-scenarios-core.</description>
 
+  <properties>
+    <!-- ./drydock names another, which it moves away after the build. -->
+    <application.folder>application</application.folder>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.drydock</groupId>
@@ -45,7 +50,7 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <outputDirectory>${project.build.directory}/application</outputDirectory>
+              <outputDirectory>${project.build.directory}/${application.folder}</outputDirectory>
             </configuration>
           </execution>
         </executions>
@@ -66,8 +71,8 @@
               <includeProjectDependencies>false</includeProjectDependencies>
               <includePluginDependencies>true</includePluginDependencies>
               <arguments>
-                <argument>${project.build.directory}/application/picocli-${picocli.version}.jar</argument>
-                <argument>${project.build.directory}/application/commons-math3-${commons-math.version}.jar</argument>
+                <argument>${project.build.directory}/${application.folder}/picocli-${picocli.version}.jar</argument>
+                <argument>${project.build.directory}/${application.folder}/commons-math3-${commons-math.version}.jar</argument>
               </arguments>
             </configuration>
           </execution>

@@ -18,6 +18,11 @@
   </properties>
 
   <dependencies>
+    <!-- Without this, its test jar would reorder the class path, and Maven would compile this module again for the tests. -->
+    <dependency>
+      <groupId>dev.drydock</groupId>
+      <artifactId>drydock-runner</artifactId>
+    </dependency>
     <dependency>
       <groupId>dev.drydock</groupId>
       <artifactId>drydock-player</artifactId>

@@ -96,6 +96,9 @@
               <executable>java</executable>
               <arguments>
                 <argument>${optimizing.jvm.args}</argument>
+                <!-- Only Linux has huge pages. -->
+                <argument>-XX:+IgnoreUnrecognizedVMOptions</argument>
+                <argument>-XX:+UseTransparentHugePages</argument>
                 <argument>-Xmx3g</argument>
                 <argument>-Xmn1g</argument>
                 <argument>-Xms2g</argument>
@@ -128,12 +131,37 @@
           <artifactId>drydock-reports</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
         </dependency>
         <!-- For drydock view, which serves the page. -->
         <dependency>
           <groupId>dev.drydock</groupId>
           <artifactId>drydock-cli</artifactId>
           <scope>test</scope>
+          <!-- The player brings these. From here they would reorder the class path, for which Maven compiles again. -->
+          <exclusions>
+            <exclusion>
+              <groupId>tools.jackson.core</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>com.fasterxml.jackson.core</groupId>
+              <artifactId>jackson-annotations</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>org.hdrhistogram</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>commons-codec</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
         </dependency>
       </dependencies>
     </profile>

@@ -20,7 +20,6 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.source.skip>true</maven.source.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <spotless.check.skip>true</spotless.check.skip>
   </properties>
 
   <dependencies>

@@ -33,7 +33,8 @@
             <arg>-AaddStaticBuilder=false</arg>
             <arg>-AemptyDefaultForOptional=false</arg>
           </compilerArgs>
-          <annotationProcessorPaths combine.children="append">
+          <proc>full</proc>
+          <annotationProcessorPaths>
             <path>
               <groupId>io.soabase.record-builder</groupId>
               <artifactId>record-builder-processor</artifactId>

@@ -38,10 +38,10 @@ cat >"$tree/mvnw" <<STUB
 echo built >>"$work/builds"
 [ ! -f "$work/slow" ] || sleep 3
 [ ! -f "$work/broken" ] || { echo "[ERROR] no such symbol"; exit 1; }
-case "\$*" in *scenarios/spark*) mkdir -p scenarios/spark/target/quick && : >scenarios/spark/target/quick/drydock-spark.jar ;; esac
-mkdir -p scenarios/target/quick/application
-cp "$home"/scenarios/target/app/*.jar scenarios/target/quick/application/
-[ ! -f "$work/no-archive" ] || mkdir "scenarios/target/quick/application/\$(cat "$work/no-archive").new"
+case "\$*" in *scenarios/spark*) mkdir -p scenarios/spark/target && : >scenarios/spark/target/drydock-spark.jar ;; esac
+mkdir -p scenarios/target/app.new
+cp "$home"/scenarios/target/app/*.jar scenarios/target/app.new/
+[ ! -f "$work/no-archive" ] || mkdir "scenarios/target/app.new/\$(cat "$work/no-archive").new"
 STUB
 chmod +x "$tree/mvnw" "$tree/drydock"
 : >"$work/builds"

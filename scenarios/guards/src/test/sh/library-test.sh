@@ -182,8 +182,10 @@ fi
 ends 0 "$clone/drydock" new policy from-clone
 install=$(grep -m 1 '^  ' "$work/out")
 grep -qF -- "./mvnw -q ${install#* -q }" "$top/docs/java.md" || fail "docs/java.md must have the same command"
-# The libraries have other paths in this local repository, for which Maven would compile the whole clone again.
-MAVEN_OPTS="$MAVEN_OPTS -Dmaven.compiler.useIncrementalCompilation=false" ends 0 sh -c "$install"
+# The libraries have other paths in this local repository, for which Maven would compile this clone again while other tests use it.
+compiled=
+[ "$clone" != "$top" ] || compiled=-Dmaven.main.skip=true
+MAVEN_OPTS="$MAVEN_OPTS $compiled" ends 0 sh -c "$install"
 cd from-clone
 # The generated tests have run above, in least-busy.
 rm -r src/test/java/*
@@ -205,8 +207,8 @@ prints from-clone
 
 echo "the profile that adds Javadoc for a public repository, in the smallest module"
 cd "$top"
-rm -f benchmarks/turns/target/quick/*-javadoc.jar
-ends 0 maven package -Dmaven.test.skip -Pjavadoc -pl benchmarks/turns
-[ -s "benchmarks/turns/target/quick/drydock-turns-$version-javadoc.jar" ] || fail "it must write a jar"
+rm -f benchmarks/turns/target/*-javadoc.jar
+ends 0 maven package -Dmaven.test.skip -Dmaven.main.skip -Pjavadoc -pl benchmarks/turns
+[ -s "benchmarks/turns/target/drydock-turns-$version-javadoc.jar" ] || fail "it must write a jar"
 
 echo "library: all is well"

@@ -43,6 +43,22 @@ for group in "${groups[@]}"; do
     [ -n "$(git ls-files -- "$pattern")" ] || fail "the pattern $pattern of the group $group must match a file"
   done < <(xargs -rn1 <<<"${table[$group.owns]-} ${table[$group.tests]-}")
 done
+tested_modules=$(.ci/test --list)
+while read -r pattern listed; do
+  [ -n "$(git ls-files -- "$pattern")" ] || fail "the pattern $pattern in .ci/tested-in must match a file"
+  for module in $listed; do
+    grep -qxF "$module" <<<"$tested_modules" || fail ".ci/tested-in must list modules with tests, not $module"
+  done
+done < <(grep '^[^#]' .ci/tested-in)
+# packages main|test: prints each package with its module.
+packages() {
+  git ls-files "*/src/$1/java/*.java" | sed -nE "/\/resources\//d; s#(.*)/src/$1/java/(.*)/[^/]*#\2 \1#p" | LC_ALL=C sort -u
+}
+while read -r package module tester; do
+  compgen -G "$tester/src/main/java/$package/*.java" >/dev/null ||
+    is_among "$tester" "scenarios/guards $(also_tested_in "$module/src/main/java/$package/Any.java" | xargs)" ||
+    fail "$tester has tests in the package $package of $module, so .ci/tested-in must list it"
+done < <(LC_ALL=C join <(packages main) <(packages test))
 status=0
 .ci/run no-such-group 2>"$work/out" || status=$?
 [[ $status == 2 && $(<"$work/out") == *"'no-such-group'"* ]] || fail ".ci/run must refuse an unknown group"
@@ -50,6 +66,9 @@ status=0
 mkdir -p "$work/small repository/.ci"
 cd "$work/small repository"
 cp "$top"/.ci/{quick,test,groups.sh} .ci
+printf '%s\n' 'scenarios/library/* scenarios/core' 'a/src/main/*  b scenarios/core' >.ci/tested-in
+printf '%s\n' '#!/bin/sh' '! git diff --name-only "$@" | grep unclean' >.ci/lint
+chmod +x .ci/lint
 cat >.ci/groups <<'GROUPS'
 [one]
 owns a/*
@@ -133,12 +152,17 @@ quick 0 'a b guards' 'run like-two one two$'
 echo "a path selects the nearest module with tests, and the build selects all"
 change a/inner/src/test/java/SlowTest.java
 quick 0 'a/inner guards' 'run one slow$'
+echo '@Tag("simulation")' >>a/inner/src/test/java/SlowTest.java
+change a/inner/src/main/java/Any.java
+quick 0 'a/inner guards' 'run one slow$'
 change a/untested/file
 quick 0 'a guards' 'run one$'
 change README.md
 quick 0 guards 'run rest$'
 change scenarios/library/new.yaml
 quick 0 'core guards' 'run rest$'
+change a/src/main/file
+quick 0 'a b core guards' 'run one$'
 change pom.xml
 quick 0 'a a/inner b core guards' '^Passed'
 
@@ -160,5 +184,11 @@ quick 0 'a b guards' '^Passed' main
 echo "a failed build fails the check"
 change broken
 quick 1 'b guards' '^FAILED'
+
+echo "so does a finding of the linters in any commit since BASE, before the tests"
+rm broken
+change unclean
+commit
+quick 1 '' '^FAILED'
 
 echo "quick: all is well"

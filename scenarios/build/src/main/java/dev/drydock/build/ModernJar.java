@@ -50,6 +50,10 @@ public final class ModernJar {
                 URLClassLoader classes =
                         new URLClassLoader(new URL[] {jar.toUri().toURL()});
                 ZipOutputStream out = new ZipOutputStream(rewritten)) {
+            if (old.getEntry(REMARK) != null) {
+                // Another build may be reading it.
+                return;
+            }
             for (Enumeration<? extends ZipEntry> entries = old.entries(); entries.hasMoreElements(); ) {
                 ZipEntry entry = entries.nextElement();
                 try (InputStream in = old.getInputStream(entry)) {
@@ -57,11 +61,9 @@ public final class ModernJar {
                     write(out, entry, isOldClass(entry, content) ? modern(content, classes) : content);
                 }
             }
-            if (old.getEntry(REMARK) == null) {
-                ZipEntry remark = new ZipEntry(REMARK);
-                remark.setTime(old.entries().nextElement().getTime());
-                write(out, remark, CHANGE.getBytes(StandardCharsets.UTF_8));
-            }
+            ZipEntry remark = new ZipEntry(REMARK);
+            remark.setTime(old.entries().nextElement().getTime());
+            write(out, remark, CHANGE.getBytes(StandardCharsets.UTF_8));
         }
         Files.write(jar, rewritten.toByteArray());
     }

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 
 /** Starts Spark's programs and an installation of this build of Drydock, and kills whatever is left of them. */
 final class Programs implements AutoCloseable {
-    private static final Path BUILD = Path.of(System.getProperty("build.directory"));
     private static final Path MODULE = Path.of("").toAbsolutePath();
+    private static final Path BUILD = MODULE.resolve("target");
     private static final Path SPARK_HOME = BUILD.resolve("spark");
     private static final String JAVA_HOME = System.getProperty("java.home");
 
@@ -68,7 +68,7 @@ final class Programs implements AutoCloseable {
 
     private void install() throws IOException {
         Path scenarios = MODULE.getParent();
-        for (Path jar : Jars.in(scenarios.resolve(MODULE.relativize(BUILD)).resolve("application"))) {
+        for (Path jar : Jars.in(scenarios.resolve("target/application"))) {
             copy(jar, lib);
         }
         copy(BUILD.resolve("drydock-spark.jar"), lib.resolve("spark"));

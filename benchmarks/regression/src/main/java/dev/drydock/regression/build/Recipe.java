@@ -27,7 +27,7 @@ record Recipe(String command, Optional<Path> jar) {
     private static final int WITHOUT_DISCOVERY = 23;
     private static final int MODULE_DEPTH = 3;
 
-    /** Builds the jar without checks, with the same switches as the launcher. Older commits ignore unknown switches. */
+    /** Builds the jar of any commit without checks. A commit ignores the switches that it does not know. */
     private static final Recipe DRYDOCK = new Recipe(
             "./mvnw -B -q -T1C -Dmaven.test.skip=true -Dspotless.check.skip=true -Dforbiddenapis.skip=true"
                     + " -Dwarnings=-Xdiags:compact -Danalysis=-Xdiags:compact -pl benchmarks -am package",

@@ -17,7 +17,7 @@ import java.util.zip.ZipOutputStream;
 /** The jars of a run's processes, as they go into an image. */
 public final class Libraries {
     /** Folders between a module and its classes. */
-    private static final Set<String> OF_BUILDS = Set.of("target", "quick", "classes", "test-classes");
+    private static final Set<String> OF_BUILDS = Set.of("target", "classes", "test-classes");
 
     private Libraries() {}
 

@@ -21,14 +21,17 @@ public final class LabBuild {
     public static void main(String[] args) throws Exception {
         Path checkout = Path.of(args[0]);
         Path target = Path.of(args[1]);
+        // Not among this module's classes, whose jar must be the same with and without the page.
+        Path lists = target.resolve("lists");
+        Files.createDirectories(lists.resolve("dev/drydock"));
         List<Path> classPath = Arrays.stream(
-                        System.getProperty("java.class.path").split(File.pathSeparator))
+                        (System.getProperty("java.class.path") + File.pathSeparator + lists).split(File.pathSeparator))
                 .map(Path::of)
                 .filter(Files::exists)
                 .toList();
         List<Path> own = classPath.stream().filter(LabBuild::isOwn).toList();
-        RecordList.write(own, target.resolve("classes"));
-        ResourceList.write(own, target.resolve("classes"));
+        RecordList.write(own, lists);
+        ResourceList.write(own, lists);
         WebAssembly compiler = new WebAssembly(classPath, target.resolve("wasm"));
         Path module = compiler.compile();
         List<Path> libraries = classPath.stream()

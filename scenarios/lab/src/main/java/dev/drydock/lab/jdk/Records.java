@@ -15,7 +15,7 @@ import java.util.Map;
  * generic types, and the types that a sealed one permits. {@link RecordList} writes it down when the module is built.
  */
 public final class Records {
-    static final String FILE = "records.txt";
+    static final String FILE = "record-types.txt";
     static final String RECORD = "#record";
     static final String SEALED = "#sealed";
     static final String ABOUT = "#about";

@@ -8,10 +8,10 @@ import java.util.regex.Pattern;
 
 /** Lists the files that the compiled classes read: parts of reports, and tables of Compose and Kubernetes. */
 public final class ResourceList {
-    static final String FILE = "resources.txt";
+    static final String FILE = "resources.list";
 
-    private static final Pattern READ =
-            Pattern.compile("dev/drydock/(report|manifest|lab)/.*\\.(css|js|txt)|.*/version\\.properties");
+    private static final Pattern READ = Pattern.compile(
+            "dev/drydock/(report|manifest)/.*\\.(css|js|txt)|.*/version\\.properties|.*/" + Records.FILE);
 
     private ResourceList() {}
 
