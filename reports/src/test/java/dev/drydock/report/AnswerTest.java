@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class AnswerTest {
@@ -48,6 +49,7 @@ class AnswerTest {
     }
 
     @Test
+    @Tag("simulation")
     void everyKindOfRunKeepsTheGravestCaveatAndShowsTheNextUnderWhy() {
         List<ModelLimit> limits =
                 List.of(new ModelLimit("a", "", "Grave.", ""), new ModelLimit("b", "", "Slight.", ""));

@@ -15,6 +15,7 @@ import dev.drydock.report.text.TextStyle;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Comparisons on the page, in the terminal and for machines. */
@@ -42,6 +43,7 @@ class ComparisonTest {
     }
 
     @Test
+    @Tag("simulation")
     void aNarrowTerminalGetsNoWiderLines() {
         for (int width : new int[] {80, 100, 120}) {
             for (RunRecord run :

@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import java.util.zip.InflaterInputStream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ class FiguresTest {
     private Path temp;
 
     @Test
+    @Tag("simulation")
     void aRunGetsItsCourseAndItsLatencies() throws IOException {
         write(SampleRuns.leaderCrash());
 
@@ -57,6 +59,7 @@ class FiguresTest {
     }
 
     @Test
+    @Tag("simulation")
     void theSameRecordGivesTheSameBytes() throws IOException {
         write(SampleRuns.leaderCrash());
         byte[] course = Figures.of(SampleRuns.leaderCrash()).pictures().get("course.png");
@@ -66,6 +69,7 @@ class FiguresTest {
     }
 
     @Test
+    @Tag("simulation")
     void everyFigureHasItsFilesWhichALaterReportReplaces() throws IOException {
         RunRecord run = SampleRuns.leaderCrash();
         write(run);
@@ -87,6 +91,7 @@ class FiguresTest {
     }
 
     @Test
+    @Tag("simulation")
     void aPdfIsAColumnWideNeedsNoFontAndIndexesItsObjects() throws IOException {
         write(SampleRuns.leaderCrash());
         String pdf = Files.readString(temp.resolve("figures/latency.pdf"), ISO_8859_1);

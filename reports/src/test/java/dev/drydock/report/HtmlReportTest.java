@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ class HtmlReportTest {
     private Path temp;
 
     @Test
+    @Tag("simulation")
     void theSameRecordGivesTheSameBytesInMemoryAndFromItsFiles() {
         RunRecord run = SampleRuns.swept();
         RunFolder.create(temp).write(run);
@@ -80,6 +82,7 @@ class HtmlReportTest {
     }
 
     @Test
+    @Tag("simulation")
     void aPageThatShowsReportsInAFrameKnowsAllTheirScripts() {
         assertThat(SamplePages.all().values()).allSatisfy(run -> {
             Matcher policy = Pattern.compile("script-src ([^\"]+)\"").matcher(HtmlReport.render(run));

@@ -326,6 +326,7 @@ class LiveComparerTest {
     }
 
     @Test
+    @Tag("simulation")
     void itsFilesReadBack(@TempDir Path folder) {
         LiveFiles files = new LiveFiles(RunFolder.create(folder));
         LiveComparison comparison = compared(2, 6, Runs.NOTHING_SEEN);

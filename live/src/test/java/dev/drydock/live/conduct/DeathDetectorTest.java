@@ -8,6 +8,7 @@ import dev.drydock.live.service.HangGuard;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DeathDetectorTest {
@@ -34,6 +35,7 @@ class DeathDetectorTest {
     }
 
     @Test
+    @Tag("simulation")
     void aProcessThatLivesOnTellsNothing() throws Exception {
         try (ServerSocket process = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 DeathDetector line = DeathDetector.to(new Address("127.0.0.1", process.getLocalPort()))) {

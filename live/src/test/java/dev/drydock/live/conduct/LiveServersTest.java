@@ -160,6 +160,7 @@ class LiveServersTest {
     }
 
     @Test
+    @Tag("simulation")
     void aLocalProcessIsFrozenForASilentCrashAndReplacedAfterwards() {
         setTroubles(new Trouble.Crash(true));
         assertThat(ports.processes.state("api-s1")).isEqualTo(NodeMeans.State.PAUSED);

@@ -40,6 +40,7 @@ class RestartTest {
     }
 
     @Test
+    @Tag("simulation")
     void whatHappensMeanwhileIsToldWhenItIsReady() throws Exception {
         processes.startStopped(NODE);
         assertThat(processes.state("n1")).isEqualTo(State.STARTING);

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SupervisedProgramsTest {
@@ -49,6 +50,7 @@ class SupervisedProgramsTest {
     }
 
     @Test
+    @Tag("simulation")
     void aPausedSupervisorCannotAnswerSoItsContainerIsKilled() {
         processes.pause("n1");
         processes.kill("n1", "");

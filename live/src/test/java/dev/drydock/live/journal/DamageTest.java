@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The classification of every kind of damage to a journal's files. */
@@ -43,6 +44,7 @@ class DamageTest {
     }
 
     @Test
+    @Tag("simulation")
     void everyFlippedBitThatCostsARecordIsCorruption() throws IOException {
         List<String> written = write();
         int costly = 0;

@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -158,6 +159,7 @@ class CalleesTest {
     }
 
     @Test
+    @Tag("simulation")
     void aWriteInFlightIsKnownIfItsServerIsKilledAndTheNextLifeHasOtherSessionsAndValues() throws Exception {
         TestProcess first = start(GROUP, true);
         hang(first);

@@ -20,6 +20,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -159,6 +160,7 @@ class TrafficLoadTest {
     }
 
     @Test
+    @Tag("simulation")
     void nothingArrivesAfterALoadWasEnded() {
         try (HttpDouble balancer = new HttpDouble(call -> Answer.of(200, ""));
                 TrafficLoad load = new TrafficLoad(part(open(10_000, 1), HangGuard.NANOS, balancer.address()))) {

@@ -12,6 +12,7 @@ import dev.drydock.live.orchestration.LiveWorkload.Condition;
 import dev.drydock.live.orchestration.LiveWorkload.EngineRestart;
 import dev.drydock.live.placed.StandIn;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ComposeSetTest {
@@ -22,6 +23,7 @@ class ComposeSetTest {
     }
 
     @Test
+    @Tag("simulation")
     void servicesStartAfterWhatTheyDependOn() {
         FakeContainers engine = new FakeContainers(name -> switch (name) {
             case "db" -> new View(State.RUNNING, Health.HEALTHY, 0);

@@ -35,6 +35,7 @@ class FuzzTest {
     }
 
     @Test
+    @Tag("simulation")
     void theFrameReaderIsNotSurprised() throws IOException {
         long understood = readAll(2, INPUTS / 4);
 

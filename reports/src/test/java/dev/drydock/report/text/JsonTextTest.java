@@ -13,6 +13,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.databind.SerializationFeature;
@@ -28,6 +29,7 @@ class JsonTextTest {
             JACKSON.rebuild().enable(SerializationFeature.INDENT_OUTPUT).build();
 
     @Property(tries = 500, seed = "42")
+    @Tag("simulation")
     void everyTreeIsWrittenAsJacksonDoes(@ForAll("trees") Object tree) {
         assertThat(JsonText.inScript(tree))
                 .doesNotContain("<")

@@ -147,6 +147,7 @@ class NodeCostsTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @ValueSource(strings = {"raft", "multi-paxos", "epaxos", "fast-paxos", "synod"})
     void queuedWorkOutlastsPausesAndEndsWithCrashes(String protocol) {
         Result result = run(

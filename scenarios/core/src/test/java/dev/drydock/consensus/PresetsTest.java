@@ -35,6 +35,7 @@ class PresetsTest {
             """;
 
     @Test
+    @Tag("simulation")
     void writtenKeysWinOverThePreset() throws Mistakes {
         RaftOptions options =
                 (RaftOptions) cluster(ZOOKEEPER).group().protocol().options();
@@ -111,6 +112,7 @@ class PresetsTest {
     }
 
     @Test
+    @Tag("simulation")
     void aKillIsNoticedAtOnceAndAFreezeAfterTheTimeout() throws Mistakes {
         assertThat(leaderless(ZOOKEEPER)).allMatch(seconds -> seconds >= 0.4 && seconds < 0.42);
         assertThat(leaderless(ZOOKEEPER, "faults=[{ at: 5s, pause: leader, for: 6s }]"))

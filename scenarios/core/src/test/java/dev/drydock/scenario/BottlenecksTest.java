@@ -15,6 +15,7 @@ import dev.drydock.verdict.Bottleneck;
 import dev.drydock.verdict.Variants;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -112,6 +113,7 @@ class BottlenecksTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @MethodSource("limits")
     void theAnswerNamesTheLimit(String name, String key, String nodes, String load, String more) {
         RunRecord run = run(1500, "throughput", nodes, load, more);
@@ -179,6 +181,7 @@ class BottlenecksTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource({
         "30000, 1s, 10s, was not confirmed",
         "45000, 1s, 60s, was not answered",

@@ -162,6 +162,7 @@ class NodesInContainersTest {
     }
 
     @Test
+    @Tag("simulation")
     void causesAndTimesAddUpInGeneratedScenarios() {
         Random random = new Random(1);
         for (int i = 0; i < 24; i++) {

@@ -14,6 +14,7 @@ import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.Setting;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +45,7 @@ class QueueNamesTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @ValueSource(
             strings = {
                 "order_events",

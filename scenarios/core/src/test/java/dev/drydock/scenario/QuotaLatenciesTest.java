@@ -53,6 +53,7 @@ class QuotaLatenciesTest {
 
     /** The figures, in ms, are those of a separate program with the same rules, which was within 10 % of real containers. */
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource({
         "2, 0.2,   1, 10ms, 1, 10.1, 10.0, 10.0, 10.5",
         "2, 0.2, 0.5, 50ms, 1,  182,  176,  210,  381",

@@ -8,6 +8,7 @@ import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.trial.Trials;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -37,6 +38,7 @@ class ZonesUnderUpdatesTest {
         """;
 
     @ParameterizedTest
+    @Tag("simulation")
     @ValueSource(strings = {"{ failOnPanic: true }", "{ failOnPanic: true, panicThreshold: 0.9 }"})
     void replacedServersAreNoReasonToPanic(String options) throws Mistakes {
         Scenario scenario = new ScenarioLoader(PROTOCOLS)

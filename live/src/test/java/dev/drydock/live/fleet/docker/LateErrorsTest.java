@@ -92,6 +92,7 @@ class LateErrorsTest {
     }
 
     @Test
+    @Tag("simulation")
     void anImageThatIsMissingWithoutAnErrorIsReported() {
         with(Map.of("/images/base/json", NO_IMAGE, "/images/program:1/json", NO_IMAGE), engine -> {
             assertThatThrownBy(() -> load(engine))

@@ -119,6 +119,7 @@ class AnswerSentencesTest {
     }
 
     @Test
+    @Tag("simulation")
     void theEndingIsStoredAndReachesJunitAndThePage() throws IOException {
         Path scenario = write("s.yaml", """
                 scenario: a test

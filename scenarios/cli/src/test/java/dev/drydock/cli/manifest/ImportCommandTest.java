@@ -159,6 +159,7 @@ class ImportCommandTest {
     }
 
     @Test
+    @Tag("simulation")
     void whatFindsNoPlaceIsSaid() throws IOException {
         Path file = write(
                 "a.yaml",

@@ -220,6 +220,7 @@ class CureOptionsTest {
     }
 
     @Test
+    @Tag("simulation")
     void aSaveEndsTheSearch() throws IOException {
         CompletableFuture<Void> begun = new CompletableFuture<>();
         CompletableFuture<Void> released = new CompletableFuture<>();

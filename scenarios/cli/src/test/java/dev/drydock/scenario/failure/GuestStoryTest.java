@@ -171,6 +171,7 @@ class GuestStoryTest {
     }
 
     @Test
+    @Tag("simulation")
     void checkSaysWhatARunOfLogsFound() throws IOException {
         run(store("skips", "kind: kafka"));
 

@@ -15,6 +15,7 @@ import dev.drydock.sim.registry.zookeeper.TickGrid;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -81,6 +82,7 @@ class ZooKeeperTest {
 
     /** The machine of that measurement was busy, and its elections took about 0.6 s. */
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource({
         "4s, '', 4.61",
         "10s, '', 9.62",

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,6 +102,7 @@ class DataFilesTest {
     }
 
     @Test
+    @Tag("simulation")
     void aLongRecordingIsPrintedWithSeveralTimesOnEachLine() throws Mistakes, IOException {
         Files.writeString(folder.resolve("many.csv"), "1ms\n2ms\n".repeat(5_001));
         Scenario scenario = load("{ poisson: 5/s }", "work: { empirical: many.csv }");

@@ -9,6 +9,7 @@ import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.Setting;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -141,6 +142,7 @@ class SweptRangeTest {
     }
 
     @Test
+    @Tag("simulation")
     void suggestsAStepThatIsLargeEnough() throws Mistakes {
         List<String> labels = labels(load("services.api.traffic.load: { from: 0.11%, to: 100%, step: 0.11% }"));
 

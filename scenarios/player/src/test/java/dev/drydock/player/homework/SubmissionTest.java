@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -235,6 +236,7 @@ class SubmissionTest {
     }
 
     @Test
+    @Tag("simulation")
     void aLinkWithoutAnAnswerSaysWhy() {
         assertThat(grade("\n" + link(STORY + RIGHT).substring(0, 200)).sentence())
                 .isEqualTo("unreadable: line 2: this link is cut off or damaged, or holds no script");

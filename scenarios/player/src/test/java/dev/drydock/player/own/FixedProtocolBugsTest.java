@@ -35,6 +35,7 @@ class FixedProtocolBugsTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @MethodSource("scripts")
     void theScriptPasses(Path script) {
         Regression verdict = RegressionCheck.of(Protocols.builtIn(), script, name -> ScenarioText.read(Path.of(name)));

@@ -109,6 +109,7 @@ class MistakeScriptsTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @MethodSource("mistakes")
     void aStepThatDiffersFromTheCorrectOneSaysSo(String protocol, SeededMistake<?, ?, ?> mistake) throws IOException {
         OwnPlay play = OwnPlay.open(PROTOCOLS, script(protocol, mistake));

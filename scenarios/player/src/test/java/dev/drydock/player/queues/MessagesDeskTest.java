@@ -10,6 +10,7 @@ import dev.drydock.scenario.Protocols;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -120,6 +121,7 @@ class MessagesDeskTest {
 
     /** Message 120,001 starts at 120 s. */
     @Test
+    @Tag("simulation")
     void aMomentLateInALargeBacklogLoadsTheMessagesThatAreHandledThen() {
         PlayerDesk desk = open(
                 Recorded.scenario(

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,6 +38,7 @@ class EveryPolicyExplainsTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @MethodSource("policies")
     void watchingChangesNothing(String policy) {
         TrialRecord watched = Watched.run(spec(policy), new ServiceTape());
@@ -45,6 +47,7 @@ class EveryPolicyExplainsTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @MethodSource("policies")
     void everyChoiceHasAReason(String policy) {
         ServiceTape tape = new ServiceTape();

@@ -13,6 +13,7 @@ import dev.drydock.trial.TrialSpec;
 import dev.drydock.trial.Trials;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,6 +72,7 @@ class TapeTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @ValueSource(strings = {"raft", "multi-paxos", "synod", "fast-paxos", "epaxos"})
     void everyStateIsRebuiltExactly(String protocol) {
         TrialSpec spec = trial(protocol);

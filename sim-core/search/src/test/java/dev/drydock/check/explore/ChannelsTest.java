@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -82,6 +83,7 @@ class ChannelsTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource({
         "any, 1, 1, 1",
         "ordered, 1, 1, 1",

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Goal: a search without bounds keeps its time, and says what that has cost. Method: clocks that the test sets. */
@@ -80,6 +81,7 @@ class ClimbTest {
     }
 
     @Test
+    @Tag("simulation")
     void aBusyMachineLosesNothingThatTheAnswerNeeds() {
         Widened result = late(plan(), 1);
 

@@ -41,6 +41,7 @@ class StressTest {
 
     /** It answers an old request with the result of its client's latest, which that client ignores. */
     @Test
+    @Tag("simulation")
     void theCorrectProtocolPassesInTheSameWayOnAnyNumberOfThreads() {
         Sampling.Result result = stress(Flaw.NONE, Limits.of(3).withProgress(true), 128, 1);
 

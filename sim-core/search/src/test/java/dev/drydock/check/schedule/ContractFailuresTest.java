@@ -105,6 +105,7 @@ class ContractFailuresTest {
     }
 
     @ParameterizedTest
+    @Tag("simulation")
     @CsvSource(
             delimiter = '|',
             value = {

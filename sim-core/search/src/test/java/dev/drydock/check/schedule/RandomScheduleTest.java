@@ -13,6 +13,7 @@ import dev.drydock.protocol.Start;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RandomScheduleTest {
 
     @Test
+    @Tag("simulation")
     void theRightToyBreaksNoLawAndGetsSomewhere() {
         for (int seed = 0; seed < 200; seed++) {
             Group<State, CopiesMessage> group = CopiesWords.group(1 + seed % 5, Mistake.NONE);

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ class ReducerTest {
     Path folder;
 
     @Test
+    @Tag("simulation")
     void noCommandOfThePrintedScriptCanBeLeftOut() {
         for (Mistake mistake : Mistake.values()) {
             if (mistake != Mistake.NONE) {
