@@ -52,6 +52,10 @@ builds() {
 
 "$tree/drydock" list >"$work/out" 2>"$work/err" || fail "the first start: $(cat "$work/err")"
 grep -q 'first use' "$work/err" || fail "the first start says that it builds"
+for page in README.md docs/install.md docs/ci.md; do
+  grep -q "build.* $(sed -n 's/.*(first use, \(.*\)) .*/\1/p' "$work/err" | grep . || echo NONE)" "$home/$page" ||
+    fail "$page gives the same time for the first build as the launcher"
+done
 grep -q 'Preparing faster starts' "$work/err" || fail "the first start says what else takes long"
 grep -q 'raft/leader-crash-five-regions' "$work/out" || fail "list names the ready-made scenarios"
 [ "$(builds)" = 1 ] || fail "the first start builds once"
