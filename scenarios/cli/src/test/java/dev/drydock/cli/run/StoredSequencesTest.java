@@ -71,7 +71,8 @@ class StoredSequencesTest {
     @Tag("long")
     @EnabledOnOs(OS.LINUX)
     void alsoInManyMoreSequences() throws Exception {
-        play(103, FixedSeeds.ofLongSearch(6), true);
+        // The first sequence alone has a merge and a refusal.
+        play(104, FixedSeeds.ofLongSearch(6), true);
     }
 
     private void play(int firstSeed, int sequences, boolean realDisk) throws Exception {

@@ -176,17 +176,17 @@ class UsersFilesTest {
     @Tag("process")
     @EnabledOnOs(OS.LINUX)
     void everyPlantedByteSurvivesAllCommands() throws Exception {
-        play(FixedSeeds.root(), 1);
+        play(FixedSeeds.root(), COMMANDS.size());
     }
 
     @Test
     @Tag("long")
     @EnabledOnOs(OS.LINUX)
     void alsoInManyMoreSequences() throws Exception {
-        play(FixedSeeds.root() + 1, FixedSeeds.ofLongSearch(10));
+        play(FixedSeeds.root() + 1, FixedSeeds.ofLongSearch(10 * COMMANDS.size()));
     }
 
-    private void play(long seed, int rounds) throws Exception {
+    private void play(long seed, int steps) throws Exception {
         write("compose.yaml", "services: { web: { image: web, deploy: { replicas: 2 } } }\n");
         write("lesson.txt", "$ group 3\n$ start\n! Elect n2.\n! goal: n2 leader\n");
         write("answers/first.txt", Files.readString(folder.resolve("lesson.txt")));
@@ -199,9 +199,9 @@ class UsersFilesTest {
                 .filter(word -> word.startsWith("@out/"))
                 .forEach(word -> files.addName(word.substring("@out/".length())));
         List<String> chains = new ArrayList<>();
-        Collections.nCopies(rounds, COMMANDS).forEach(chains::addAll);
+        Collections.nCopies(Math.ceilDiv(steps, COMMANDS.size()), COMMANDS).forEach(chains::addAll);
         Collections.shuffle(chains, random);
-        for (int step = 0; step < chains.size(); step++) {
+        for (int step = 0; step < steps; step++) {
             try {
                 play(chains.get(step), files, random);
             } catch (AssertionError failed) {
