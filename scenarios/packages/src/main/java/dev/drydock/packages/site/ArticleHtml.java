@@ -12,6 +12,7 @@ import org.commonmark.ext.gfm.tables.TableHead;
 import org.commonmark.node.Code;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Heading;
+import org.commonmark.node.IndentedCodeBlock;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
 import org.commonmark.node.Text;
@@ -57,7 +58,13 @@ record ArticleHtml(HtmlNodeRendererContext context, Function<Node, String> ancho
 
     @Override
     public Set<Class<? extends Node>> getNodeTypes() {
-        return Set.of(Heading.class, FencedCodeBlock.class, TableBlock.class, TableCell.class, Text.class);
+        return Set.of(
+                Heading.class,
+                FencedCodeBlock.class,
+                IndentedCodeBlock.class,
+                TableBlock.class,
+                TableCell.class,
+                Text.class);
     }
 
     @Override
@@ -71,7 +78,9 @@ record ArticleHtml(HtmlNodeRendererContext context, Function<Node, String> ancho
         if (node instanceof Heading heading) {
             heading(heading, html);
         } else if (node instanceof FencedCodeBlock block) {
-            block(block, html);
+            block(block.getInfo(), block.getLiteral(), html);
+        } else if (node instanceof IndentedCodeBlock block) {
+            block("", block.getLiteral(), html);
         } else if (node instanceof TableCell cell) {
             cell(cell, html);
         } else {
@@ -98,11 +107,11 @@ record ArticleHtml(HtmlNodeRendererContext context, Function<Node, String> ancho
         html.raw((isLink ? "</a>" : "") + "</h" + heading.getLevel() + ">");
     }
 
-    private void block(FencedCodeBlock block, HtmlWriter html) {
+    private void block(String language, String code, HtmlWriter html) {
         html.raw("<pre tabindex=\"0\"><code>");
-        html.text(block.getLiteral());
+        html.text(code);
         html.raw("</code></pre>");
-        Map<String, String> links = lab.ofBlock(block.getInfo(), block.getLiteral());
+        Map<String, String> links = lab.ofBlock(language, code);
         if (!links.isEmpty()) {
             html.raw("<p class=\"open\">");
             links.forEach((label, address) -> {
