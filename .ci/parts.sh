@@ -39,6 +39,11 @@ require_passed() {
   ! grep -q ' FAILED  ' "$work/times" || exit 1
 }
 
+# Ends the run if a part has failed that others need. Those are all but the checks, whose names end with [NAME].
+require_prepared() {
+  ! grep -q ' FAILED  .*[^]]$' "$work/times" || exit 1
+}
+
 # lane COMMAND...: starts it in a process group of its own, so that it can be ended with all that it started.
 lane() {
   set -m

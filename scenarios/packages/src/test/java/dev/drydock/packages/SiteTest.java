@@ -42,6 +42,15 @@ class SiteTest {
     }
 
     @Test
+    void theKeyboardCanScrollEveryCodeBlock() throws IOException {
+        List<String> blocks = new ArrayList<>();
+        for (Path page : site.pages()) {
+            blocks.addAll(found("(<pre[^>]*>)", Files.readString(page)));
+        }
+        assertThat(blocks).containsOnly("<pre tabindex=\"0\">");
+    }
+
+    @Test
     void noLinkIsDead() throws IOException {
         assertThat(deadLinks(site)).isEmpty();
     }
