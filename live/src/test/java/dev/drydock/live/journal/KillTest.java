@@ -31,7 +31,7 @@ class KillTest {
     @Test
     @Tag("long")
     void everyAcknowledgedRecordSurvivesManyKills() throws Exception {
-        killAndRead(FixedSeeds.ofLongSearch(100));
+        killAndRead(FixedSeeds.ofLongSearch(100, 20));
     }
 
     private void killAndRead(int lives) throws Exception {
