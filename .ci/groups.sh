@@ -70,11 +70,11 @@ group_of() {
   done
 }
 
-# owners_of PATH: prints the groups that own it. A class of tests also belongs to the group that runs it, and a source file to the
+# owners_of PATH: prints the groups that own it. A class of tests also belongs to the group that runs it, and any other source file to the
 # groups that run the slow tests of its package.
 owners_of() {
   local group owned='' file tests=${1/\/src\/main\/java\///src/test/java/}
-  if [[ $tests != "$1" && -d ${tests%/*} ]]; then
+  if [[ $tests == */src/test/java/* && $1 != *Test.java && -d ${tests%/*} ]]; then
     slow_classes ":(glob)${tests%/*}/*Test.java" | while read -r file; do group_of "$file"; done
   fi
   [[ $1 != */src/test/java/*Test.java ]] || group_of "$1"
