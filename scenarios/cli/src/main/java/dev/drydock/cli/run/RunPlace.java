@@ -10,7 +10,6 @@ import dev.drydock.record.files.RunFile;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.record.files.RunHead;
 import dev.drydock.scenario.run.RunIdentity;
-import dev.drydock.scenario.run.RunInputs;
 import dev.drydock.scenario.run.ScenarioRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -161,14 +160,12 @@ public final class RunPlace {
     /**
      * Refuses, before any work, a run that could not be saved or that would replace one of its own inputs.
      *
-     * @param more what it writes besides the files of every run and the copies of its inputs
+     * @param more what it writes besides the files of every run
      */
     public void checkFree(GivenScenario given, ScenarioRun scenario, Collection<RunFile> more) {
         Set<RunFile> kinds = EnumSet.copyOf(RunFile.OF_EVERY_RUN);
         kinds.addAll(more);
-        if (!RunInputs.paths(scenario).isEmpty()) {
-            kinds.add(RunFile.INPUT);
-        }
+
         RunFolders.checkFree(home(), kinds, RunFile::goesWithRun, given, scenario);
     }
 

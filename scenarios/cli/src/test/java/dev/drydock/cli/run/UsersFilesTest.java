@@ -123,6 +123,14 @@ class UsersFilesTest {
     }
 
     @Test
+    void aForeignListOfInputsIsRefusedEvenByARunWithoutInputs() throws IOException {
+        Path list = write("out/inputs/drydock-inputs.json", "mine");
+
+        assertThat(drydock("run @group.yaml --out @out --no-report").err())
+                .contains(list + " was not written by Drydock");
+    }
+
+    @Test
     void anInputStaysAlsoIfDrydockWroteIt() throws IOException {
         String scenario = Files.readString(folder.resolve("group.yaml"));
         Path input = new RunFolder(folder.resolve("out"))

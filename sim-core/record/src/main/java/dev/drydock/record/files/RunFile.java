@@ -51,7 +51,7 @@ public enum RunFile {
 
     /** The kinds that every run needs free, because readers of its folder would take them for the run's. */
     public static final Set<RunFile> OF_EVERY_RUN =
-            Collections.unmodifiableSet(EnumSet.of(RECORD, HISTORY, TRIAL_TABLE, STORED_TRIALS, REPORT));
+            Collections.unmodifiableSet(EnumSet.of(RECORD, HISTORY, TRIAL_TABLE, STORED_TRIALS, REPORT, INPUT));
 
     private final String folder;
     private final Pattern names;
