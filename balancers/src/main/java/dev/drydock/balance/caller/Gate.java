@@ -33,6 +33,11 @@ public final class Gate {
         return line.size() < room;
     }
 
+    /** True if a request has started and not left. */
+    boolean has(int request) {
+        return request < isInside.length && isInside[request];
+    }
+
     /** Starts a request. */
     public void enter(int request, long now) {
         grow(request);

@@ -65,7 +65,12 @@ public final class ResilientCaller implements Caller {
         if (deadlineNanos != NEVER) {
             steps.set(request, DEADLINE, deadlineNanos);
         }
-        if (gate.isEmpty()) {
+        enter(request, now, steps);
+    }
+
+    /** Starts a try if the request is within the limit. Otherwise it waits or is rejected. */
+    private void enter(int request, long now, Steps steps) {
+        if (gate.isEmpty() || gate.get().has(request)) {
             launch(request, now, steps);
         } else if (gate.get().isOpen()) {
             gate.get().enter(request, now);
@@ -94,6 +99,26 @@ public final class ResilientCaller implements Caller {
 
     private static long after(long now, long nanos) {
         return nanos < NEVER - now ? now + nanos : NEVER;
+    }
+
+    /** Starts a try after a wait, in which the server that made the request may have stopped. */
+    private void launchLate(int request, long now, Steps steps) {
+        if (steps.isOrphaned(request)) {
+
+            finish(request, Ended.FAILED, now, steps);
+        } else if (steps.postpones(request, RETRY)) {
+            // Other servers share these limits, and must not wait for a frozen one.
+            retries.ifPresent(rules -> rules.settled(request));
+            gate.ifPresent(limit -> {
+                limit.left(request, false, false, now, steps.random());
+                admit(limit, now, steps);
+            });
+        } else if (retries.isEmpty() || retries.get().retake(request, now)) {
+            enter(request, now, steps);
+        } else {
+            steps.explain(request, retries.get().isFull() ? Reason.TOO_MANY_RETRIES : Reason.NO_BUDGET);
+            finish(request, Ended.FAILED, now, steps);
+        }
     }
 
     /** Starts a try by sending an attempt. If the breaker refuses, the try has ended as rejected. */
@@ -204,8 +229,10 @@ public final class ResilientCaller implements Caller {
                 finish(request, Ended.TIMED_OUT, now, steps);
             }
             case RETRY -> {
-                retries.orElseThrow().resumed(request);
-                launch(request, now, steps);
+                if (retries.isPresent()) {
+                    retries.get().resumed(request);
+                }
+                launchLate(request, now, steps);
             }
             case HEDGE -> hedge(request, now, steps);
             default -> timedOut(request, timer - TIMEOUT, now, steps);
@@ -213,6 +240,9 @@ public final class ResilientCaller implements Caller {
     }
 
     private void hedge(int request, long now, Steps steps) {
+        if (steps.isOrphaned(request) || steps.postpones(request, HEDGE)) {
+            return;
+        }
         int permit = permit(now, steps);
         if (permit == CircuitBreaker.REFUSED) {
             return;
@@ -244,11 +274,11 @@ public final class ResilientCaller implements Caller {
             return;
         }
         steps.clear(request, HEDGE);
-        long delay = untilRetry(request, ended, now, steps);
+        long delay = steps.isOrphaned(request) ? Retries.NO : untilRetry(request, ended, now, steps);
         if (delay == Retries.NO) {
             finish(request, ended, now, steps);
         } else if (delay == 0) {
-            launch(request, now, steps);
+            launchLate(request, now, steps);
         } else {
             steps.set(request, RETRY, delay);
         }
@@ -324,7 +354,7 @@ public final class ResilientCaller implements Caller {
         while (open.isOpen() && open.waiting() > 0) {
             int request = open.next();
             open.enter(request, now);
-            launch(request, now, steps);
+            launchLate(request, now, steps);
         }
         admitting = false;
     }

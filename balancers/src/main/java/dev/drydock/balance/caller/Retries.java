@@ -87,6 +87,18 @@ public final class Retries {
         }
     }
 
+    /** Resumes a retry that was {@linkplain #settled settled} before it was sent, if there is one. Returns false if it has no room. */
+    boolean retake(int request, long now) {
+        if (made[request] > 0 && !retrying[request]) {
+            if (isFull() || !budget.retake(now)) {
+                return false;
+            }
+            retrying[request] = true;
+            atOnce++;
+        }
+        return true;
+    }
+
     /** Records the end of a request. */
     void over(int request) {
         resumed(request);

@@ -27,6 +27,11 @@ public interface RetryBudget {
     /** Records the end of an extra attempt. */
     default void returned() {}
 
+    /** Takes back an extra attempt that was {@linkplain #returned returned} unused; false if there is no room for it now. */
+    default boolean retake(long now) {
+        return true;
+    }
+
     /** Immutable options of a budget. */
     @About(value = "a budget", example = "{ tokens: { share: 20% } }")
     sealed interface Options

@@ -48,6 +48,11 @@ public final class UnderWayBudget implements RetryBudget {
         extra--;
     }
 
+    @Override
+    public boolean retake(long now) {
+        return withdraw(now);
+    }
+
     /** Options. */
     @About(
             value = "As in Envoy: limits simultaneous extra attempts to a share of the requests under way.",

@@ -10,7 +10,8 @@ import java.time.Duration;
  * server fails them, as a real one does.
  */
 public record CheckOptions(
-        @About("Time from the end of one check of a server to the next; a newly listed server is checked at once.")
+        @About(
+                "Time from the end of one check of a server to the next; a newly listed server is checked at once, and again at a random time within the interval.")
         @Range(above = 0)
         Duration interval,
 

@@ -35,7 +35,7 @@ public record HealthOptions(
 
     @Override
     public Health create(Setup setup) {
-        return new ServerHealth(this);
+        return new ServerHealth(this, setup.random().nextDouble());
     }
 
     @Override

@@ -33,6 +33,11 @@ public final class ServerHealth implements Health {
 
     /** Creates a view without servers. */
     public ServerHealth(HealthOptions options) {
+        this(options, 0);
+    }
+
+    /** @param phase how much of the first interval between sweeps has passed, from 0 to below 1 */
+    ServerHealth(HealthOptions options, double phase) {
         this.options = options;
         this.checks = options.active().map(ActiveChecks::new).orElse(null);
         this.outliers = options.outliers().map(Outliers::new).orElse(null);
@@ -44,6 +49,7 @@ public final class ServerHealth implements Health {
         long step = options.slowStart().map(SlowStart::stepNanos).orElse(0L);
         this.ticksPerSweep = sweep == 0 || step == 0 ? 1 : Math.ceilDiv(sweep, Math.min(sweep, step));
         this.intervalNanos = sweep == 0 ? step : sweep / ticksPerSweep;
+        this.ticks = (long) (phase * ticksPerSweep);
     }
 
     @Override

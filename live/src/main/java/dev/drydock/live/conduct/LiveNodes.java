@@ -65,12 +65,6 @@ final class LiveNodes implements NodeMeans {
     }
 
     @Override
-    public int downs(NodeId node) {
-        State state = state(node);
-        return processes.lives(node.toString()) - (state == State.DOWN || state == State.HALTED ? 0 : 1);
-    }
-
-    @Override
     public Optional<NodeId> leader() {
         String leader = processes.leader(names(nodes()));
         return nodes().stream().filter(node -> node.toString().equals(leader)).findFirst();
@@ -95,7 +89,7 @@ final class LiveNodes implements NodeMeans {
     public void crash(List<NodeId> nodes, boolean torn) {
         readCounters.run();
         processes.inParallel(names(nodes), node -> {
-            if (torn) {
+            if (torn && processes.state(node) != State.HALTED) {
                 processes.unpause(node);
                 commands.inject(node, "/control/tear", Map.of());
             }
@@ -108,8 +102,10 @@ final class LiveNodes implements NodeMeans {
         readCounters.run();
         processes.inParallel(names(nodes), node -> {
             processes.unpause(node);
-            if (processes.state(node) == State.STARTING) {
-                commands.missed(node + " was still starting, so its disk was not wiped");
+            State state = processes.state(node);
+            if (!state.isUp()) {
+                commands.missed(node + (state == State.STARTING ? " was still starting" : " was down")
+                        + ", so its disk was not wiped");
             }
             commands.inject(node, "/control/wipe", Map.of());
             processes.kill(node, "");

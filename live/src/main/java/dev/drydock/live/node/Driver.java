@@ -141,6 +141,13 @@ final class Driver<S, M extends Message> {
         }
     }
 
+    /** Changes the drift of the clock, also for what is left of the timers that are set. */
+    void drift(long now, double ppm) {
+        double before = components.clock().rate();
+        components.clock().drift(now, ppm);
+        timers.stretch(now, before / components.clock().rate());
+    }
+
     /** Fires due timers, and gives up requests that have waited too long. Returns when the next of these is due. */
     long runDue() {
         long now = System.nanoTime();

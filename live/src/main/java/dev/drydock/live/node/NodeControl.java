@@ -103,7 +103,7 @@ final class NodeControl<M> {
             case CLOCK_DRIFT -> {
                 double drift = Double.isNaN(amount) ? node.part().clock().driftPpm() : amount;
                 DriftLimits.require(drift);
-                setClock((clock, now) -> clock.drift(now, drift));
+                setClock((clock, now) -> node.drift(now, drift));
             }
             case CLOCK_JUMP -> setClock((clock, now) -> clock.jump(now, (long) amount));
             case CORRUPT_JOURNAL -> environment.corrupt();

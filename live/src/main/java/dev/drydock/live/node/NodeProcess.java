@@ -173,6 +173,11 @@ public final class NodeProcess<S, M extends Message> implements AutoCloseable, C
         return clock;
     }
 
+    /** Changes the drift of the clock. For the loop's thread. */
+    void drift(long now, double ppm) {
+        driver.drift(now, ppm);
+    }
+
     Counters counters() {
         return counters;
     }

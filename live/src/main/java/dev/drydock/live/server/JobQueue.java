@@ -24,7 +24,7 @@ final class JobQueue {
     private final ServerPart part;
     private final Cores cores;
     private final WaitingJobs waiting;
-    private final Intake intake;
+    private Intake intake;
     private final Randomness random;
     private final Listener listener;
     private final Set<Job> running = new LinkedHashSet<>();
@@ -64,7 +64,7 @@ final class JobQueue {
         this.part = part;
         this.cores = cores;
         this.waiting = new WaitingJobs(part.discipline());
-        this.intake = new Intake(part.cores(), part.queue().orElse(Integer.MAX_VALUE), admission);
+        this.intake = intake(admission);
         this.random = random;
         this.listener = listener;
         this.rate = part.speed();
@@ -79,7 +79,12 @@ final class JobQueue {
     void arrive(Job job) {
         switch (condition.receive(random)) {
             case REFUSED -> leave(job, Ended.REJECTED);
-            case FAILED -> leave(job, Ended.FAILED);
+            case FAILED -> {
+                leave(job, Ended.FAILED);
+                if (isIdle()) {
+                    listener.idle();
+                }
+            }
             case HELD -> {
                 enter(job);
                 job.state = Job.State.HELD;
@@ -146,20 +151,26 @@ final class JobQueue {
         List<Job> refused = release(job);
         exit(job);
         intake.served(job.arrived, world.now());
-        if (condition.losesAnswer(random)) {
-            job.state = Job.State.HELD;
-        } else if (job.calls != null && !part.calls().holdsCore()) {
+        if (job.calls != null && !part.calls().holdsCore()) {
             job.state = Job.State.AWAY;
             job.calls.start(called -> {
                 if (job.state == Job.State.AWAY) {
                     job.state = Job.State.GONE;
-                    leave(job, called);
+                    answer(job, called);
                 }
             });
         } else {
-            leave(job, ended);
+            answer(job, ended);
         }
         refused.forEach(each -> leave(each, Ended.REJECTED));
+    }
+
+    private void answer(Job job, Ended ended) {
+        if (condition.losesAnswer(random)) {
+            job.state = Job.State.HELD;
+        } else {
+            leave(job, ended);
+        }
     }
 
     /** Frees a job's core and starts the next jobs. Returns those that are refused when their turn comes. */
@@ -240,6 +251,19 @@ final class JobQueue {
 
     Condition condition() {
         return condition;
+    }
+
+    /** Forgets what the server has learned, after a crash that only closed its port. */
+    void restart(Admission admission) {
+        intake = intake(admission);
+        meter.restart(busyArea(), world.now());
+        if (isIdle()) {
+            listener.idle();
+        }
+    }
+
+    private Intake intake(Admission admission) {
+        return new Intake(part.cores(), part.queue().orElse(Integer.MAX_VALUE), admission);
     }
 
     /** Sets the speed as a share of the usual one, regardless of faults. */

@@ -14,7 +14,7 @@ final class Pacer {
     private final PacePlan plan;
     private final JobQueue queue;
     private final LoopTimer timer;
-    private final long started;
+    private long started;
     private long begun;
 
     Pacer(Loop loop, PacePlan plan, JobQueue queue) {
@@ -31,6 +31,12 @@ final class Pacer {
         if (!plan.equals(PacePlan.STEADY)) {
             timer.at(at);
         }
+    }
+
+    /** Starts the warm-up again. */
+    void restart() {
+        started = loop.now();
+        step();
     }
 
     private void step() {

@@ -66,9 +66,8 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
             case SPIN, METERED ->
                 new SpinningCores(loop, part.cores(), part.speed(), part.manner() == ServerPart.Manner.METERED);
         };
-        Admission admission =
-                part.admission().map(rules -> rules.create(draws.split())).orElse(null);
-        this.queue = new JobQueue(world, part, cores, admission, draws.split(), this);
+
+        this.queue = new JobQueue(world, part, cores, admission(), draws.split(), this);
         String name = part.service() + "-" + part.name();
         this.measures = new ServerMeasures(name);
         measures.begin(queue, loop.now());
@@ -97,6 +96,10 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
             loop.close();
             throw e;
         }
+    }
+
+    private Admission admission() {
+        return part.admission().map(rules -> rules.create(draws.split())).orElse(null);
     }
 
     private void listen() throws IOException {
@@ -230,6 +233,9 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
             if (next.down() && !down) {
                 port.close();
                 callees.ifPresent(Callees::crash);
+            } else if (down && !next.down()) {
+                queue.restart(admission());
+                pacer.restart();
             }
             return down;
         });

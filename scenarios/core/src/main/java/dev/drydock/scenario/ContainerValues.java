@@ -161,7 +161,9 @@ public record ContainerValues(
             @About(value = "Its process exits by itself.", example = "{ after: 1s, code: 1 }")
             Optional<Behaviour.Exits> exits,
 
-            @About(value = "It stops responding.", example = "{ after: 30s, for: 10s }")
+            @About(
+                    value = "It stops answering new requests and checks, but still exits on SIGTERM.",
+                    example = "{ after: 30s, for: 10s }")
             Optional<Behaviour.Sickens> sickens) {
         static final Times NONE = new Times(
                 Optional.empty(),

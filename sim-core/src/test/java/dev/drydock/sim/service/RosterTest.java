@@ -37,6 +37,8 @@ import org.junit.jupiter.api.Test;
 
 /** Calls that a balancer makes to its health view, and their times, recorded by a scripted view. */
 class RosterTest {
+    // With this seed, the second checks of s0 and s1 start at 729 and 854 ms, and the first tick is at 8,712 ms.
+
     private static final long MILLISECOND = 1_000_000;
     private static final long SECOND = 1_000 * MILLISECOND;
 
@@ -179,23 +181,23 @@ class RosterTest {
     @Test
     void aCheckOfABlackHoleFailsWhenItsTimeIsOver() {
         run(3, 0, true, fault(new Trouble.BlackHole()));
-        assertThat(heard).contains("20 check of s0 passed", "1320 check of s0 failed", "2620 check of s0 failed");
+        assertThat(heard).contains("20 check of s0 passed", "1029 check of s0 failed", "2329 check of s0 failed");
     }
 
     @Test
     void aShallowCheckDoesNotSeeASinkholeAndADeepOneDoes() {
         run(2, 0, true, fault(new Trouble.Sinkhole()));
-        assertThat(heard).contains("1040 check of s0 failed");
+        assertThat(heard).contains("749 check of s0 failed");
         heard.clear();
         run(2, 0, false, fault(new Trouble.Sinkhole()));
-        assertThat(heard).contains("1040 check of s0 passed");
+        assertThat(heard).contains("749 check of s0 passed");
     }
 
     @Test
     void aCheckWaitsItsTurn() {
         // The request that arrived 10 ms earlier occupies the server for 400 ms, longer than a check may take.
-        run(2, 0, true, List.of(), 400 * MILLISECOND, 980 * MILLISECOND);
-        assertThat(heard).contains("1320 check of s0 failed", "1040 check of s1 passed");
+        run(2, 0, true, List.of(), 400 * MILLISECOND, 719 * MILLISECOND);
+        assertThat(heard).contains("1029 check of s0 failed", "874 check of s1 passed");
     }
 
     @Test
@@ -203,21 +205,22 @@ class RosterTest {
         TrialRecord trial = run(3, 0, true, List.of(fault(new Trouble.Drain())), 400 * MILLISECOND, 450 * MILLISECOND);
         // The request of 450 ms is in transit when s1 starts to drain.
         assertThat(heard).contains("870 s0 OK after 420").doesNotContain("1320 s0 OK after 420");
-        assertThat(heard).contains("1320 s1 OK after 420", "2620 check of s1 failed");
-        assertThat(heard).noneMatch(line -> line.startsWith("1040 check of s0"));
+        assertThat(heard).contains("1320 s1 OK after 420", "2174 check of s1 failed");
+        assertThat(heard).noneMatch(line -> line.startsWith("749 check of s0"));
         assertThat(trial.measures()).containsEntry("errors", 0.0);
     }
 
     @Test
     void thePolicyHearsOfEveryChangeOfTheView() {
         TrialRecord trial = run(16, 0, true);
-        assertThat(policyHeard).containsExactly("0 Servers[] of 2", "0 Servers[0, 1] of 2", "10000 Servers[1] of 2");
+        assertThat(policyHeard).containsExactly("0 Servers[] of 2", "0 Servers[0, 1] of 2", "8712 Servers[1] of 2");
         assertThat(trial.timeline())
                 .extracting(TimelineEvent::text)
                 .containsExactly(
                         "the balancer of api stops using s1",
                         "the balancer of api enters panic mode: too few servers are healthy");
-        assertThat(trial.measures()).containsEntry("panic", 0.375).containsEntry("ejections", 0.0);
+        assertThat(trial.measures()).containsEntry("ejections", 0.0);
+        assertThat(trial.measures().get("panic")).isBetween(1 - 8.713 / 16, 1 - 8.712 / 16);
     }
 
     private static ServerFault fault(Trouble trouble) {

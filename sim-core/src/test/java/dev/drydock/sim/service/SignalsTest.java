@@ -78,7 +78,8 @@ class SignalsTest {
 
     @Test
     void aBoardShowsTheLastRefresh() {
-        assertThat(seen(InformationSpec.board(2_600 * MILLI))).containsExactly(0, 0, 2, 2, 2, 5);
+        // With this seed, the first comes between 1 s and 1.4 s.
+        assertThat(seen(InformationSpec.board(2_600 * MILLI))).containsExactly(0, 1, 1, 3, 3, 3);
     }
 
     @Test

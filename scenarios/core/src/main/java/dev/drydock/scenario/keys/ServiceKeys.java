@@ -115,7 +115,7 @@ final class ServiceKeys {
                 .optional(
                         "caller",
                         deferred(() -> new NamedForm<>("caller", OptionKeys.of(CallerOptions.class))),
-                        "Timeouts, retries and the like. Default: each request is sent once and waited for.",
+                        "Timeouts, retries and the like. Each balancer has one caller, whose state outlives the servers that call through it. Default: each request is sent once and waited for.",
                         "{ timeout: 1s, retries: { most: 3 } }",
                         service -> service.caller().map(CallerOptions.class::cast))
                 .optional(

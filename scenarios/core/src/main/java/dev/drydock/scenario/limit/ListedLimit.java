@@ -39,6 +39,9 @@ public record ListedLimit(Topic topic, String text) {
                     "Containers compete for cores directly. Kubernetes nests them in pods and classes of quality of service, so that a busy container also gets the weight of its idle sidecars, and all pods without requests share the smallest weight."),
             new ListedLimit(
                     PROCESSORS,
+                    "A process that hangs or pauses fails all probes, although a real kernel still accepts a TCP probe."),
+            new ListedLimit(
+                    PROCESSORS,
                     "Machines cannot pause, their disks never fill up, and pulls of images neither fail nor time out."),
             new ListedLimit(
                     PROCESSORS, "A listen backlog is never full, so a `tcpSocket` probe passes under any load."),

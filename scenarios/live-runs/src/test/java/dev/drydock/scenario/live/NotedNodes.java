@@ -54,11 +54,6 @@ final class NotedNodes implements NodeMeans, FaultObserver {
     }
 
     @Override
-    public int downs(NodeId node) {
-        return 0;
-    }
-
-    @Override
     public Optional<NodeId> leader() {
         return Optional.of(nodes().getFirst());
     }

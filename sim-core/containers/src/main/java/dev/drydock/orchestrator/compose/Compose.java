@@ -41,6 +41,8 @@ public final class Compose extends Entity implements Orchestrator, MachineObserv
     private final Machines machines;
     private final Map<String, ComposeService> services = new LinkedHashMap<>();
     private final List<ComposeService> byNumber;
+    /** The commands that wait for the machine to be up. */
+    private final List<Change> postponed = new ArrayList<>();
 
     Compose(World world, List<WorkloadSpec> workloads, ComposeOptions options) {
         super(world.simulation());
@@ -186,6 +188,10 @@ public final class Compose extends Entity implements Orchestrator, MachineObserv
 
     @Override
     public void change(Change change) {
+        if (!machines.isUp(0)) {
+            postponed.add(change);
+            return;
+        }
         switch (change) {
             case Change.Update update -> {
                 ComposeService service = service(update.workload());
@@ -319,5 +325,8 @@ public final class Compose extends Entity implements Orchestrator, MachineObserv
     @Override
     public void restored(int machine) {
         advance();
+        while (!postponed.isEmpty() && machines.isUp(0)) {
+            change(postponed.removeFirst());
+        }
     }
 }

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 /**
  * Answers the probes and health checks of containers that run a service or wait for others. A deep check fails at once
  * while a need is not met. A queued one then waits like a request, in the queue of each service in the container;
- * it does not wait for the messages of consumers.
+ * it does not wait for the messages of consumers. No check is answered during a freeze.
  */
 final class ContainerChecks extends Entity implements CheckResponder, ContainerObserver {
     private final World world;
@@ -54,7 +54,7 @@ final class ContainerChecks extends Entity implements CheckResponder, ContainerO
         if (need.isPresent()) {
             note(container, check, Outage.NEED_UNMET);
             done.accept(CheckResult.failed("it " + need.get().phrase()));
-        } else if (queues.isEmpty()) {
+        } else if (queues.isEmpty() && serving.frozenIn(container).isEmpty()) {
             note(container, check, null);
             done.accept(CheckResult.PASSED);
         } else {
@@ -145,7 +145,10 @@ final class ContainerChecks extends Entity implements CheckResponder, ContainerO
         }
 
         void send(List<ServedReplicas.Queue> queues) {
-            open = queues.size();
+            open = Math.max(1, queues.size());
+            if (queues.isEmpty()) {
+                serving.frozenIn(container).orElseThrow().run(() -> answered(Ended.OK));
+            }
             for (ServedReplicas.Queue queue : queues) {
                 found += queue.pool().present(queue.server());
                 withdrawals.add(queue.pool().check(queue.server(), this::answered));
@@ -164,7 +167,12 @@ final class ContainerChecks extends Entity implements CheckResponder, ContainerO
         }
 
         void timedOut() {
-            if (open > 0) {
+            if (open > 0 && serving.frozenIn(container).isPresent()) {
+                end(
+                        CheckResult.failed(
+                                "no answer within " + TimeText.seconds(check.timeoutNanos()) + ", during a pause"),
+                        Outage.PROBES_PAUSED);
+            } else if (open > 0) {
                 // A cut loses all answers of a server, but a check does not leave its machine.
                 end(
                         ReadinessNeeds.isCutOff(world.machines(), container)
@@ -179,9 +187,13 @@ final class ContainerChecks extends Entity implements CheckResponder, ContainerO
         }
 
         private void end(CheckResult result) {
+            end(result, Outage.PROBES_QUEUED);
+        }
+
+        private void end(CheckResult result, Outage failure) {
             open = 0;
             withdrawals.forEach(Runnable::run);
-            note(container, check, result.passed() ? null : Outage.PROBES_QUEUED);
+            note(container, check, result.passed() ? null : failure);
             done.accept(result);
         }
     }

@@ -1,5 +1,6 @@
 package dev.drydock.orchestrator.deployment;
 
+import dev.drydock.engine.Life.Hold;
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.Simulation;
@@ -83,7 +84,7 @@ final class MachineUpgrade extends Entity {
     @Override
     protected void handle(int kind, long argument, Object payload) {
         if (kind == RETURN) {
-            machines.restore((int) argument);
+            machines.hold((int) argument, Hold.DOWN, this, false);
             steps.put((int) argument, Step.RETURNING);
             return;
         }
@@ -110,18 +111,18 @@ final class MachineUpgrade extends Entity {
     private void update(int machine) {
         switch (steps.get(machine)) {
             case DRAINING -> {
-                if (left.applyAsInt(machine) == 0) {
+                if (left.applyAsInt(machine) == 0 && machines.isReachable(machine)) {
                     steps.put(machine, Step.AWAY);
                     obstacles.remove(machine);
                     course.upgrades(machine);
-                    machines.crash(machine);
+                    machines.hold(machine, Hold.DOWN, this, true);
                     simulation.schedule(this, plan.takes().sample(random), RETURN, machine);
                 } else {
                     orchestrator.obstacle(machine).ifPresent(found -> hold(machine, found));
                 }
             }
             case RETURNING -> {
-                if (orchestrator.isReady(machine)) {
+                if (machines.isReachable(machine) && orchestrator.isReady(machine)) {
                     steps.remove(machine);
                     done++;
                     operator.accept(new Change.Activate(machine));

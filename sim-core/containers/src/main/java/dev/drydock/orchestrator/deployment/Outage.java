@@ -23,6 +23,8 @@ enum Outage {
     PROBES_THROTTLED,
     /** The same, because its machine had too few cores. */
     PROBES_CORES_SHARED,
+    /** Its probes failed, or it was restarted for that, during one of its pauses. */
+    PROBES_PAUSED,
     /** Its probes failed because something that it needs is missing. */
     NEED_UNMET,
     /** No replica has been ready so far. */

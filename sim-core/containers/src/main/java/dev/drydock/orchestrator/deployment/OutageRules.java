@@ -144,6 +144,7 @@ final class OutageRules {
             case PROBES_QUEUED -> ReplicaKind.PROBES_QUEUED.of(pods ? "probes.readiness" : "health");
             case PROBES_THROTTLED ->
                 ReplicaKind.PROBES_THROTTLED.of(container.limits().cpuMillis() / 1e3);
+            case PROBES_PAUSED -> ReplicaKind.PROBES_PAUSED.of(pods ? "probes" : "health");
             case PROBES_CORES_SHARED -> ReplicaKind.PROBES_STARVED.of();
             case OUT_OF_MEMORY -> ReplicaKind.OUT_OF_MEMORY.of();
             case EXITED -> ReplicaKind.EXITED.of();

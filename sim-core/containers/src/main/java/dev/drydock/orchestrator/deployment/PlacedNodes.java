@@ -120,7 +120,9 @@ final class PlacedNodes implements Serving.Tenant {
         } else if (now) {
             idle.add(container);
             assignNodes(true);
-        } else if (node >= 0 && container.state() == Container.State.RUNNING) {
+        } else if (node < 0) {
+            idle.remove(container);
+        } else if (container.state().hasProcess()) {
             nodes.pause(node, true);
         }
     }

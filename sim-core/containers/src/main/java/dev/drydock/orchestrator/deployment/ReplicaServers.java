@@ -1,5 +1,8 @@
 package dev.drydock.orchestrator.deployment;
 
+import dev.drydock.engine.Boot;
+import dev.drydock.engine.Life;
+import dev.drydock.engine.Life.Hold;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.record.cause.Term;
 import dev.drydock.sim.container.Container;
@@ -136,6 +139,14 @@ abstract class ReplicaServers implements Serving.Tenant {
     boolean isUpIn(Container container) {
         Server server = servers.get(container.id());
         return server != null && server.up;
+    }
+
+    /** Returns the process in a container if it is frozen now. */
+    Optional<Boot> frozenIn(Container container) {
+        return Optional.ofNullable(servers.get(container.id()))
+                .map(server -> pool.server(server.number).life())
+                .filter(life -> life.is(Hold.FROZEN))
+                .map(Life::boot);
     }
 
     /** Returns the share of its usual speed that the server in a container has reached; 1 unless it is warming up. */

@@ -57,11 +57,13 @@ abstract class ServedReplicas extends ReplicaServers {
         if (server == null) {
             return;
         }
-        if (now) {
+        if (now && server.up && container.state() == Container.State.STOPPING) {
+            pool.hangs(server.number, false);
+        } else if (now) {
             setUp(server, true);
             outages.answers(server.number, true);
             pool.starts(server.number);
-        } else if (container.state() == Container.State.RUNNING) {
+        } else if (container.state().hasProcess()) {
             outages.answers(server.number, false);
             pool.hangs(server.number, server.up);
         }
@@ -73,7 +75,11 @@ abstract class ServedReplicas extends ReplicaServers {
         Server server = servers.get(container.id());
         if (server != null && server.up) {
             outages.stops(server.number);
-            pool.closes(server.number);
+            pool.afterRunning(server.number, 0, () -> pool.closes(server.number));
+            if (pool.server(server.number).spec().changes().pauses().isPresent()
+                    && !pool.simulation().inPrelude()) {
+                pool.afterRunning(server.number, engine.stopLeft(container), engine.delayExit(container));
+            }
         }
     }
 

@@ -1,8 +1,10 @@
 package dev.drydock.orchestrator.deployment;
 
+import dev.drydock.engine.Boot;
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.cluster.ClusterRun;
 import dev.drydock.sim.cluster.GroupNodes;
+import dev.drydock.sim.container.Container;
 import dev.drydock.sim.container.ContainerObserver;
 import dev.drydock.sim.container.Docker;
 import dev.drydock.sim.machine.MachineObserver;
@@ -108,6 +110,17 @@ final class Serving extends Entity {
                 .filter(ServedReplicas.class::isInstance)
                 .map(ServedReplicas.class::cast)
                 .toList();
+    }
+
+    /** Returns a server or a consumer in a container that is frozen now. */
+    Optional<Boot> frozenIn(Container container) {
+        for (ReplicaServers each : servers.getOrDefault(container.workload(), List.of())) {
+            Optional<Boot> frozen = each.frozenIn(container);
+            if (frozen.isPresent()) {
+                return frozen;
+            }
+        }
+        return Optional.empty();
     }
 
     /** Without an update, only the other changes can stop the replicas of a workload. */

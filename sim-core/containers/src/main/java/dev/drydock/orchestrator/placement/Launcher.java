@@ -15,8 +15,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Starts and stops the containers of replicas: init containers one after the other, then all others at once. It sees
- * only what reachable machines report, and checks again when a machine is back.
+ * Starts and stops the containers of replicas: init containers one after the other, then all others at once. It deals
+ * only with reachable machines, and checks again when a machine is back.
  */
 final class Launcher {
     private final World world;
@@ -43,7 +43,7 @@ final class Launcher {
         replica.spec = replica.workload.spec;
         replica.inits = 0;
         replica.containers = new ArrayList<>();
-        next(replica);
+        check(replica);
     }
 
     private void next(Replica replica) {
@@ -73,7 +73,9 @@ final class Launcher {
         if (!isWanted(replica)) {
             leaving.add(replica);
         }
-        endAll(replica);
+        if (world.machines().isReachable(replica.machine)) {
+            endAll(replica);
+        }
         replica.workload.route();
         check(replica);
     }
@@ -124,6 +126,8 @@ final class Launcher {
             } else {
                 endAll(replica);
             }
+        } else if (replica.stage == Stage.PLACED && replica.containers.isEmpty()) {
+            next(replica);
         } else if (replica.stage == Stage.PLACED) {
             lookAtPlaced(replica);
         }

@@ -49,7 +49,7 @@ final class ManagedWorkload {
     /** Updates the routes when the set of available replicas has changed. */
     void route() {
         List<Container> now = replicas.stream()
-                .filter(Replica::isAvailable)
+                .filter(replica -> replica.reportedAvailable && replica.stage == Replica.Stage.PLACED)
                 .map(replica -> replica.containers.get(0))
                 .toList();
         if (!now.equals(routed)) {

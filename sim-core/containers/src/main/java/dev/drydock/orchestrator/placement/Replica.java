@@ -38,6 +38,8 @@ final class Replica {
     int inits;
     List<Container> containers = new ArrayList<>();
     boolean replacedByUpdate;
+    /** Whether it was available when its machine last reported. */
+    boolean reportedAvailable;
     /** True if it was reported as pending. */
     boolean reportedPending;
 

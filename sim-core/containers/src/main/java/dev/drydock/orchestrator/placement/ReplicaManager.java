@@ -124,6 +124,7 @@ final class ReplicaManager extends Entity implements FailureDetector.Listener {
 
     /** Reacts to a change in a replica, which may affect its availability. */
     void changed(Replica replica) {
+        replica.reportedAvailable = replica.isAvailable();
         replica.workload.route();
         if (replica.isAvailable()) {
             finishUpdateOf(replica);
@@ -132,6 +133,7 @@ final class ReplicaManager extends Entity implements FailureDetector.Listener {
 
     /** Frees the place of a replica that has ended completely. */
     void ended(Replica replica, boolean atOnce) {
+        replica.reportedAvailable = false;
         fleet.release(replica.demand, replica.machine);
         policy.changed(replica.machine);
         replica.workload.route();

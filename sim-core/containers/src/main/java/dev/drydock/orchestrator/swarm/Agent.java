@@ -1,6 +1,7 @@
 package dev.drydock.orchestrator.swarm;
 
 import dev.drydock.orchestrator.swarm.Timers.Timer;
+import dev.drydock.sim.StartPhases;
 import dev.drydock.sim.machine.MachineObserver;
 import dev.drydock.sim.machine.Machines;
 import java.util.List;
@@ -36,6 +37,12 @@ final class Agent implements MachineObserver {
         this.dispatcher = dispatcher;
         this.worker = new Worker(machine, site, timers, this::sendStatus);
         machines.observe(this);
+        StartPhases.shift(timers.simulation, "swarm", site.spec().heartbeat().toNanos(), phase -> {
+            if (session != NONE) {
+                next.cancel();
+                beat(phase);
+            }
+        });
     }
 
     void start() {
@@ -94,6 +101,11 @@ final class Agent implements MachineObserver {
     }
 
     private void beat() {
+        beat(Long.MAX_VALUE);
+    }
+
+    /** Sends a heartbeat, and the next one after this time at the latest. */
+    private void beat(long latest) {
         long during = session;
         if (!machines.isReachable(machine)) {
             next = timers.after(RPC_TIMEOUT, this::failed);
@@ -105,31 +117,34 @@ final class Agent implements MachineObserver {
             if (period == NONE) {
                 failed();
             } else {
-                next = timers.after(period, this::beat);
+                next = timers.after(Math.min(period, latest), this::beat);
             }
         });
     }
 
     /** Handles changes of tasks, sent by a dispatcher. */
     void assigned(long during, List<TaskAssignment> tasks, List<Long> removed) {
-        timers.after(latency, () -> {
-            if (machines.isReachable(machine) && session == during) {
-                worker.update(tasks, removed);
-            }
-        });
+        timers.after(
+                latency,
+                () -> machines.boot(machine).send(() -> {
+                    if (session == during) {
+                        worker.update(tasks, removed);
+                    }
+                }));
     }
 
     private void sendStatus(long task, TaskState state, String message) {
         long during = session;
-        if (during == NONE || !machines.isReachable(machine)) {
+        if (during == NONE) {
             return;
         }
-        timers.after(latency, () -> {
-            AgentDispatcher there = dispatcher.get();
-            if (there != null) {
-                there.status(machine, during, task, state, message);
-            }
-        });
+        machines.boot(machine)
+                .send(() -> timers.after(latency, () -> {
+                    AgentDispatcher there = dispatcher.get();
+                    if (there != null) {
+                        there.status(machine, during, task, state, message);
+                    }
+                }));
     }
 
     @Override

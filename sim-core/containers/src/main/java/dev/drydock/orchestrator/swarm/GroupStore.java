@@ -1,5 +1,6 @@
 package dev.drydock.orchestrator.swarm;
 
+import dev.drydock.engine.Life.Hold;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.KeyValueCommand;
 import dev.drydock.protocol.Message;
@@ -106,11 +107,13 @@ final class GroupStore extends Entity implements Store, Resident, MachineObserve
         }
     }
 
-    /** Finds the leader: of the running nodes that consider themselves leader, the one with the highest term. */
+    /** Finds the leader: of the nodes that are heard and consider themselves leader, the one with the highest term. */
     private void check() {
         int found = -1;
         for (int node = 0; node < leads.length; node++) {
-            boolean able = leads[node] && nodes.get(node).isRunning();
+            boolean able = leads[node]
+                    && nodes.get(node).isRunning()
+                    && !nodes.get(node).is(Hold.CUT_OFF);
             if (able && (found < 0 || terms[node] > terms[found])) {
                 found = node;
             }
@@ -179,7 +182,7 @@ final class GroupStore extends Entity implements Store, Resident, MachineObserve
     @Override
     public void crashed(int machine) {
         if (hosts(machine)) {
-            nodes.get(machine).crash(false);
+            nodes.get(machine).hold(Hold.DOWN, this, true);
             lookSoon();
         }
     }
@@ -187,14 +190,15 @@ final class GroupStore extends Entity implements Store, Resident, MachineObserve
     @Override
     public void restored(int machine) {
         if (hosts(machine)) {
-            nodes.get(machine).start();
+            nodes.get(machine).hold(Hold.DOWN, this, false);
         }
     }
 
     @Override
     public void cut(int machine, boolean off) {
         if (hosts(machine)) {
-            network.isolate(machine, off);
+            nodes.get(machine).hold(Hold.CUT_OFF, this, off);
+            lookSoon();
         }
     }
 }

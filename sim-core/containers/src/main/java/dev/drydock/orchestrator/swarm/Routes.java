@@ -21,6 +21,9 @@ final class Routes implements MachineObserver {
     private final Timers timers;
     private final long gossipNanos;
     private final long suspicionNanos;
+    /** By machine: the end of the suspicion since it last fell silent; null while it is heard. */
+    private final Timers.Timer[] suspicions;
+
     private final SortedMap<String, Route> routes = new TreeMap<>();
 
     /** The tasks of one service: those announced by their own nodes, and those known to all nodes. */
@@ -43,6 +46,7 @@ final class Routes implements MachineObserver {
         this.timers = timers;
         this.gossipNanos = spec.gossip().toNanos();
         this.suspicionNanos = spec.suspicion().toNanos();
+        this.suspicions = new Timers.Timer[machines.size()];
         machines.observe(this);
     }
 
@@ -100,10 +104,10 @@ final class Routes implements MachineObserver {
     }
 
     private void suspect(int machine) {
-        timers.after(suspicionNanos, () -> {
-            if (machines.isReachable(machine)) {
-                return;
-            }
+        if (suspicions[machine] != null) {
+            return;
+        }
+        suspicions[machine] = timers.after(suspicionNanos, () -> {
             for (Route route : routes.values()) {
                 if (route.known.removeIf(each -> each.machine() == machine && route.knownIds.remove(each.id()))) {
                     route.publish();
@@ -113,6 +117,10 @@ final class Routes implements MachineObserver {
     }
 
     private void refresh(int machine) {
+        if (machines.isReachable(machine) && suspicions[machine] != null) {
+            suspicions[machine].cancel();
+            suspicions[machine] = null;
+        }
         timers.after(gossipNanos, () -> {
             for (Route route : routes.values()) {
                 List<Container> there = new ArrayList<>(route.known);

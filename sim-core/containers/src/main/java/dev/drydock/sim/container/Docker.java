@@ -285,6 +285,11 @@ public final class Docker extends Entity implements Engine, MachineObserver {
         return ((DockerContainer) stopping).tooSlow;
     }
 
+    /** Returns how much longer the process of a container that is being stopped must run before it exits. */
+    public long stopLeft(Container stopping) {
+        return ((DockerContainer) stopping).stopsAt - simulation.now();
+    }
+
     /**
      * Keeps a container that is being stopped from exiting while it has work to finish, up to the end of its grace period.
      *
@@ -368,6 +373,7 @@ public final class Docker extends Entity implements Engine, MachineObserver {
             long takes = delay + spec.behaviour().stop().sample(streams.get(container.machine()));
             boolean inTime = takes <= spec.stopGraceNanos();
             container.tooSlow = !inTime;
+            container.stopsAt = simulation.now() + takes;
             container.graceEnds = simulation.now() + spec.stopGraceNanos();
             after(inTime ? takes : spec.stopGraceNanos(), inTime ? STOPPED : GRACE_OVER, container);
             State before = container.state;

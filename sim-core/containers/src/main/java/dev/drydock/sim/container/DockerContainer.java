@@ -28,6 +28,9 @@ final class DockerContainer implements Container {
 
     /** After the stop signal: when it is killed. */
     long graceEnds;
+    /** When it exits after the stop signal, unless something holds it up. */
+    long stopsAt;
+
     /** After the stop signal: true if stopping takes longer than the grace period. */
     boolean tooSlow;
     /** After the stop signal: number of tasks that it finishes before it exits. */
@@ -39,6 +42,9 @@ final class DockerContainer implements Container {
     boolean restarting;
     boolean stoppedByHand;
     int failingStreak;
+    /** When its next health check is due; events for other times are ignored. */
+    long checkDue;
+
     /** The last {@link #cpuMillis} that observers were told, or its value when the process ended. */
     long lastMillis;
     /** CPU that requests to it need now, in thousandths of a core, besides its use without any. */

@@ -2,6 +2,7 @@ package dev.drydock.sim.container;
 
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.Simulation;
+import dev.drydock.sim.StartPhases;
 import dev.drydock.sim.container.Container.Health;
 import dev.drydock.sim.container.Container.State;
 import java.util.List;
@@ -36,6 +37,15 @@ final class HealthMonitor extends Entity {
             container.health = Health.STARTING;
             container.failingStreak = 0;
             next(container);
+            int life = container.life;
+            StartPhases.shift(
+                    simulation, "health", container.spec().health().get().intervalNanos(), phase -> {
+                        if (runs(container, life)
+                                && container.health == Health.HEALTHY
+                                && container.checkDue > simulation.now()) {
+                            checkIn(phase, container);
+                        }
+                    });
         }
     }
 
@@ -43,14 +53,18 @@ final class HealthMonitor extends Entity {
         HealthCheck check = container.spec().health().orElseThrow();
         boolean early = container.health == Health.STARTING
                 && simulation.now() - container.runningSince < check.startPeriodNanos();
-        long interval = early ? check.startIntervalNanos() : check.intervalNanos();
-        simulation.schedule(this, interval, CHECK, container.life, container);
+        checkIn(early ? check.startIntervalNanos() : check.intervalNanos(), container);
+    }
+
+    private void checkIn(long nanos, DockerContainer container) {
+        container.checkDue = simulation.now() + nanos;
+        simulation.schedule(this, nanos, CHECK, container.life, container);
     }
 
     @Override
     protected void handle(int kind, long life, Object payload) {
         DockerContainer container = (DockerContainer) payload;
-        if (!runs(container, life)) {
+        if (!runs(container, life) || (kind == CHECK && container.checkDue != simulation.now())) {
             return;
         }
         HealthCheck check = container.spec().health().orElseThrow();

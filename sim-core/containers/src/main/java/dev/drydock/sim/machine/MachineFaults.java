@@ -1,21 +1,23 @@
 package dev.drydock.sim.machine;
 
+import dev.drydock.engine.Life.Hold;
 import dev.drydock.record.Disruption;
 import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.fault.RecurringFaults;
 import dev.drydock.sim.random.RandomStream;
+import java.util.BitSet;
 import java.util.List;
 
 /**
  * Injects faults into machines; each specification has its own random stream, {@code machines/faults/N}. A machine hit
  * by several faults recovers when the last of them ends.
  */
-public final class MachineFaults extends RecurringFaults<MachineFault, Machines> {
+public final class MachineFaults extends RecurringFaults<MachineFault, Machines> implements MachineObserver {
     private final Simulation simulation;
     private final Machines machines;
-    private final int[] crashes;
-    private final int[] cuts;
+    /** The machines whose last event in the timeline is a crash. An upgrade can delay their start. */
+    private final BitSet crashed = new BitSet();
 
     /**
      * Prepares the faults.
@@ -26,12 +28,11 @@ public final class MachineFaults extends RecurringFaults<MachineFault, Machines>
         super(faults, "machines", number -> simulation.stream("machines/faults/" + number), end);
         this.simulation = simulation;
         this.machines = machines;
-        this.crashes = new int[machines.size()];
-        this.cuts = new int[machines.size()];
     }
 
     /** Starts; faults due at the start of the run happen now. */
     public void start() {
+        machines.observe(this);
         start(simulation, machines);
     }
 
@@ -62,31 +63,28 @@ public final class MachineFaults extends RecurringFaults<MachineFault, Machines>
 
     @Override
     protected Runnable begin(MachineFault fault, List<Integer> hit, String what) {
-        for (int machine : hit) {
-            if (fault.kind() instanceof MachineFault.Crash) {
-                if (crashes[machine]++ == 0) {
-                    machines.crash(machine);
-                    note(Kind.CRASHED, name(machine), "");
-                }
-            } else if (cuts[machine]++ == 0) {
-                machines.cut(machine, true);
-                note(Kind.REMARK, name(machine), "network cut");
-            }
-        }
-        return () -> end(fault, hit);
+        Object reason = new Object();
+        hit.forEach(machine -> apply(fault, machine, reason, true));
+        return () -> hit.forEach(machine -> apply(fault, machine, reason, false));
     }
 
-    private void end(MachineFault fault, List<Integer> hit) {
-        for (int machine : hit) {
-            if (fault.kind() instanceof MachineFault.Crash) {
-                if (--crashes[machine] == 0) {
-                    machines.restore(machine);
-                    note(Kind.STARTED, name(machine), "");
-                }
-            } else if (--cuts[machine] == 0) {
-                machines.cut(machine, false);
-                note(Kind.REMARK, name(machine), "network healed");
+    private void apply(MachineFault fault, int machine, Object reason, boolean begins) {
+        if (fault.kind() instanceof MachineFault.Crash) {
+            machines.hold(machine, Hold.DOWN, reason, begins);
+            if (begins && !crashed.get(machine)) {
+                crashed.set(machine);
+                note(Kind.CRASHED, name(machine), "");
             }
+        } else if (machines.hold(machine, Hold.CUT_OFF, reason, begins)) {
+            note(Kind.REMARK, name(machine), begins ? "network cut" : "network healed");
+        }
+    }
+
+    @Override
+    public void restored(int machine) {
+        if (crashed.get(machine)) {
+            crashed.clear(machine);
+            note(Kind.STARTED, name(machine), "");
         }
     }
 }

@@ -1,5 +1,8 @@
 package dev.drydock.sim.machine;
 
+import dev.drydock.engine.Boot;
+import dev.drydock.engine.Life;
+import dev.drydock.engine.Life.Hold;
 import dev.drydock.protocol.placement.MachineSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -8,21 +11,19 @@ import java.util.List;
 /** The machines of one simulation, by number. */
 public final class Machines {
     private final List<MachineSpec> specs;
-    private final boolean[] up;
-    private final boolean[] cut;
+    private final Life[] lives;
     private final List<MachineObserver> observers = new ArrayList<>();
     private long changes;
 
     /** Creates machines that are all up. */
     public Machines(List<MachineSpec> specs) {
         this.specs = List.copyOf(specs);
-        this.up = new boolean[specs.size()];
-        this.cut = new boolean[specs.size()];
-        Arrays.fill(up, true);
+        this.lives = new Life[specs.size()];
+        Arrays.setAll(lives, machine -> new Life());
     }
 
     public int size() {
-        return up.length;
+        return lives.length;
     }
 
     public MachineSpec spec(int machine) {
@@ -35,12 +36,17 @@ public final class Machines {
 
     /** True if the machine has power. */
     public boolean isUp(int machine) {
-        return up[machine];
+        return !lives[machine].is(Hold.DOWN);
     }
 
     /** True if the machine is up and its network is not cut. */
     public boolean isReachable(int machine) {
-        return up[machine] && !cut[machine];
+        return lives[machine].isHeard();
+    }
+
+    /** Returns the gate for the agents on a machine, until it next goes down. */
+    public Boot boot(int machine) {
+        return lives[machine].boot();
     }
 
     /** Returns how often a machine has been turned off or on, or its network cut or restored. */
@@ -53,30 +59,46 @@ public final class Machines {
         observers.add(observer);
     }
 
-    /** Turns a machine off; no effect if it is down. */
+    /** Turns a machine off until it is {@linkplain #restore restored}. */
     public void crash(int machine) {
-        if (up[machine]) {
-            up[machine] = false;
-            changes++;
-            observers.forEach(observer -> observer.crashed(machine));
-        }
+        hold(machine, Hold.DOWN, this, true);
     }
 
-    /** Turns a machine on; no effect if it is up. */
+    /** Turns a machine on, whatever has turned it off; no effect if it is up. */
     public void restore(int machine) {
-        if (!up[machine]) {
-            up[machine] = true;
-            changes++;
-            observers.forEach(observer -> observer.restored(machine));
+        if (lives[machine].clear(Hold.DOWN)) {
+            report(machine, Hold.DOWN, false);
         }
     }
 
-    /** Cuts or restores a machine's network; no effect if it is already so. */
+    /** Cuts a machine's network, or restores it whatever has cut it. */
     public void cut(int machine, boolean off) {
-        if (cut[machine] != off) {
-            cut[machine] = off;
-            changes++;
-            observers.forEach(observer -> observer.cut(machine, off));
+        if (off) {
+            hold(machine, Hold.CUT_OFF, this, true);
+        } else if (lives[machine].clear(Hold.CUT_OFF)) {
+            report(machine, Hold.CUT_OFF, false);
+        }
+    }
+
+    /** Adds or removes a reason for which a machine is down or cut off, and returns true if it was the first or the last. */
+    public boolean hold(int machine, Hold hold, Object reason, boolean applies) {
+        boolean changed = lives[machine].set(hold, reason, applies);
+        if (changed) {
+            report(machine, hold, applies);
+        }
+        return changed;
+    }
+
+    private void report(int machine, Hold hold, boolean applies) {
+        changes++;
+        for (MachineObserver observer : observers) {
+            if (hold == Hold.CUT_OFF) {
+                observer.cut(machine, applies);
+            } else if (applies) {
+                observer.crashed(machine);
+            } else {
+                observer.restored(machine);
+            }
         }
     }
 }

@@ -105,5 +105,18 @@ public interface Caller {
          * decides the cause under which reports count it.
          */
         default void explain(int request, Reason reason) {}
+
+        /** Returns true if the server that made a request has gone down, so that no further attempt should be sent. */
+        default boolean isOrphaned(int request) {
+            return false;
+        }
+
+        /**
+         * Returns true if the server that made a request is frozen or cut off, so that no attempt should be sent now. The timer then
+         * fires when that is over.
+         */
+        default boolean postpones(int request, int timer) {
+            return false;
+        }
     }
 }

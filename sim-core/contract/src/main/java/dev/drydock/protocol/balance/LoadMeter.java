@@ -90,6 +90,17 @@ public final class LoadMeter {
                         answers == 0 ? 0 : busy / answers);
     }
 
+    /** Forgets the past, for a new process; the area is as for {@link #answers}. */
+    public void restart(double area, long now) {
+        busyArea = area;
+        noted = now;
+        count = 0;
+        busy = 0;
+        answers = 0;
+        errors = 0;
+        time = 0;
+    }
+
     private void note(double area, long now) {
         if (now == noted) {
             return;

@@ -1,5 +1,6 @@
 package dev.drydock.engine.balance;
 
+import dev.drydock.engine.Phase;
 import dev.drydock.engine.Timer;
 import dev.drydock.engine.World;
 import dev.drydock.protocol.balance.LoadChanges;
@@ -29,7 +30,7 @@ public final class BulletinBoard {
      *
      * @param refreshNanos interval at which servers are asked for a report; 0 for never
      * @param apart true to ask each server at a separate time rather than all at once
-     * @param random determines those times
+     * @param random determines the phases
      * @param ask asks a server for a report, which is passed to {@link #report} later unless it is lost
      */
     public BulletinBoard(
@@ -70,7 +71,7 @@ public final class BulletinBoard {
      */
     public void start(long lateNanos) {
         if (refreshNanos > 0 && !apart) {
-            rounds.add(new Round(0, Integer.MAX_VALUE, refreshNanos - lateNanos % refreshNanos));
+            rounds.add(new Round(0, Integer.MAX_VALUE, untilFirst(lateNanos)));
         }
         for (int server = 0; server < sent.length; server++) {
             askApart(server, lateNanos);
@@ -79,9 +80,12 @@ public final class BulletinBoard {
 
     private void askApart(int server, long lateNanos) {
         if (refreshNanos > 0 && apart) {
-            long first = random.nextBetween(0, refreshNanos - 1) - lateNanos % refreshNanos;
-            rounds.add(new Round(server, server + 1, first < 0 ? first + refreshNanos : first));
+            rounds.add(new Round(server, server + 1, untilFirst(lateNanos)));
         }
+    }
+
+    private long untilFirst(long lateNanos) {
+        return Math.floorMod(Phase.draw(random, refreshNanos) - lateNanos, refreshNanos);
     }
 
     /** Adds a server. */

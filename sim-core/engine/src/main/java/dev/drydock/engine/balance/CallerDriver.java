@@ -1,5 +1,6 @@
 package dev.drydock.engine.balance;
 
+import dev.drydock.engine.Boot;
 import dev.drydock.engine.World;
 import dev.drydock.protocol.balance.Caller;
 import dev.drydock.protocol.balance.CallerFactory;
@@ -188,6 +189,17 @@ public abstract class CallerDriver<R extends PendingRequest, A extends Attempt> 
         @Override
         public void explain(int request, Caller.Reason reason) {
             explained(request(request), reason);
+        }
+
+        @Override
+        public boolean isOrphaned(int request) {
+            Boot sender = request(request).sender();
+            return sender != null && sender.isOver();
+        }
+
+        @Override
+        public boolean postpones(int request, int timer) {
+            return request(request).postpone(timer);
         }
     }
 }

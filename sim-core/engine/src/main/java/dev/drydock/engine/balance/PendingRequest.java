@@ -1,5 +1,6 @@
 package dev.drydock.engine.balance;
 
+import dev.drydock.engine.Boot;
 import dev.drydock.engine.Timer;
 import dev.drydock.protocol.balance.Policy;
 import dev.drydock.protocol.balance.Request;
@@ -36,6 +37,10 @@ public abstract class PendingRequest implements Request {
     private Timer[] timers;
     /** One bit for each running timer. */
     private int armed;
+    /** For how long the gate of its sender has held it, and since when it does so now; negative if it does not. */
+    private long held;
+
+    private long heldSince = -1;
 
     private CallerDriver<?, ?> driver;
 
@@ -70,6 +75,11 @@ public abstract class PendingRequest implements Request {
     /** Returns the number of attempts so far. */
     public final int attempts() {
         return attempts;
+    }
+
+    /** Returns the server that made the request; null if it came from outside, or that is not known. */
+    public Boot sender() {
+        return null;
     }
 
     @Override
@@ -109,6 +119,8 @@ public abstract class PendingRequest implements Request {
     /** Starts a request at a balancer with a caller. */
     void reset(CallerDriver<?, ?> at) {
         driver = at;
+        held = 0;
+        heldSince = -1;
         attempts = 0;
         if (tried == null) {
             tried = new TriedServers();
@@ -214,6 +226,31 @@ public abstract class PendingRequest implements Request {
         }
         timers[timer].arm(delayNanos);
         armed |= 1 << timer;
+    }
+
+    /** See {@link dev.drydock.protocol.balance.Caller.Steps#postpones}. */
+    boolean postpone(int timer) {
+        Boot sender = sender();
+        if (sender == null || sender.isHeard() || sender.isOver()) {
+            return false;
+        }
+        // It counts as set while it waits, so that it can be cleared.
+        set(timer, 0);
+        timers[timer].cancel();
+        heldSince = heldSince < 0 ? driver.world().now() : heldSince;
+        sender.await(() -> {
+            if ((armed & 1 << timer) != 0 && !timers[timer].isArmed()) {
+                held = heldNanos();
+                heldSince = -1;
+                timers[timer].arm(0);
+            }
+        });
+        return true;
+    }
+
+    /** Returns for how long its attempts have been {@linkplain #postpone postponed}. */
+    public final long heldNanos() {
+        return held + (heldSince < 0 ? 0 : driver.world().now() - heldSince);
     }
 
     private void fired(int timer) {

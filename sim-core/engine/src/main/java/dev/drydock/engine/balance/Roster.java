@@ -1,10 +1,12 @@
 package dev.drydock.engine.balance;
 
+import dev.drydock.engine.Phase;
 import dev.drydock.engine.Timer;
 import dev.drydock.engine.World;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.protocol.balance.Health;
 import dev.drydock.protocol.balance.HealthFactory;
+import dev.drydock.protocol.balance.Randomness;
 import dev.drydock.protocol.balance.Servers;
 import dev.drydock.protocol.balance.Setup;
 import java.util.ArrayList;
@@ -25,6 +27,7 @@ public final class Roster {
     private final Owner owner;
     private final List<Servers.Server> all;
     private final int balancer;
+    private final Randomness phases;
     private final TimelineNotes notes;
     /** Null if every listed server counts as healthy. */
     private final Health health;
@@ -37,6 +40,7 @@ public final class Roster {
     private final BitSet unreachable = new BitSet();
     private final BitSet everListed = new BitSet();
     private final Timer tick;
+    private final long firstTick;
     private final List<Checks> checks = new ArrayList<>();
     private int[] listed = NONE;
 
@@ -80,6 +84,7 @@ public final class Roster {
     /**
      * Creates a roster with no servers listed.
      *
+     * @param setup its random numbers decide the phases of checks and ticks
      * @param all every known server, by number; more may be added at the end
      * @param factory how the balancer determines the health of servers; null if every listed server counts as healthy
      */
@@ -94,6 +99,7 @@ public final class Roster {
         this.owner = owner;
         this.all = all;
         this.balancer = setup.balancer();
+        this.phases = setup.random();
         this.notes = notes;
         this.priorities =
                 owner instanceof Dispatcher<?, ?> dispatcher && dispatcher.policy() instanceof PriorityPolicy levels
@@ -105,13 +111,14 @@ public final class Roster {
         this.healthy = view;
         this.discovered = view;
         this.tick = world.timer(this::tick);
+        this.firstTick = health == null ? 0 : Phase.draw(phases, health.intervalNanos());
     }
 
     /** Gives the balancer an empty set of servers and starts the ticks of the health view. */
     public void start() {
         owner.servers(view);
         if (health != null && health.intervalNanos() > 0) {
-            tick.arm(health.intervalNanos());
+            tick.arm(firstTick);
         }
     }
 
@@ -320,6 +327,8 @@ public final class Roster {
         private boolean awaited;
         /** The handle of the last check. */
         private long check;
+        /** From the end of the current check to the next. The first is shorter, which gives the checks a random phase. */
+        private long gap;
 
         Checks(int server) {
             this.server = server;
@@ -327,6 +336,7 @@ public final class Roster {
 
         void list(boolean is) {
             if (is && !isListed) {
+                gap = Phase.draw(phases, health.checkNanos());
                 next.arm(0);
             } else if (!is && isListed) {
                 next.cancel();
@@ -357,7 +367,8 @@ public final class Roster {
 
         /** The interval begins when a check ends, as in Envoy and HAProxy. */
         private void ended(Ended how) {
-            next.arm(health.checkNanos());
+            next.arm(gap);
+            gap = health.checkNanos();
             update(health.checked(server, how, world.now()));
         }
 

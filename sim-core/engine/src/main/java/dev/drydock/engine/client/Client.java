@@ -1,5 +1,6 @@
 package dev.drydock.engine.client;
 
+import dev.drydock.engine.Boot;
 import dev.drydock.engine.Timer;
 import dev.drydock.engine.World;
 import dev.drydock.protocol.Reply;
@@ -21,6 +22,8 @@ public abstract class Client {
     private boolean awaiting;
     private boolean exposed;
     private int turnedAway;
+    /** Whether the next attempt waits at the gate of its process. */
+    private boolean held;
 
     /** How an attempt ended that was not answered. */
     public enum Setback {
@@ -60,6 +63,11 @@ public abstract class Client {
     /** Returns the time left for the request, in nanoseconds. */
     protected long left() {
         return Long.MAX_VALUE;
+    }
+
+    /** Returns the process in which it runs; null if nothing can stop that. */
+    protected Boot sender() {
+        return null;
     }
 
     /** Returns false if it gives up a request as soon as the outcome of an attempt is unknown. */
@@ -105,9 +113,28 @@ public abstract class Client {
 
     private void attempt(int node) {
         target = node;
-        awaiting = true;
-        arm(attemptNanos);
-        send(node);
+        Boot sender = sender();
+        held = sender != null && !sender.isHeard();
+        awaiting = !held;
+        if (held) {
+            waitFor(sender);
+        } else {
+            arm(attemptNanos);
+            send(node);
+        }
+    }
+
+    private void waitFor(Boot sender) {
+        if (left() == Long.MAX_VALUE) {
+            timer.cancel();
+        } else {
+            arm(left());
+        }
+        sender.send(() -> {
+            if (held) {
+                arm(0);
+            }
+        });
     }
 
     private void arm(long nanos) {
@@ -215,6 +242,7 @@ public abstract class Client {
 
     /** Cancels time-outs and pauses. */
     protected final void end() {
+        held = false;
         awaiting = false;
         timer.cancel();
     }

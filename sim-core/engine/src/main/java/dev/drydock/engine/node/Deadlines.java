@@ -43,6 +43,11 @@ public final class Deadlines {
         Arrays.fill(deadlines, NEVER);
     }
 
+    /** Multiplies what is left of each timer by a factor. */
+    public void stretch(long now, double factor) {
+        names().forEach(name -> set(name, now + (long) ((of(name) - now) * factor)));
+    }
+
     /** Returns the next deadline; {@link #NEVER} if no timer is running. */
     public long next() {
         return deadlines.length == 0 ? NEVER : deadlines[first()];

@@ -1,8 +1,7 @@
 package dev.drydock.engine.node;
 
 /**
- * A node's own clock. Drift affects the duration of timers; offset and jumps only affect readings. A change of drift
- * does not affect timers that are already running.
+ * A node's own clock. Drift affects the duration of timers; offset and jumps only affect readings.
  */
 public final class NodeClock {
     private long trueNanos;
@@ -65,6 +64,11 @@ public final class NodeClock {
     /** Changes the drift, in parts per million. */
     public void drift(long now, double ppm) {
         set(new Setting(now, read(now), ppm));
+    }
+
+    /** Returns the nanoseconds that it counts in a true one. */
+    public double rate() {
+        return rate;
     }
 
     /** Converts a duration on this clock to true time. */

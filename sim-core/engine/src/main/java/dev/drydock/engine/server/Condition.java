@@ -1,7 +1,10 @@
 package dev.drydock.engine.server;
 
+import dev.drydock.engine.Life.Hold;
 import dev.drydock.protocol.balance.Randomness;
 import java.util.Collection;
+import java.util.EnumSet;
+import java.util.Set;
 
 /**
  * The combined effect of a server's current faults.
@@ -14,6 +17,7 @@ import java.util.Collection;
  * @param down true if it is not running
  * @param silent true if connections to it are not refused while it is down, so that callers get no response
  * @param drained true if balancers should not use it
+ * @param cutOff true if its machine is cut off, which also makes it stalled and loses all its answers
  */
 public record Condition(
         double speed,
@@ -23,9 +27,10 @@ public record Condition(
         boolean refuses,
         boolean down,
         boolean silent,
-        boolean drained) {
+        boolean drained,
+        boolean cutOff) {
     /** The condition of a server without faults. */
-    public static final Condition WELL = new Condition(1, 0, 0, false, false, false, false, false);
+    public static final Condition WELL = new Condition(1, 0, 0, false, false, false, false, false, false);
 
     /** @throws IllegalArgumentException with a sentence that says which value is out of range */
     public Condition {
@@ -50,6 +55,7 @@ public record Condition(
         boolean down = false;
         boolean silent = false;
         boolean drained = false;
+        boolean cutOff = false;
         for (Trouble trouble : troubles) {
             switch (trouble) {
                 case Trouble.Crash crash -> {
@@ -60,13 +66,15 @@ public record Condition(
                 case Trouble.Pause pause -> speed = 0;
                 case Trouble.Drain drain -> drained = true;
                 case Trouble.Closing closing -> refuses = true;
+                case Trouble.Cut cut -> cutOff = true;
                 case Trouble.BlackHole hole -> stalled = true;
                 case Trouble.Sinkhole sinkhole -> right = 0;
                 case Trouble.Errors some -> right *= 1 - some.share();
                 case Trouble.Leak some -> sent *= 1 - some.share();
             }
         }
-        return new Condition(speed, 1 - right, 1 - sent, stalled, refuses, down, silent, drained);
+        return new Condition(
+                speed, 1 - right, cutOff ? 1 : 1 - sent, stalled || cutOff, refuses, down, silent, drained, cutOff);
     }
 
     /** What happens to a request that arrives at a server. */
@@ -85,8 +93,11 @@ public record Condition(
 
     /** Decides what happens to a request that arrives now. */
     public Reception receive(Randomness random) {
+        if (unreachable()) {
+            return down ? Reception.LOST : Reception.HELD;
+        }
         if (down || refuses) {
-            return down && silent ? Reception.LOST : Reception.REFUSED;
+            return Reception.REFUSED;
         }
         if (happens(errors, random)) {
             return Reception.FAILED;
@@ -108,9 +119,25 @@ public record Condition(
         return !down && !refuses && !stalled && speed > 0;
     }
 
-    /** Returns true if neither requests nor answers get through. */
-    public boolean cutOff() {
-        return stalled && loses == 1;
+    /** Returns true if not even the server's kernel is heard, so that nothing is refused or reset. */
+    public boolean unreachable() {
+        return (down && silent) || cutOff();
+    }
+
+    /** Returns what it does to the server's process. */
+    public Set<Hold> holds() {
+        Set<Hold> holds = EnumSet.allOf(Hold.class);
+        holds.removeIf(hold -> !switch (hold) {
+            case DOWN -> down;
+            case FROZEN -> paused();
+            case CUT_OFF -> unreachable();
+        });
+        return holds;
+    }
+
+    /** Returns it with a pause on top. */
+    public Condition frozen() {
+        return new Condition(0, errors, loses, stalled, refuses, down, silent, drained, cutOff);
     }
 
     /** Returns true if the server is paused. */

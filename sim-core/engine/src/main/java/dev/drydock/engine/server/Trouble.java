@@ -74,6 +74,14 @@ public sealed interface Trouble {
         }
     }
 
+    /** The machine of the server is cut off: nothing reaches it, and nothing leaves it. */
+    record Cut() implements Trouble {
+        @Override
+        public String text() {
+            return "cut";
+        }
+    }
+
     /**
      * The server accepts new requests and never answers them; earlier ones are served. When the fault ends, it forgets the
      * requests that it holds.

@@ -1,5 +1,6 @@
 package dev.drydock.sim.cluster;
 
+import dev.drydock.engine.Life.Hold;
 import dev.drydock.record.cause.Term;
 import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.OperationRules;
@@ -11,14 +12,13 @@ import java.util.function.Supplier;
 public final class GroupNodes {
     private final Cluster<?, ?> cluster;
     private final ContainerNodes containers;
-    private final boolean[] cut;
     private String absence = "";
     private boolean lost;
 
     GroupNodes(Cluster<?, ?> cluster, ContainerNodes containers) {
         this.cluster = cluster;
         this.containers = containers;
-        this.cut = new boolean[cluster.nodes.size()];
+        cluster.nodes.forEach(node -> node.hold(Hold.DOWN, this, true));
     }
 
     /** Returns which containers the nodes run in. */
@@ -28,7 +28,7 @@ public final class GroupNodes {
 
     /** Returns the number of nodes; they are numbered from 0. */
     public int count() {
-        return cut.length;
+        return cluster.nodes.size();
     }
 
     /** Returns the name of a node, such as {@code n1}. */
@@ -79,35 +79,30 @@ public final class GroupNodes {
         }
     }
 
-    /** Boots a node, or recovers it from its disk. Does nothing if it is up. */
+    /** Notes that a node has a container. It boots, unless a fault keeps it down. */
     public void start(int node) {
-        cluster.store.disturbed();
-        cluster.nodes.get(node).start();
+        hold(node, Hold.DOWN, false);
     }
 
-    /** Takes a node down at once; what was durable stays on its disk. Does nothing if it is down. */
+    /** Takes a node down with its container; what was durable stays on its disk. */
     public void crash(int node) {
-        cluster.store.disturbed();
-        cluster.nodes.get(node).crash(false);
+        hold(node, Hold.DOWN, true);
+        hold(node, Hold.FROZEN, false);
     }
 
-    /** Pauses or resumes a node; what arrives for a paused node waits. Does nothing if it is down. */
+    /** Notes whether the container of a node hangs; what arrives for the node then waits. */
     public void pause(int node, boolean still) {
-        cluster.store.disturbed();
-        if (still) {
-            cluster.nodes.get(node).pause();
-        } else {
-            cluster.nodes.get(node).resume();
-        }
+        hold(node, Hold.FROZEN, still);
     }
 
     /** Cuts a node off from all other nodes and from clients, or reconnects it. */
     public void cut(int node, boolean off) {
-        if (cut[node] != off) {
-            cut[node] = off;
-            cluster.store.disturbed();
-            cluster.network.isolate(node, off);
-        }
+        hold(node, Hold.CUT_OFF, off);
+    }
+
+    private void hold(int node, Hold hold, boolean applies) {
+        cluster.store.disturbed();
+        cluster.nodes.get(node).hold(hold, this, applies);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.drydock.sim.cluster;
 
+import dev.drydock.engine.Life.Hold;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.sim.fault.Damage;
 import dev.drydock.sim.fault.Fault;
@@ -95,8 +96,8 @@ public final class SimulatedNodes implements MachineMeans.Group {
     }
 
     @Override
-    public int downs(NodeId node) {
-        return node(node).downs();
+    public boolean isKeptDown(NodeId node) {
+        return node(node).is(Hold.DOWN);
     }
 
     @Override
@@ -123,34 +124,45 @@ public final class SimulatedNodes implements MachineMeans.Group {
     @Override
     public void crash(List<NodeId> hit, boolean torn) {
         hit.forEach(node -> node(node).crash(torn));
+        hold(hit, Hold.DOWN, true);
     }
 
     @Override
     public void wipe(List<NodeId> hit) {
         hit.forEach(node -> node(node).wipe());
+        hold(hit, Hold.DOWN, true);
     }
 
     @Override
     public void start(List<NodeId> hit) {
-        hit.forEach(node -> node(node).start());
+        for (NodeId node : hit) {
+            if (!node(node).hold(Hold.DOWN, this, false)) {
+                node(node).start();
+            }
+        }
     }
 
     @Override
     public void restart(List<NodeId> hit) {
         for (NodeId node : hit) {
             node(node).crash(false);
-            node(node).start();
+            resume(List.of(node));
+            start(List.of(node));
         }
     }
 
     @Override
     public void pause(List<NodeId> hit) {
-        hit.forEach(node -> node(node).pause());
+        hold(hit, Hold.FROZEN, true);
     }
 
     @Override
     public void resume(List<NodeId> hit) {
-        hit.forEach(node -> node(node).resume());
+        hold(hit, Hold.FROZEN, false);
+    }
+
+    private void hold(List<NodeId> hit, Hold hold, boolean applies) {
+        hit.forEach(node -> node(node).hold(hold, this, applies));
     }
 
     @Override
@@ -192,7 +204,7 @@ public final class SimulatedNodes implements MachineMeans.Group {
 
     @Override
     public void disconnect(NodeId node, boolean off) {
-        network.isolate(node.number() - 1, off);
+        node(node).hold(Hold.CUT_OFF, this, off);
     }
 
     @Override

@@ -21,6 +21,8 @@ public final class ActiveFaults {
     /** Undoes a fault that had no effect or is permanent. */
     static final Runnable NOTHING = () -> {};
 
+    final Stops stops;
+
     private final NodeMeans group;
     private final FaultObserver observer;
     private final Selection selection;
@@ -50,6 +52,7 @@ public final class ActiveFaults {
         this.group = group;
         this.observer = observer;
         this.selection = new Selection(group);
+        this.stops = new Stops(group);
         group.nodes().forEach(node -> unreachable.put(node, new TreeSet<>()));
     }
 
@@ -151,7 +154,8 @@ public final class ActiveFaults {
         group.damage(damage, amounts);
     }
 
-    private double together(NodeId node, Damage damage) {
+    /** Returns the combined damage of one kind that a node has. */
+    double together(NodeId node, Damage damage) {
         double amount = damage.none;
         for (Damaged each : damages) {
             if (each.damage == damage && each.node.equals(node)) {

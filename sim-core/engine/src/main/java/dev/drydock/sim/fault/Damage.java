@@ -6,9 +6,9 @@ import java.util.function.DoubleBinaryOperator;
 /** The ways in which faults damage single nodes. Simulated and live nodes each implement them. */
 public enum Damage {
     /** The processor is slower by a factor. */
-    SLOW_PROCESSOR(1, (a, b) -> a * b),
+    SLOW_PROCESSOR(1, (a, b) -> Math.min(a * b, Fault.SLOWEST)),
     /** The disk is slower by a factor. */
-    SLOW_DISK(1, (a, b) -> a * b),
+    SLOW_DISK(1, (a, b) -> Math.min(a * b, Fault.SLOWEST)),
     /** Writes fail because there is no space, if this is above 0. */
     FULL_DISK(0, Math::max),
     /** The disk confirms writes that a crash loses, if this is above 0. */

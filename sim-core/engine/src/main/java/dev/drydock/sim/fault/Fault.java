@@ -1,5 +1,6 @@
 package dev.drydock.sim.fault;
 
+import dev.drydock.engine.Life.Hold;
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.About.Unit;
 import dev.drydock.protocol.Bounds;
@@ -16,8 +17,6 @@ import dev.drydock.sim.fault.NodeMeans.State;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * A fault of a group of nodes: its keys in scenario files, its {@link FaultTraits}, its effect, and how that is undone. {@link
@@ -139,29 +138,29 @@ public sealed interface Fault {
             NodeMeans group = faults.group();
             List<NodeId> up = faults.matching(nodes, state -> state.isUp() || state == State.STARTING);
             faults.trace(What.FAULT, torn ? "crash with a torn write" : "crash", up);
+            List<NodeId> hit = faults.stops.inService(nodes);
+            Object reason = new Object();
+            List<NodeId> stopped = faults.stops.set(hit, Hold.DOWN, reason, true);
             if (!wipe) {
-                group.crash(up, torn);
-            } else if (up.isEmpty()) {
+                group.crash(stopped, torn);
+            } else if (hit.isEmpty()) {
                 faults.missed();
             } else {
-                faults.began(Disruption.WIPE, up, ActiveFaults.NOTHING).run();
-                group.wipe(up);
+                faults.began(Disruption.WIPE, hit, ActiveFaults.NOTHING).run();
+                group.wipe(hit);
             }
-            SortedMap<NodeId, Integer> downs = new TreeMap<>();
-            up.forEach(node -> downs.put(node, group.downs(node)));
             return () -> {
-                faults.trace(What.HEAL, "restart", up);
-                // A node that has restarted and gone down again since then is down for another reason.
-                group.start(up.stream()
-                        .filter(node -> group.downs(node) == downs.get(node))
-                        .toList());
+                List<NodeId> released = faults.stops.set(hit, Hold.DOWN, reason, false);
+                faults.trace(What.HEAL, "restart", released);
+                faults.stops.start(released);
             };
         }
     }
 
     record Restart(
             @About(
-                    value = "Starts nodes; those that are up crash first. With all, only nodes that are down.",
+                    value =
+                            "Starts nodes, and ends their crashes and pauses; those that are up crash first. With all, only nodes that are down.",
                     key = "restart",
                     example = "n2")
             NodeSelector nodes)
@@ -177,7 +176,7 @@ public sealed interface Fault {
             boolean all = this.nodes instanceof NodeSelector.All;
             List<NodeId> hit = faults.matching(nodes, state -> !all || !state.isUp());
             faults.trace(What.HEAL, "restart", hit);
-            faults.group().restart(hit);
+            faults.stops.restart(hit);
             return ActiveFaults.NOTHING;
         }
     }
@@ -290,7 +289,11 @@ public sealed interface Fault {
     }
 
     record Pause(
-            @About(value = "Freezes nodes; what arrives for them waits.", key = "pause", example = "n2")
+            @About(
+                    value =
+                            "Freezes nodes; what arrives for them waits. One that is down does not start until the fault ends.",
+                    key = "pause",
+                    example = "n2")
             NodeSelector nodes)
             implements OfNodes {
         @Override
@@ -300,12 +303,14 @@ public sealed interface Fault {
 
         @Override
         public Runnable hit(List<NodeId> nodes, ActiveFaults faults) {
-            List<NodeId> running = faults.matching(nodes, State.RUNNING::equals);
-            faults.trace(What.FAULT, "pause", running);
-            faults.group().pause(running);
+            Object reason = new Object();
+            List<NodeId> frozen = faults.stops.set(nodes, Hold.FROZEN, reason, true);
+            faults.trace(What.FAULT, "pause", frozen);
+            faults.group().pause(frozen);
             return () -> {
-                faults.trace(What.HEAL, "resume", running);
-                faults.group().resume(running);
+                List<NodeId> thawed = faults.stops.set(nodes, Hold.FROZEN, reason, false);
+                faults.trace(What.HEAL, "resume", thawed);
+                faults.group().resume(thawed);
             };
         }
     }
@@ -378,7 +383,9 @@ public sealed interface Fault {
             Runnable freed = faults.damage(nodes, Damage.FULL_DISK, 1);
             return faults.began("full disk", nodes, () -> {
                 freed.run();
-                faults.group().start(faults.matching(nodes, State.HALTED::equals));
+                faults.stops.start(faults.matching(nodes, State.HALTED::equals).stream()
+                        .filter(node -> faults.together(node, Damage.FULL_DISK) == 0)
+                        .toList());
             });
         }
     }

@@ -1,11 +1,15 @@
 package dev.drydock.sim.fault;
 
+import dev.drydock.engine.Life;
+import dev.drydock.engine.Life.Hold;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.balance.Randomness;
 import dev.drydock.record.Disruption;
 import dev.drydock.sim.random.NamedSelection;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -49,23 +53,16 @@ public final class MachineMeans implements NodeMeans {
         private final NodeId id;
         private final String name;
         private final List<Replica> replicas = new ArrayList<>();
-        private State process = State.RUNNING;
-        private boolean powered = true;
-        private boolean connected = true;
-        private int downs;
+        /** That of its process. The reasons are the machine itself, and the means for all faults of nodes. */
+        private final Life life = new Life();
+        /** What reports the end of the crash and of the pause that are in effect. */
+        private final Map<Hold, Runnable> faults = new EnumMap<>(Hold.class);
 
-        /** Reports that the crash or the pause of its process is over. */
-        private Runnable over = ActiveFaults.NOTHING;
+        private boolean powered = true;
 
         Machine(NodeId id, String name) {
             this.id = id;
             this.name = name;
-        }
-
-        void become(State state, Runnable then) {
-            over.run();
-            over = then;
-            process = state;
         }
 
         void each(BiConsumer<Group, List<NodeId>> action) {
@@ -121,23 +118,23 @@ public final class MachineMeans implements NodeMeans {
 
     /** Returns true if a machine, numbered from 0, is up and not paused, and its network is not cut. */
     public boolean isReachable(int machine) {
-        return state(ids.get(machine)) == State.RUNNING && machines.get(machine).connected;
+        return machines.get(machine).life.isHeard();
     }
 
     /** Turns a machine, numbered from 0, off or on. Replicas that another fault keeps down do not start with it. */
     public void power(int number, boolean on) {
         Machine machine = machines.get(number);
         machine.powered = on;
-        if (machine.process != State.DOWN) {
-            machine.become(State.RUNNING, ActiveFaults.NOTHING);
+        if (machine.life.set(Hold.DOWN, machine, !on)) {
             machine.each(on ? Group::start : (group, node) -> group.crash(node, false));
         }
     }
 
     /** Cuts a machine, numbered from 0, off from all others and from clients, or reconnects it. */
     public void disconnect(int number, boolean off) {
-        machines.get(number).connected = !off;
-        machines.get(number).replicas.forEach(replica -> replica.group.disconnect(replica.node, off));
+        Machine machine = machines.get(number);
+        machine.life.set(Hold.CUT_OFF, machine, off);
+        machine.replicas.forEach(replica -> replica.group.disconnect(replica.node, off));
     }
 
     private Machine machine(NodeId id) {
@@ -168,12 +165,17 @@ public final class MachineMeans implements NodeMeans {
 
     @Override
     public State state(NodeId node) {
-        return machine(node).powered ? machine(node).process : State.DOWN;
+        if (isKeptDown(node) || machine(node).life.runs()) {
+            return isKeptDown(node) ? State.DOWN : State.RUNNING;
+        }
+        return machine(node).replicas.stream().anyMatch(each -> each.group.state(each.node) == State.STARTING)
+                ? State.STARTING
+                : State.PAUSED;
     }
 
     @Override
-    public int downs(NodeId node) {
-        return machine(node).downs;
+    public boolean isKeptDown(NodeId node) {
+        return machine(node).life.is(Hold.DOWN);
     }
 
     @Override
@@ -193,25 +195,29 @@ public final class MachineMeans implements NodeMeans {
 
     @Override
     public void crash(List<NodeId> hit, boolean torn) {
-        stop(hit, State.DOWN, (group, node) -> group.crash(node, torn));
+        stop(hit, Hold.DOWN, (group, node) -> group.crash(node, torn));
     }
 
     @Override
     public void wipe(List<NodeId> hit) {
-        stop(hit, State.DOWN, Group::wipe);
+        crash(hit, false);
+        hit.forEach(id -> machine(id).each(Group::wipe));
     }
 
     @Override
     public void pause(List<NodeId> hit) {
-        stop(hit, State.PAUSED, Group::pause);
+        stop(hit, Hold.FROZEN, Group::pause);
     }
 
-    /** Reports one fault, which lasts until the last of its machines has left the state. */
-    private void stop(List<NodeId> hit, State state, BiConsumer<Group, List<NodeId>> how) {
+    /** Reports one fault, which lasts until the last of its machines is released. */
+    private void stop(List<NodeId> named, Hold hold, BiConsumer<Group, List<NodeId>> how) {
+        List<NodeId> hit = named.stream()
+                .filter(id -> !machine(id).faults.containsKey(hold))
+                .toList();
         if (hit.isEmpty()) {
             return;
         }
-        String kind = state == State.DOWN ? Disruption.CRASH : Disruption.PAUSE;
+        String kind = hold == Hold.DOWN ? Disruption.CRASH : Disruption.PAUSE;
         String who = hit.size() > RecurringFaults.MOST_NAMED
                 ? hit.size() + " machines"
                 : hit.stream().map(this::name).collect(Collectors.joining(" "));
@@ -226,8 +232,8 @@ public final class MachineMeans implements NodeMeans {
         SortedSet<NodeId> left = new TreeSet<>(hit);
         for (NodeId id : hit) {
             Machine machine = machine(id);
-            machine.downs += state == State.DOWN ? 1 : 0;
-            machine.become(state, () -> {
+            machine.life.set(hold, this, true);
+            machine.faults.put(hold, () -> {
                 if (left.remove(id) && left.isEmpty()) {
                     over.run();
                 }
@@ -238,22 +244,20 @@ public final class MachineMeans implements NodeMeans {
 
     @Override
     public void start(List<NodeId> hit) {
-        run(hit, State.DOWN, Group::start);
+        run(hit, Hold.DOWN, Group::start);
     }
 
     @Override
     public void resume(List<NodeId> hit) {
-        run(hit, State.PAUSED, Group::resume);
+        run(hit, Hold.FROZEN, Group::resume);
     }
 
-    private void run(List<NodeId> hit, State from, BiConsumer<Group, List<NodeId>> how) {
+    private void run(List<NodeId> hit, Hold hold, BiConsumer<Group, List<NodeId>> how) {
         for (NodeId id : hit) {
             Machine machine = machine(id);
-            if (machine.process == from) {
-                machine.become(State.RUNNING, ActiveFaults.NOTHING);
-                if (machine.powered) {
-                    machine.each(how);
-                }
+            Optional.ofNullable(machine.faults.remove(hold)).ifPresent(Runnable::run);
+            if (machine.life.set(hold, this, false)) {
+                machine.each(how);
             }
         }
     }
@@ -261,6 +265,7 @@ public final class MachineMeans implements NodeMeans {
     @Override
     public void restart(List<NodeId> hit) {
         crash(hit.stream().filter(id -> state(id).isUp()).toList(), false);
+        resume(hit);
         start(hit);
     }
 
@@ -268,8 +273,7 @@ public final class MachineMeans implements NodeMeans {
     @Override
     public void damage(Damage damage, SortedMap<NodeId, Double> amounts) {
         amounts.forEach((id, amount) -> {
-            boolean freed =
-                    damage == Damage.FULL_DISK && amount == 0 && state(id).isUp();
+            boolean freed = damage == Damage.FULL_DISK && amount == 0 && !isKeptDown(id);
             for (Replica replica : machine(id).replicas) {
                 replica.group.damage(damage, only(replica.node, amount));
                 if (freed && replica.group.state(replica.node) == State.HALTED) {

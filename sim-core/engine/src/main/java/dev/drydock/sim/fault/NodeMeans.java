@@ -48,8 +48,10 @@ public interface NodeMeans {
 
     State state(NodeId node);
 
-    /** Returns the number of times that a node has gone down. */
-    int downs(NodeId node);
+    /** True if something keeps a node down for now, such as its container or its machine. */
+    default boolean isKeptDown(NodeId node) {
+        return false;
+    }
 
     /** Returns the running leader with the highest term. */
     Optional<NodeId> leader();
@@ -71,7 +73,7 @@ public interface NodeMeans {
     int leastMembers();
 
     /**
-     * Stops nodes at once; they lose whatever was not durable.
+     * Stops nodes at once, and keeps them down until {@link #start}; they lose whatever was not durable.
      *
      * @param torn whether the write in progress is cut in the middle
      */
@@ -80,10 +82,10 @@ public interface NodeMeans {
     /** Stops nodes at once, and empties their disks. */
     void wipe(List<NodeId> nodes);
 
-    /** Starts the given nodes that are down. */
+    /** Starts the given nodes that are down, as soon as nothing else keeps them down. */
     void start(List<NodeId> nodes);
 
-    /** Stops the given nodes that are up, then starts all of them. */
+    /** Stops the given nodes that are up, ends their pauses, then starts all of them. */
     void restart(List<NodeId> nodes);
 
     /** Freezes nodes. */

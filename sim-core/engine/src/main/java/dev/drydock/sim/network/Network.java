@@ -12,7 +12,9 @@ import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.trace.Tracing;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The network between nodes, and between clients and nodes: store and forward. A message leaves its sender's
@@ -65,6 +67,9 @@ public final class Network extends Entity {
     private final Tracing tracing;
     private final Witness witness;
     private Impairment now;
+    /** The replies that were {@linkplain #recall recalled}, each under itself; null until there is one. */
+    private Map<Object, Object> recalled;
+
     private Runnable beforeCut = () -> {};
     private final Traffic traffic = new Traffic();
 
@@ -178,6 +183,19 @@ public final class Network extends Entity {
         }
     }
 
+    /** Loses a reply to a client that was sent with a delay, because its sender did not finish it in that time. */
+    public void recall(Object message) {
+        if (recalled == null) {
+            recalled = new LinkedHashMap<>();
+        }
+        recalled.put(message, message);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // An equal message may be sent in its place.
+    private boolean wasRecalled(Object message) {
+        return recalled.get(message) == message && recalled.remove(message) != null;
+    }
+
     /** Sends a message that was {@linkplain #announce announced}. */
     public void sendAnnounced(int from, int to, int size, Object message, long delayNanos) {
         if (from == to) {
@@ -280,6 +298,8 @@ public final class Network extends Entity {
         Link link = links[(int) argument];
         if (kind == RESEND) {
             link.connection.resend(simulation.now());
+        } else if (recalled != null && link.to >= nodes && wasRecalled(payload)) {
+            report(link, payload, MessageLoss.SENDER_DOWN);
         } else if (link.cuts > 0) {
             drop(link, payload);
         } else {

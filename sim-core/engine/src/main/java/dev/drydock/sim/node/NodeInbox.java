@@ -1,5 +1,6 @@
 package dev.drydock.sim.node;
 
+import dev.drydock.engine.Life;
 import dev.drydock.engine.node.ClientReply;
 import dev.drydock.sim.Simulation;
 import java.util.ArrayDeque;
@@ -33,16 +34,18 @@ final class NodeInbox {
     private final NodeSteps<?, ?> steps;
     private final NodeEvents<?> events;
     private final Queue<Waiting> waiting = new ArrayDeque<>(0);
-    private boolean paused;
+    private final Life life;
 
     NodeInbox(
             Simulation simulation,
             SimNode<?, ?> node,
+            Life life,
             NodeTimers<?> timers,
             NodeProcessor processor,
             NodeSteps<?, ?> steps) {
         this.simulation = simulation;
         this.node = node;
+        this.life = life;
         this.timers = timers;
         this.processor = processor;
         this.steps = steps;
@@ -50,13 +53,7 @@ final class NodeInbox {
     }
 
     boolean isPaused() {
-        return paused;
-    }
-
-    /** Pauses the node, or ends its pause; {@link #handleWaiting} must follow that. */
-    void pause(boolean still) {
-        paused = still;
-        processor.pauseChanged();
+        return !life.runs() && node.isUp();
     }
 
     /**
@@ -110,8 +107,8 @@ final class NodeInbox {
 
     private boolean mustWait(int kind) {
         // What follows a step belongs to it: a late reading of the clock would lengthen a lease.
-        if (paused || kind == FOLLOW) {
-            return paused;
+        if (isPaused() || kind == FOLLOW) {
+            return isPaused();
         } else if (kind != PROCESS && kind != SEND && kind != WRITE) {
             processor.checkQuota();
         }
@@ -128,7 +125,7 @@ final class NodeInbox {
 
     /** Drops all that waits, because the node has gone down. */
     void clear() {
-        paused = false;
+
         for (Waiting event : waiting) {
             if (event.kind() == ARRIVAL || event.kind() == PROCESS) {
                 events.dropped((int) event.argument(), event.payload());
@@ -179,7 +176,7 @@ final class NodeInbox {
         }
         NodeThread thread = processor.thread();
         long mark = timers.takeMark(ordinal);
-        long busy = processor.busyFor();
+        long busy = processor.workLeft();
         if (thread != null && thread.isBehind(mark)) {
             thread.await(mark, TIMER, timers.stamped(argument));
         } else if (busy == 0 || !timers.postpone(ordinal, busy, processor.clock() + busy)) {

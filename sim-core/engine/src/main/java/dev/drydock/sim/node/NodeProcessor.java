@@ -3,6 +3,7 @@ package dev.drydock.sim.node;
 import dev.drydock.protocol.Bytes;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.sim.Simulation;
+import dev.drydock.sim.processor.Processor;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
 import java.util.Optional;
@@ -13,7 +14,8 @@ import java.util.Optional;
  * <p>Both kinds of work add up. If a snapshot takes 5 ms and a message 1 ms, a message that arrives as the snapshot begins is
  * handled after 6 ms. But only the state machine blocks, which also holds back timers and replies.
  *
- * <p>Work is timed by the clock of the simulation, or in a container by that of its {@link NodeThread}.
+ * <p>Work is timed by the clock of the simulation, or by that of a {@link NodeThread} if the node is in a container
+ * or has been slowed or frozen. That clock counts work done, so a change of speed applies to all that is left.
  */
 final class NodeProcessor {
     /** Null if moving data takes no time. */
@@ -49,8 +51,12 @@ final class NodeProcessor {
     /** By how much further work has prolonged such times; null if it never has. */
     private Delays prolonged;
 
-    /** Null outside containers. */
+    /** Null while work is timed by the simulation. */
     private NodeThread thread;
+    /** Whether the thread runs in a container or on a shared machine, where it can be short of processor time. */
+    private boolean hosted;
+    /** The time of the last event that was scheduled before it had a thread; -1 for none. */
+    private long unthreadedUntil = -1;
 
     private double speed = 1;
 
@@ -81,14 +87,40 @@ final class NodeProcessor {
         if (thread == null) {
             thread = new NodeThread(simulation, node, inbox, jobs);
         }
+        hosted = true;
         speed = host.speed();
         work.runsAt(slowness / speed);
         thread.moveTo(host);
     }
 
-    /** Returns null outside containers. */
+    /** Moves the work to a thread with a core of its own, unless it has one. */
+    private void needThread(NodeInbox inbox) {
+        if (thread == null) {
+            unthreadedUntil = freeAt;
+            idealFreeAt = freeAt;
+            thread = new NodeThread(simulation, node, inbox, new NodeThread.Pool());
+            thread.moveTo(
+                    new NodeHost(new Processor(simulation, 0).add(1, Optional.empty()), 1, (throttled, starved) -> {}));
+            thread.workUntil(freeAt);
+        }
+    }
+
+    /** Returns true if an event from before the thread has come too early. The node gets it again when its work is done. */
+    boolean holdsBack(int kind, long argument, Object payload) {
+        return simulation.now() <= unthreadedUntil
+                && kind != NodeInbox.TIMER
+                && kind != NodeInbox.FOLLOW
+                && thread.adopts(kind, argument, payload);
+    }
+
+    /** Returns null while work is timed by the simulation. */
     NodeThread thread() {
         return thread;
+    }
+
+    /** Returns true if it can be throttled or have to wait for a core. */
+    boolean isHosted() {
+        return hosted;
     }
 
     /** Returns the reading of the clock that times its work. */
@@ -101,18 +133,34 @@ final class NodeProcessor {
         return thread == null ? 0 : thread.lost.total();
     }
 
-    /** Stops or continues the work in a container, after the node was paused or resumed. */
-    void pauseChanged() {
+    /** Stops or continues the work, after the node was paused or resumed. */
+    void pauseChanged(NodeInbox inbox) {
+        if (workLeft() > 0) {
+            needThread(inbox);
+        }
         if (thread != null) {
             thread.update();
             idealFreeAt = simulation.now() + busyFor();
         }
     }
 
-    /** Slows all further work by this factor. */
-    void slow(double factor) {
+    /** Slows all work that is left and all further work by this factor. Returns true if that is a change. */
+    boolean slow(double factor, NodeInbox inbox) {
+        if (factor == slowness || !takesTime()) {
+            return false;
+        }
+        needThread(inbox);
+        double ideal = Math.max(0, idealFreeAt - simulation.now()) / slowness;
         slowness = factor;
+        thread.slow(factor);
+        idealFreeAt = simulation.now() + timeFor((long) ideal);
         work.runsAt(slowness / speed);
+        return true;
+    }
+
+    /** Returns the processor time for this work at the present speed. */
+    private long timeFor(long amount) {
+        return slowness == 1 ? amount : thread.timeFor(amount);
     }
 
     /** Drops all work, because the node has gone down. */
@@ -123,25 +171,31 @@ final class NodeProcessor {
         }
         workUntil(clock());
         idealFreeAt = 0;
+        unthreadedUntil = -1;
         blocked = false;
         throttled = false;
     }
 
     /** Returns the processor time until all work so far is done. */
     long busyFor() {
+        return timeFor(workLeft());
+    }
+
+    /** Returns by how much the {@link #clock} has to advance until then. */
+    long workLeft() {
         return Math.max(0, freeAt - clock());
     }
 
     /** Returns what {@link #busyFor} would be if the node had a core of its own. */
     long ownBacklog() {
-        return thread == null || !node.isRunning()
+        return !hosted || !node.isRunning()
                 ? busyFor()
                 : Math.min(busyFor(), Math.max(0, idealFreeAt - simulation.now()));
     }
 
     /** Returns for how long it has been busy so far. */
     long worked() {
-        return given - busyFor();
+        return given - workLeft() + (thread == null ? 0 : thread.slowedBy());
     }
 
     private void workUntil(long nanos) {
@@ -158,13 +212,13 @@ final class NodeProcessor {
      * @param lost by how much a lack of processor time has delayed it already
      */
     boolean admit(int from, Object message, long lost) {
-        return (chargesArrivals || busyFor() > 0) && charge(from, message, lost);
+        return (chargesArrivals || workLeft() > 0) && charge(from, message, lost);
     }
 
     private boolean charge(int from, Object message, long lost) {
         Distribution cost = message instanceof ClientRequest ? perRequest : perMessage;
         long content = costs == null ? 0 : costs.ofReceiving(message);
-        if (cost == null && content == 0 && busyFor() == 0) {
+        if (cost == null && content == 0 && workLeft() == 0) {
             return false;
         }
         long nanos = content + (cost == null ? 0 : cost.sample(random));
@@ -178,31 +232,37 @@ final class NodeProcessor {
     }
 
     private void enqueue(long nanos, int kind, long argument, Object message, long lost) {
-        long busy = busyFor();
-        long slowed = slowness == speed ? nanos : Math.min((long) (nanos * slowness / speed), Distribution.LONGEST);
-        long delay = Math.min(busy + slowed, Distribution.LONGEST);
+        long busy = workLeft();
+        long amount = speed == 1 ? nanos : Math.min((long) (nanos / speed), Distribution.LONGEST);
+        long delay = Math.min(busy + amount, Distribution.LONGEST);
         workUntil(clock() + delay);
         if (thread == null) {
             simulation.schedule(node, delay, kind, argument, message);
         } else {
-            idealFreeAt = Math.max(idealFreeAt, simulation.now() - lost) + delay - busy;
+            idealFreeAt = Math.max(idealFreeAt, simulation.now() - lost) + timeFor(delay) - timeFor(busy);
             thread.schedule(delay, idealFreeAt, kind, argument, message);
         }
     }
 
     /** Gives the node an event when the state machine has done its work, with the number of times that it has gone down. */
     void whenUnblocked(int kind, Object payload) {
-        long nanos = blockedFor();
+        after(blockingWork(), kind, payload);
+    }
+
+    /** Gives the node such an event when the {@link #clock} has advanced by so much. */
+    void after(long nanos, int kind, Object payload) {
         if (thread == null) {
             simulation.schedule(node, nanos, kind, node.downs(), payload);
         } else {
-            thread.schedule(nanos, simulation.now() + nanos, kind, node.downs(), payload);
+            thread.schedule(nanos, simulation.now() + timeFor(nanos), kind, node.downs(), payload);
         }
     }
 
     /** Returns true if the state machine's work may take longer than {@link #blockedFor} says. */
     boolean mayStayBlocked() {
-        return thread != null && blockedFor() > 0 && !thread.group().runsFreely(blockedFor());
+        return thread != null
+                && blockedFor() > 0
+                && (slowness != 1 || !thread.group().runsFreely(blockedFor()));
     }
 
     /** Blocks the node while its state machine applies a command. */
@@ -234,11 +294,11 @@ final class NodeProcessor {
             return;
         }
         long now = clock();
-        long busy = busyFor();
-        double work = ((time.isPresent() ? time.get().sample(random) : 0) + moreNanos) * slowness / speed;
-        blockedUntil = now + (long) Math.min(blockedFor() + work, (double) Distribution.LONGEST);
+        long busy = workLeft();
+        double work = ((time.isPresent() ? time.get().sample(random) : 0) + moreNanos) / speed;
+        blockedUntil = now + (long) Math.min(blockingWork() + work, (double) Distribution.LONGEST);
         workUntil(now + (long) Math.min(busy + work, (double) Distribution.LONGEST));
-        idealFreeAt = Math.max(idealFreeAt, simulation.now()) + freeAt - now - busy;
+        idealFreeAt = Math.max(idealFreeAt, simulation.now()) + timeFor(freeAt - now) - timeFor(busy);
         if (!blocked) {
             blocked = true;
             whenUnblocked(NodeInbox.UNBLOCK, null);
@@ -269,6 +329,10 @@ final class NodeProcessor {
 
     /** Returns the processor time until the state machine has done its work. */
     long blockedFor() {
+        return timeFor(blockingWork());
+    }
+
+    private long blockingWork() {
         return blocked ? Math.max(0, blockedUntil - clock()) : 0;
     }
 

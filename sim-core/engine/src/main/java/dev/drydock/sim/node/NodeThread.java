@@ -5,12 +5,13 @@ import dev.drydock.sim.Entity;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.processor.Computation;
 import dev.drydock.sim.processor.ControlGroup;
+import dev.drydock.sim.random.Distribution;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /**
- * The one thread of a node in a container or on a {@link SharedMachine}.
- * Its {@linkplain #clock clock} shows the processor time that it has had.
+ * The one thread of a node whose work can be held up: by a fault, a container or a {@link SharedMachine}. Its
+ * {@linkplain #clock clock} shows the work that it has done, which is its processor time unless a fault slows it.
  *
  * <p>An event that follows from work is first scheduled as outside a container, so a node that is never short of processor time
  * has the same events in the same order. Only an event that finds the clock behind goes on waiting, in the control group.
@@ -65,13 +66,19 @@ final class NodeThread extends Entity implements Computation {
 
     private boolean computing;
 
-    /** The reading of the clock while it does not compute, and by how much it is behind that of the group while it does. */
+    /** Its processor time while it does not compute, and by how much that is behind the clock of the group while it does. */
     private long stoppedAt;
 
     private long behind;
 
     /** The mark at which all work is done. */
     private long freeAt;
+
+    private double slowness = 1;
+    /** Its processor time and its clock when the slowness last changed. */
+    private long slowedAt;
+
+    private long workedAt;
 
     NodeThread(Simulation simulation, SimNode<?, ?> node, NodeInbox inbox, Pool unused) {
         super(simulation);
@@ -95,6 +102,30 @@ final class NodeThread extends Entity implements Computation {
     }
 
     long clock() {
+        long since = cpuTime() - slowedAt;
+        return workedAt + (slowness == 1 ? since : (long) (since / slowness));
+    }
+
+    /** Lets all work that is left take this many times as long as usual. */
+    void slow(double factor) {
+        workedAt = clock();
+        slowedAt = cpuTime();
+        slowness = factor;
+        armedFor = UNARMED;
+        update();
+    }
+
+    /** Returns the processor time for this work at the present speed. */
+    long timeFor(long work) {
+        return slowness == 1 ? work : Math.min((long) (work * slowness), Distribution.LONGEST);
+    }
+
+    /** Returns the processor time that being slow has cost so far. */
+    long slowedBy() {
+        return cpuTime() - clock();
+    }
+
+    private long cpuTime() {
         return computing ? group.clock() - behind : stoppedAt;
     }
 
@@ -109,14 +140,14 @@ final class NodeThread extends Entity implements Computation {
     }
 
     /**
-     * Gives the node an event after this much processor time.
+     * Gives the node an event after this much work.
      *
      * @param idealAt when that would be if the node had a core of its own
      */
-    void schedule(long cpuNanos, long idealAt, int kind, long argument, Object payload) {
-        Job job = job(clock() + cpuNanos, idealAt, kind, argument, payload);
-        if (node.nodesOnMachine() == 1) {
-            simulation.schedule(this, cpuNanos, 0, 0, job);
+    void schedule(long work, long idealAt, int kind, long argument, Object payload) {
+        Job job = job(clock() + work, idealAt, kind, argument, payload);
+        if (node.nodesOnMachine() == 1 && slowness == 1) {
+            simulation.schedule(this, work, 0, 0, job);
         } else {
             late.add(job);
             update();
@@ -127,6 +158,20 @@ final class NodeThread extends Entity implements Computation {
     void await(long mark, int kind, long argument) {
         late.add(job(mark, simulation.now(), kind, argument, null));
         update();
+    }
+
+    /** Takes over an event that was scheduled before the thread existed. Returns false instead if it is on time. */
+    boolean adopts(int kind, long argument, Object payload) {
+        // Until then, the clock was that of the simulation.
+        long mark = simulation.now();
+        if (!isBehind(mark)) {
+            return false;
+        }
+        Job job = job(mark, mark, kind, argument, payload);
+        job.sequence += Long.MIN_VALUE;
+        late.add(job);
+        update();
+        return true;
     }
 
     /** Returns true if the clock has not reached a mark, or an event that was due by then has yet to happen. */
@@ -165,7 +210,12 @@ final class NodeThread extends Entity implements Computation {
     @Override
     public void computed(int kind, long argument, Object payload) {
         // The group's timers may be a few nanoseconds early.
-        behind -= Math.max(0, armedFor - clock());
+        long early = Math.max(0, armedFor - clock());
+        if (slowness == 1) {
+            behind -= early;
+        } else {
+            workedAt += early;
+        }
         armedFor = UNARMED;
         lost.settle();
         while (computing && !late.isEmpty() && late.peek().mark <= clock()) {
@@ -188,13 +238,13 @@ final class NodeThread extends Entity implements Computation {
         long mark = late.isEmpty() ? freeAt : late.peek().mark;
         if (computing && mark != armedFor) {
             armedFor = mark;
-            timer.arm(Math.max(0, mark - clock()));
+            timer.arm(timeFor(Math.max(0, mark - clock())));
         }
     }
 
     private void stop() {
         lost.end();
-        stoppedAt = clock();
+        stoppedAt = cpuTime();
         computing = false;
         armedFor = UNARMED;
         timer.cancel();

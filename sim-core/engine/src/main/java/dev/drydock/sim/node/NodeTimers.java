@@ -105,6 +105,17 @@ final class NodeTimers<M extends Message> {
         }
     }
 
+    /** Changes the drift of the clock, also for what is left of the timers that are set. */
+    void drift(double ppm) {
+        double before = clock.rate();
+        clock.drift(simulation.now(), ppm);
+        for (Slot<M> slot : slots) {
+            if (slot != null && slot.timer.isArmed() && !slot.due && clock.rate() != before) {
+                slot.timer.arm(clock.trueNanos((long) ((slot.timer.dueNanos() - simulation.now()) * before)));
+            }
+        }
+    }
+
     void cancelAll() {
         for (Slot<M> slot : slots) {
             if (slot != null) {

@@ -84,7 +84,7 @@ public final class NodeWaits extends Wait {
     /** Returns by how much throttling or waiting for a core delays the node's work now, or has done within this time. */
     public long shortage(long withinNanos) {
         NodeThread thread = cpu.thread();
-        if (thread == null) {
+        if (!cpu.isHosted()) {
             return 0;
         }
         long present = Math.max(thread.overdue(), cpu.busyFor() - backlog());
@@ -94,7 +94,7 @@ public final class NodeWaits extends Wait {
     /** Returns how long the node's work waits now, or has done within this time, apart from any {@link #shortage}. */
     public long ownWait(long withinNanos) {
         NodeThread thread = cpu.thread();
-        return thread == null
+        return !cpu.isHosted()
                 ? backlog()
                 : Math.max(thread.ownWaitOfOverdue(), thread.ownWaits.longestSince(simulation.now() - withinNanos));
     }

@@ -1,5 +1,7 @@
 package dev.drydock.sim.node;
 
+import dev.drydock.engine.Life;
+import dev.drydock.engine.Life.Hold;
 import dev.drydock.engine.node.NodeClock;
 import dev.drydock.engine.node.NodeMoment;
 import dev.drydock.engine.node.SeenEffects;
@@ -53,8 +55,19 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
     private final RandomStream random;
     private final Replicas replicas;
 
+    private final Life life = new Life();
+    /** Whether its protocol has booted, and has not gone down since. */
     private boolean up;
+
     private boolean starting;
+    /** While it is starting: the work that is left of that, as of a time, and the speed at which it goes on. */
+    private long startLeft;
+
+    private long startCounted;
+    private double startSpeed;
+    private double slowness = 1;
+    private int bootPlan;
+
     private boolean halted;
     private boolean hasFailedWrite;
     private BooleanSupplier hasPower = () -> true;
@@ -99,7 +112,7 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         this.processor = new NodeProcessor(simulation, this, around.cpu(), random);
         this.events = new NodeEvents<>(id, around, observer, timers);
         this.steps = new NodeSteps<>(this, protocol, around, timers, processor, replicas);
-        this.inbox = new NodeInbox(simulation, this, timers, processor, steps);
+        this.inbox = new NodeInbox(simulation, this, life, timers, processor, steps);
         this.startTime = around.cpu().start().orElse(null);
         this.network = around.network();
         network.attach(index(), this);
@@ -117,7 +130,7 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
 
     /** True if the node is up and not paused. */
     public boolean isRunning() {
-        return up && !inbox.isPaused();
+        return up && life.runs();
     }
 
     /** True if the node is up, paused or not. */
@@ -213,16 +226,57 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         return starting;
     }
 
-    /** Boots the node, or recovers it from its journal. Does nothing if it is up or starting. */
+    /** Returns true while any reason for this hold applies. */
+    public boolean is(Hold hold) {
+        return life.is(hold);
+    }
+
+    /**
+     * Adds or removes a reason for which the node is down, frozen or cut off from all nodes and clients.
+     *
+     * @return true if it was the first reason or the last, so that the node has followed it
+     */
+    public boolean hold(Hold hold, Object reason, boolean applies) {
+        if (!life.set(hold, reason, applies)) {
+            return false;
+        }
+        if (hold == Hold.CUT_OFF) {
+            network.isolate(index(), applies);
+        } else if (hold == Hold.FROZEN) {
+            followFreeze();
+        } else if (applies) {
+            crash(false);
+        } else {
+            start();
+        }
+        return true;
+    }
+
+    /** Boots the node, or recovers it from its journal. Does nothing if it is up or starting, or a fault or its host keeps it down. */
     public void start() {
-        if (up || starting) {
+        if (up || starting || life.is(Hold.DOWN)) {
             return;
         }
-        if (startTime == null || epoch == 0) {
+        boolean instant = startTime == null || epoch == 0;
+        if (instant && life.runs()) {
             boot();
-        } else {
-            starting = true;
-            simulation.schedule(this, startTime.sample(random), NodeInbox.BOOT, epoch);
+            return;
+        }
+        starting = true;
+        startLeft = instant ? 0 : startTime.sample(random);
+        startSpeed = 0;
+        planBoot();
+    }
+
+    /** Plans the end of the start at the present speed. Events of earlier plans are ignored. */
+    private void planBoot() {
+        startLeft = Math.max(0, startLeft - Math.round((simulation.now() - startCounted) * startSpeed));
+        startCounted = simulation.now();
+        startSpeed = life.runs() ? 1 / slowness : 0;
+        bootPlan++;
+        if (life.runs()) {
+            simulation.schedule(
+                    this, Math.min((long) (startLeft * slowness), Distribution.LONGEST), NodeInbox.BOOT, bootPlan);
         }
     }
 
@@ -267,25 +321,35 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         events.stored(disk, membership);
     }
 
-    /** Pauses the node. Does nothing if it is down or paused. */
+    /** Pauses the node until it resumes or goes down. Does nothing if it is down or paused. */
     public void pause() {
         if (isRunning()) {
-            inbox.pause(true);
-            events.became(Kind.PAUSED, "");
+            hold(Hold.FROZEN, this, true);
         }
     }
 
-    /** Resumes the node. Does nothing if it is not paused. */
+    /** Resumes the node, whatever has paused it. Does nothing if it is not paused. */
     public void resume() {
-        if (!up || !inbox.isPaused()) {
-            return;
+        if (life.clear(Hold.FROZEN)) {
+            followFreeze();
         }
-        inbox.pause(false);
-        if (steps.waits != null) {
-            steps.waits.resumes();
+    }
+
+    private void followFreeze() {
+        if (starting) {
+            planBoot();
+        } else if (isRunning()) {
+            processor.pauseChanged(inbox);
+            if (steps.waits != null) {
+                steps.waits.resumes();
+            }
+            events.became(Kind.RESUMED, "");
+            inbox.handleWaiting();
+        } else if (up) {
+            processor.pauseChanged(inbox);
+            steps.world.recallReplies();
+            events.became(Kind.PAUSED, "");
         }
-        events.became(Kind.RESUMED, "");
-        inbox.handleWaiting();
     }
 
     /** Flips bits of a random durable record; the next start finds that. */
@@ -313,9 +377,15 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         return machine == null ? 1 : machine.nodes().size();
     }
 
-    /** Slows the processor by this factor. */
+    /** Slows the processor by this factor, also for the work that it already has. */
     public void slow(double factor) {
-        processor.slow(factor);
+        slowness = factor;
+        if (starting) {
+            planBoot();
+        }
+        if (processor.slow(factor, inbox)) {
+            steps.world.recallReplies();
+        }
     }
 
     /** Lets some of the timers that are set fire now, which is as safe for a protocol as a clock that runs fast. */
@@ -345,12 +415,15 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
 
     /** Sets the drift of the clock. */
     public void driftClock(double ppm) {
-        clock.drift(simulation.now(), ppm);
+        timers.drift(ppm);
+        if (up) {
+            events.timersMoved();
+        }
     }
 
     /** Restores the initial drift of the clock. */
     public void restoreDrift() {
-        clock.drift(simulation.now(), driftPpm);
+        driftClock(driftPpm);
     }
 
     @Override
@@ -371,10 +444,12 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
 
     @Override
     protected void handle(int kind, long argument, Object payload) {
-        if (kind != NodeInbox.BOOT) {
+        if (kind == NodeInbox.BOOT) {
+            if (starting && argument == bootPlan) {
+                boot();
+            }
+        } else if (!processor.holdsBack(kind, argument, payload)) {
             inbox.handle(kind, argument, payload, 0);
-        } else if (argument == epoch && starting) {
-            boot();
         }
     }
 
@@ -418,7 +493,9 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
             steps.waits.goesDown();
         }
         epoch++;
+        life.set(Hold.FROZEN, this, false);
         inbox.clear();
+        steps.world.recallReplies();
         steps.forget();
         disk.crash(torn);
         network.goesDown(index());

@@ -1,5 +1,6 @@
 package dev.drydock.sim.node;
 
+import dev.drydock.engine.Life.Hold;
 import dev.drydock.engine.node.ClientReply;
 import dev.drydock.engine.node.NodeWorld;
 import dev.drydock.protocol.Bytes;
@@ -15,6 +16,7 @@ import dev.drydock.protocol.RequestId;
 import dev.drydock.protocol.TimerName;
 import dev.drydock.record.TraceEvent.What;
 import dev.drydock.record.course.Counts;
+import dev.drydock.sim.Simulation;
 import dev.drydock.sim.disk.CheckpointRecord;
 import dev.drydock.sim.disk.Disk;
 import dev.drydock.sim.network.Bandwidth;
@@ -36,6 +38,10 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
     private final Tracing tracing;
     private final NodeProcessor processor;
     private final Replicas replicas;
+    private final Simulation simulation;
+    /** Null until a reply waits for the state machine. */
+    private LateReplies late;
+
     private long nonces;
 
     SimNodeWorld(
@@ -45,6 +51,7 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
             NodeTimers<M> timers,
             NodeProcessor processor,
             Replicas replicas) {
+        this.simulation = around.simulation();
         this.node = node;
         this.steps = steps;
         this.counts = around.simulation().counts();
@@ -132,10 +139,26 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
             }
         }
         noteReply(message);
-        if (processor.mayStayBlocked()) {
+        if (processor.mayStayBlocked() || (processor.blockedFor() > 0 && node.is(Hold.CUT_OFF))) {
             processor.whenUnblocked(NodeInbox.REPLY, message);
-        } else {
-            send(message, processor.blockedFor());
+            return;
+        }
+        long blocked = processor.blockedFor();
+        send(message, blocked);
+        if (blocked > 0) {
+            late = late == null ? new LateReplies(simulation, network) : late;
+            late.add(message, blocked);
+        }
+    }
+
+    /** Lets the replies that have not left follow the processor, which has just been stopped or slowed. */
+    void recallReplies() {
+        if (late != null) {
+            late.recall((reply, work) -> {
+                if (node.isUp()) {
+                    processor.after(work, NodeInbox.REPLY, reply);
+                }
+            });
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.drydock.sim.shard;
 
+import dev.drydock.engine.Phase;
 import dev.drydock.engine.Timer;
 import dev.drydock.engine.World;
 import dev.drydock.protocol.leader.LeaderPolicy;
@@ -35,6 +36,9 @@ public final class LeaderBalancer implements Part {
     private double[][] roundTrips;
     private Timer reporting;
     private Timer arriving;
+    /** The length of the interval that the policy sees next. */
+    private long reportedNanos;
+
     private long transfers;
     private long transfersAtEnd;
 
@@ -79,6 +83,10 @@ public final class LeaderBalancer implements Part {
         reporting.arm(spec.rounds().intervalNanos());
         if (reports == null) {
             reports = new MachineReports(view, places);
+            // A random phase, without an interval so short that the policy would act on noise.
+            long interval = spec.rounds().intervalNanos();
+            reportedNanos = interval / 2 + Phase.draw(world.stream("phases/leader-policy"), interval);
+            reporting.arm(reportedNanos);
             return;
         }
         if (onTheirWay.isEmpty()) {
@@ -94,6 +102,7 @@ public final class LeaderBalancer implements Part {
         }
         policy.balance(round, world.stream("leader-policy"));
         round.over = true;
+        reportedNanos = spec.rounds().intervalNanos();
     }
 
     @Override
@@ -126,7 +135,7 @@ public final class LeaderBalancer implements Part {
 
         @Override
         public long intervalNanos() {
-            return spec.rounds().intervalNanos();
+            return reportedNanos;
         }
 
         @Override

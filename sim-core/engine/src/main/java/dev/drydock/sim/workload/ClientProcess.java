@@ -1,5 +1,6 @@
 package dev.drydock.sim.workload;
 
+import dev.drydock.engine.Boot;
 import dev.drydock.engine.client.StoreClient;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Command;
@@ -168,6 +169,11 @@ final class ClientProcess extends StoreClient implements GroupEntry.Started {
     void ask() {
         boolean near = clients.asksNearest(action instanceof Action.Read);
         ask(near, action instanceof Action.Cas, began + clients.spec.giveUpNanos());
+    }
+
+    @Override
+    protected Boot sender() {
+        return isCalled() ? caller.sender() : null;
     }
 
     @Override

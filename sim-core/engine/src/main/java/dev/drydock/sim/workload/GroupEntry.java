@@ -1,5 +1,6 @@
 package dev.drydock.sim.workload;
 
+import dev.drydock.engine.Boot;
 import dev.drydock.record.cause.Term;
 import dev.drydock.record.course.OperationCause;
 import java.util.function.ObjLongConsumer;
@@ -34,6 +35,11 @@ public interface GroupEntry {
     interface Listener {
         /** Handles its end. A compare-and-set that found another value has been answered too. */
         void ended(End end);
+
+        /** Returns the process that sends the operation; null if nothing can stop that. */
+        default Boot sender() {
+            return null;
+        }
     }
 
     /** How an operation has ended. */

@@ -8,6 +8,9 @@ import org.junit.jupiter.api.Test;
 
 /** When servers are asked for reports, and which report counts. */
 class BulletinBoardTest {
+    /** What the stream draws for a period of 100. */
+    private static final int PHASE = 77;
+
     private final TestWorld world = new TestWorld();
     private final List<String> asked = new ArrayList<>();
 
@@ -36,7 +39,13 @@ class BulletinBoardTest {
         world.runUntil(250);
         board.close();
         world.runUntil(500);
-        assertThat(asked).containsExactly("100 s0", "100 s1", "200 s0", "200 s1", "200 s2");
+        assertThat(asked)
+                .containsExactly(
+                        PHASE + " s0",
+                        PHASE + " s1",
+                        (PHASE + 100) + " s0",
+                        (PHASE + 100) + " s1",
+                        (PHASE + 100) + " s2");
     }
 
     @Test
@@ -54,6 +63,6 @@ class BulletinBoardTest {
         world.lateness = 7;
         board(100, false);
         world.runUntil(1_010);
-        assertThat(asked).hasSize(20).endsWith("1007 s0", "1007 s1");
+        assertThat(asked).hasSize(20).endsWith((PHASE + 907) + " s0", (PHASE + 907) + " s1");
     }
 }

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.Test;
 
 /** The calls that the health view gets, and the resulting changes for the balancer and the timeline. */
 class RosterTest {
+    // The stream draws 88 for the first interval between checks, and all later ones are 100.
+
     private static final List<Servers.Server> ALL =
             List.of(new Servers.Server("s1", 1, 0), new Servers.Server("s2", 1, 0), new Servers.Server("s3", 1, 0));
 
@@ -135,7 +137,7 @@ class RosterTest {
         roster.checked(1, 1, Ended.OK);
         roster.checked(1, 2, Ended.OK);
         world.runUntil(190);
-        assertThat(checks).containsExactly("0 to s1", "30 withdrawn 101", "30 s1 TIMED_OUT", "130 to s1", "140 s1 OK");
+        assertThat(checks).containsExactly("0 to s1", "30 withdrawn 101", "30 s1 TIMED_OUT", "118 to s1", "140 s1 OK");
     }
 
     /** Envoy 1.36.4, {@code handleSuccess} and {@code handleFailure} in {@code health_checker_base_impl.cc}; HAProxy 2.6.0, {@code check.c}. */
@@ -149,7 +151,7 @@ class RosterTest {
         world.runUntil(500);
         assertThat(checks)
                 .containsExactly(
-                        "0 to s0", "250 withdrawn 1", "250 s0 TIMED_OUT", "350 to s0", "370 s0 OK", "470 to s0");
+                        "0 to s0", "250 withdrawn 1", "250 s0 TIMED_OUT", "338 to s0", "370 s0 OK", "470 to s0");
     }
 
     @Test

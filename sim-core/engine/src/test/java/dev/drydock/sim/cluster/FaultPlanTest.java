@@ -139,15 +139,14 @@ class FaultPlanTest {
                 .hasSize(2);
     }
 
-    /** The node starts when the first fault ends, and halts again because its disk is still full. */
     @Test
     void aDiskThatTwoFaultsFillHasRoomWhenBothAreOver() {
         TrialRecord record = run(
                 at(100 * MILLI, 200 * MILLI, new Fault.FullDisk(named("n1"))),
                 at(200 * MILLI, 200 * MILLI, new Fault.FullDisk(named("n1"))));
         assertThat(record.faults().stream().filter(band -> band.what().equals("halt n1")))
-                .hasSize(2)
-                .allSatisfy(band -> assertThat(band.untilNanos()).isIn(300 * MILLI, 400 * MILLI));
+                .singleElement()
+                .satisfies(band -> assertThat(band.untilNanos()).isEqualTo(400 * MILLI));
     }
 
     @Test

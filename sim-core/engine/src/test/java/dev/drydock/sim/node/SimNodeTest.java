@@ -64,14 +64,15 @@ class SimNodeTest {
     }
 
     @Test
-    void aSlowProcessorTakesSoManyTimesAsLong() {
+    void aChangeOfSpeedAppliesToAllWorkThatIsLeft() {
         Script script = started(DiskSpec.INSTANT, BUSY, ClockSpec.TRUE);
         script.node.slow(5);
         script.receive(0, "a");
-        script.node.slow(1);
         script.receive(0, "b");
+        script.simulation.runUntil(750_000);
+        script.node.slow(1);
         script.simulation.run();
-        assertThat(script.inputs).containsExactly("500 us: a", "600 us: b");
+        assertThat(script.inputs).containsExactly("500 us: a", "800 us: b");
     }
 
     @Test

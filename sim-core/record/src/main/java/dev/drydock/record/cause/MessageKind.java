@@ -57,6 +57,7 @@ public enum MessageKind implements CauseKind {
     OVERFLOW("overflow-{root}", "overflows due to {root}", "the queue overflowed while {why}", ""),
     GIVEN_UP("given-up-{root}", "messages given up due to {root}", "{why}", ""),
     REFUSED("refused-{root}", "refusals due to {root}", "{why}", ""),
+    UNSENT("unsent-{root}", "unsent messages due to {root}", "{why}", ""),
     VANISHED("vanished-{root}", "losses due to {root}", "{why}", ""),
     CYCLE(
             "dead-letter-cycle",
@@ -124,6 +125,7 @@ public enum MessageKind implements CauseKind {
     SESSION(", and its session had to expire", "sessionTimeout: {time}"),
     STATIC_SESSION(", and its partitions waited for its return or expiry", "sessionTimeout: {time}"),
     UNCOMMITTED(" before offsets were committed", "{key}: {value}"),
+    PRODUCER_DIED(", and their producer crashed, froze or was cut off before it could send them", "outages"),
     PRODUCER_GAVE_UP(", and the producer gave up", "deliveryTimeout: {time}"),
 
     // Details of RabbitMQ.

@@ -61,6 +61,7 @@ public enum ReplicaKind implements CauseKind {
             "overloaded",
             "were overloaded, and their checks waited behind requests",
             "{check}.queued"),
+    PROBES_PAUSED("probes-paused", "paused", "failed their checks during pauses", "{check}"),
     PROBES_THROTTLED(
             "probes-throttled",
             "throttled",

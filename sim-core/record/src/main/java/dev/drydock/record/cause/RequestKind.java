@@ -65,6 +65,11 @@ public enum RequestKind implements CauseKind {
     BREAKER("breaker", "requests stopped by the breaker", "the breaker was open", "caller.breaker"),
     THROTTLE("throttle", "throttled requests", "the throttle held them back", "caller.throttle"),
     ENDED_BY_CALLER("ended-by-caller", "requests that the caller ended", "their caller ended them", "caller"),
+    SENDER_DOWN(
+            "sender-down",
+            "requests of servers that went down",
+            "the server that made them went down before it could send them",
+            ""),
     IN_CALL("{callee}-{cause}", "{cause} ({callee})", "in calls to {callee}, {cause}", ""),
     LOST_IN_GROUP("group-{cause}", "failed calls to the group ({cause:alt})", "calls to the group failed: {cause}", ""),
     KEPT_FROM_GROUP("group-{cause}", "{cause} (group)", "in calls to the group, {cause}", ""),
@@ -149,6 +154,16 @@ public enum RequestKind implements CauseKind {
             "back-off from {service}|waiting to retry {service}",
             "waiting to retry {service}",
             "retries.backoff"),
+    SENDER_HELD(
+            "{service}-sender-held",
+            "frozen or cut-off callers of {service}",
+            "in frozen or cut-off callers of {service}",
+            ""),
+    CALLS_CUT_OFF(
+            "{service}-calls-cut-off",
+            "cut-off machines of {service}",
+            "waiting for calls on cut-off machines of {service}",
+            "machines.faults"),
     IN_GROUP(
             "{service}-group-{cause}",
             "group: {cause:alt}|in the group ({cause:alt})",

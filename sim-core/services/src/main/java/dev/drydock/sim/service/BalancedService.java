@@ -93,7 +93,7 @@ final class BalancedService extends Service implements ServerPool.Users {
         this.balancerMeter = new BalancerMeter(simulation, spec, stats, balancers, metered, stale);
         if (spec.caller().isPresent()) {
             stats.watchServers(() -> servers.all().stream()
-                    .filter(SimServer::speaks)
+                    .filter(SimServer::isInService)
                     .mapToLong(SimServer::present)
                     .sum());
         }

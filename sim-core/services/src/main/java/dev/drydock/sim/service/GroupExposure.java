@@ -50,7 +50,7 @@ final class GroupExposure {
 
     private static boolean isSteady(Service service) {
         return service.spec.traffic().stream().noneMatch(traffic -> traffic.arrivals() instanceof ArrivalSpec.Profile)
-                && service.servers.all().stream().allMatch(SimServer::speaks);
+                && service.servers.all().stream().allMatch(SimServer::isInService);
     }
 
     /** Returns the group's troubles that were over by the end of the load. */

@@ -285,12 +285,12 @@ final class QueuedService extends Service implements InProgress {
         waitingAtEnd = parts.ledger().stats().length();
         consumerNanos += upNanos();
         double capacity = servers.all().stream()
-                .filter(SimServer::speaks)
+                .filter(SimServer::isInService)
                 .mapToDouble(server -> server.rate() * server.spec().cores())
                 .sum();
         interrupted = (broker.isDown()
                         || parts.ledger().stats().hasPause()
-                        || !servers.all().stream().allMatch(SimServer::speaks))
+                        || !servers.all().stream().allMatch(SimServer::isInService))
                 && stats.begun() * spec.work().mean() < capacity * simulation.now();
         if (stats.over() < stats.begun()) {
             // Without an event there, the trial would go on until the next timeout, however far away.

@@ -22,8 +22,6 @@ final class Registrations implements Discovery {
         boolean added;
 
         boolean registered;
-        /** As last reported to the registry. */
-        boolean silent;
     }
 
     Registrations(String name, MeteredDiscovery registry) {
@@ -77,10 +75,7 @@ final class Registrations implements Discovery {
             return;
         }
         boolean silent = replica.pauses || condition.stalled();
-        if (silent != replica.silent) {
-            replica.silent = silent;
-            registry.paused(name, server, silent);
-        }
+        registry.paused(name, server, silent);
         if (replica.registered && !silent && (condition.drained() || condition.refuses())) {
             replica.registered = false;
             registry.leaves(name, server);
@@ -92,9 +87,6 @@ final class Registrations implements Discovery {
         Replica replica = replicas.get(server);
         replica.registered = true;
         registry.up(service, server);
-        if (replica.silent) {
-            registry.paused(service, server, true);
-        }
     }
 
     @Override

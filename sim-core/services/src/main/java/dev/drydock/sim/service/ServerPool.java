@@ -1,5 +1,6 @@
 package dev.drydock.sim.service;
 
+import dev.drydock.engine.Boot;
 import dev.drydock.engine.server.Condition;
 import dev.drydock.engine.server.Trouble;
 import dev.drydock.protocol.balance.Ended;
@@ -67,13 +68,13 @@ public final class ServerPool {
         SILENT(new Trouble.Crash(true)),
         HANGING(new Trouble.BlackHole()),
         FROZEN(new Trouble.Pause()),
-        CUT(new Trouble.BlackHole(), new Trouble.Leak(1));
+        CUT(new Trouble.Cut());
 
-        @SuppressWarnings("ImmutableEnumChecker") // an immutable list of records
-        private final List<Trouble> troubles;
+        @SuppressWarnings("ImmutableEnumChecker") // an immutable record
+        private final Trouble trouble;
 
-        Cause(Trouble... troubles) {
-            this.troubles = List.of(troubles);
+        Cause(Trouble trouble) {
+            this.trouble = trouble;
         }
     }
 
@@ -88,7 +89,7 @@ public final class ServerPool {
         /** Requests are now routed to the servers with these numbers. */
         default void listed(int[] numbers) {}
 
-        /** A server that is up has been listed for the first time. */
+        /** A server has been listed for the first time. */
         default void introduced(SimServer server) {}
 
         /** Returns the registry in which they look for servers; empty if they are given a list. */
@@ -200,6 +201,22 @@ public final class ServerPool {
         change(server, true, Cause.CLOSING);
     }
 
+    /** Runs an action once the process of a server has run for this long, not counting freezes; never if it ends first. */
+    public void afterRunning(int number, long nanos, Runnable action) {
+        SimServer server = servers.at(number);
+        Boot boot = server.life().boot();
+        long frozen = server.frozenNanos();
+        if (nanos <= 0) {
+            boot.run(action);
+            return;
+        }
+        long due = simulation.now() + nanos;
+        simulation
+                .timer(() -> boot.run(
+                        () -> afterRunning(number, due + server.frozenNanos() - frozen - simulation.now(), action)))
+                .arm(nanos);
+    }
+
     /**
      * Ends a server's process. The requests it holds fail, and new ones are refused.
      *
@@ -249,7 +266,7 @@ public final class ServerPool {
     private void changed(int server) {
         List<Trouble> troubles = new ArrayList<>();
         for (Cause cause : causes.get(server)) {
-            troubles.addAll(cause.troubles);
+            troubles.add(cause.trouble);
         }
         servers.at(server).condition(Condition.of(troubles));
         judge(server);
@@ -276,9 +293,7 @@ public final class ServerPool {
         for (int server : listed) {
             if (!introduced[server]) {
                 introduced[server] = true;
-                if (servers.at(server).speaks()) {
-                    users.introduced(servers.at(server));
-                }
+                users.introduced(servers.at(server));
             }
         }
     }

@@ -213,7 +213,7 @@ abstract class Service {
         }
         if (!spec.servers().faults().isEmpty()) {
             speedsAtEnd = servers.all().stream()
-                    .map(server -> server.speaks()
+                    .map(server -> server.isInService()
                             ? server.spec().speed() * server.condition().speed()
                             : 0)
                     .toList();

@@ -31,7 +31,7 @@ final class ServiceEnding {
     /** Returns true if a service has had servers, and none of them answers now. */
     static boolean isDown(Service service) {
         for (int server = service.servers.count() - 1; server >= 0; server--) {
-            if (service.servers.at(server).speaks()) {
+            if (service.servers.at(server).isInService()) {
                 return false;
             }
         }

@@ -1,5 +1,6 @@
 package dev.drydock.orchestrator.kube.kubelet;
 
+import dev.drydock.sim.StartPhases;
 import dev.drydock.sim.container.CheckResult;
 import dev.drydock.sim.container.Container;
 import dev.drydock.sim.container.HealthCheck;
@@ -59,6 +60,15 @@ final class ContainerProbe {
         this.run = run;
         this.probes = probes;
         this.base = run.worker().kubelet().now();
+        StartPhases.shift(
+                run.worker().kubelet().api().world().simulation(), "probes", check.intervalNanos(), this::shift);
+    }
+
+    private void shift(long phase) {
+        if (ticking && good) {
+            base = now() + phase;
+            tickAfter(now());
+        }
     }
 
     /** Returns its result; initially a container counts as alive, not started and not ready. */

@@ -1,5 +1,6 @@
 package dev.drydock.orchestrator.kube.kubelet;
 
+import dev.drydock.engine.Boot;
 import dev.drydock.orchestrator.kube.api.ApiServer;
 import dev.drydock.orchestrator.kube.api.ClusterPart;
 import dev.drydock.orchestrator.kube.api.Pod;
@@ -31,10 +32,8 @@ final class Kubelet extends ClusterPart {
     private final IdMap<PodWorker> workers = new IdMap<>();
     private final IdMap<PodWorker> dirty = new IdMap<>();
     private long relistAt = Long.MAX_VALUE;
-    /** Number of boots of the machine, so that events from before a crash are ignored. */
-    private int boots;
-
-    private boolean up;
+    /** Null until it first starts. */
+    private Boot boot;
 
     Kubelet(int machine, ApiServer api, VolumeAttachments volumes) {
         super(api);
@@ -62,7 +61,7 @@ final class Kubelet extends ClusterPart {
         if (!world.machines().isUp(machine)) {
             return;
         }
-        up = true;
+        boot = world.machines().boot(machine);
         long period = options.leaseRenewal().toNanos();
         lease.arm(simulation.stream("orchestrator/kubelet").nextLong(period));
         reconnect();
@@ -70,8 +69,7 @@ final class Kubelet extends ClusterPart {
 
     /** Handles a crash of the machine. */
     void crash() {
-        up = false;
-        boots++;
+
         lease.cancel();
         relist.cancel();
         relistAt = Long.MAX_VALUE;
@@ -95,7 +93,7 @@ final class Kubelet extends ClusterPart {
     }
 
     boolean isConnected() {
-        return up && world.machines().isReachable(machine);
+        return boot != null && boot.isHeard();
     }
 
     /** Handles a pod that was placed here, deleted, or removed. */
@@ -148,7 +146,8 @@ final class Kubelet extends ClusterPart {
 
     /** Runs a task after a delay, unless the machine crashes before. */
     void after(long delayNanos, Runnable task) {
-        simulation.schedule(this, delayNanos, TASK, boots, task);
+        Boot current = boot;
+        simulation.schedule(this, delayNanos, TASK, 0, (Runnable) () -> current.run(task));
     }
 
     @Override
@@ -161,11 +160,7 @@ final class Kubelet extends ClusterPart {
                 }
             }
             case RELIST -> check();
-            default -> {
-                if (argument == boots) {
-                    ((Runnable) payload).run();
-                }
-            }
+            default -> ((Runnable) payload).run();
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.drydock.sim.registry.consul;
 
+import dev.drydock.engine.Life.Hold;
 import dev.drydock.engine.Timer;
 import dev.drydock.engine.server.Condition;
 import dev.drydock.sim.registry.ensemble.Change;
@@ -23,7 +24,6 @@ final class Agent implements Registrant {
     private final Timer reaper;
     private final long reapOffset;
     private boolean registered;
-    private boolean processDown;
     private boolean machineDown;
     private boolean cutOff;
 
@@ -53,7 +53,10 @@ final class Agent implements Registrant {
 
     /** Stops a container's check while it has no news for the catalog, so that dead containers cost nothing. */
     private void rest() {
-        if (cutOff || (processDown && !check.isPassing() && instance.of().inContainers())) {
+        if (cutOff
+                || (instance.life().is(Hold.DOWN)
+                        && !check.isPassing()
+                        && instance.of().inContainers())) {
             check.stop();
         }
     }
@@ -102,14 +105,9 @@ final class Agent implements Registrant {
     }
 
     @Override
-    public void paused(boolean paused) {
-        check.paused(paused);
-    }
-
-    @Override
     public void became(Condition condition) {
         check.became(condition);
-        processDown = condition.down();
+
         boolean down = condition.down() && condition.silent();
         boolean cut = instance.of().inContainers() && condition.cutOff();
         if (down && !machineDown) {
@@ -141,8 +139,8 @@ final class Agent implements Registrant {
         cutOff = off;
         if (!off && registered) {
             boolean passed = check.isPassing();
-            check.start(passed && !processDown, true);
-            if (passed && processDown) {
+            check.start(passed && !instance.life().is(Hold.DOWN), true);
+            if (passed && instance.life().is(Hold.DOWN)) {
                 report(false);
             }
         }

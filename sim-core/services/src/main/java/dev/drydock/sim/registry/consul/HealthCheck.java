@@ -19,8 +19,6 @@ final class HealthCheck {
 
     private Condition server = Condition.WELL;
     private boolean passing;
-    private boolean running;
-    private boolean frozen;
     /** The number of equal results in a row: positive for successes, negative for failures. */
     private int streak;
     /** True until the first result after a registration, which counts at once: both counters start at their thresholds. */
@@ -35,7 +33,9 @@ final class HealthCheck {
         this.spec = spec;
         this.changed = changed;
         this.critical = critical;
-        this.next = ensemble.timer(this::run);
+        // The server itself updates a TTL; other checks are the agent's.
+        this.next =
+                spec.ttlNanos().isPresent() ? ensemble.timer(instance.life(), this::run) : ensemble.timer(this::run);
         this.lapse = ensemble.timer(this::lapsed);
     }
 
@@ -50,7 +50,7 @@ final class HealthCheck {
      */
     void start(boolean status, boolean underWay) {
         stop();
-        running = true;
+
         passing = status;
         streak = 0;
         fresh = !underWay;
@@ -60,7 +60,7 @@ final class HealthCheck {
     }
 
     void stop() {
-        running = false;
+
         next.cancel();
         lapse.cancel();
         withdraw.run();
@@ -69,24 +69,6 @@ final class HealthCheck {
     /** Records the faults of the server. */
     void became(Condition condition) {
         server = condition;
-        catchUp();
-    }
-
-    /** Records that the server has frozen or resumed. */
-    void paused(boolean paused) {
-        frozen = paused;
-        catchUp();
-    }
-
-    /** A server that runs again sends the update that is overdue. */
-    private void catchUp() {
-        if (running && spec.ttlNanos().isPresent() && !next.isArmed() && updates()) {
-            next.arm(0);
-        }
-    }
-
-    private boolean updates() {
-        return !server.down() && !frozen;
     }
 
     private void run() {
@@ -102,11 +84,10 @@ final class HealthCheck {
     }
 
     private void update() {
-        if (updates()) {
-            next.arm(spec.everyNanos());
-            lapse.arm(spec.ttlNanos().getAsLong());
-            status(true);
-        }
+
+        next.arm(spec.everyNanos());
+        lapse.arm(spec.ttlNanos().getAsLong());
+        status(true);
     }
 
     private void lapsed() {

@@ -1,5 +1,6 @@
 package dev.drydock.sim.registry.ensemble;
 
+import dev.drydock.engine.Life;
 import dev.drydock.engine.Timer;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.RequestId;
@@ -79,6 +80,11 @@ public final class Ensemble extends Entity {
     /** Creates a timer that is not running. */
     public Timer timer(Runnable action) {
         return simulation.timer(action);
+    }
+
+    /** Creates a timer of a client's process; see {@link Life#timer}. */
+    public Timer timer(Life life, Runnable action) {
+        return life.timer(simulation, action);
     }
 
     /** Draws a time from 0 up to, but not including, a limit; 0 if that is 0. */

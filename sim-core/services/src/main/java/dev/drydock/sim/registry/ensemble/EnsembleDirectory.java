@@ -1,5 +1,7 @@
 package dev.drydock.sim.registry.ensemble;
 
+import dev.drydock.engine.Life;
+import dev.drydock.engine.Life.Hold;
 import dev.drydock.engine.server.Condition;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.NodeId;
@@ -82,8 +84,8 @@ public final class EnsembleDirectory implements Directory, ForwardingObserver.Li
     }
 
     private Instance add(Listed listed, int host) {
-        Instance instance =
-                new Instance(instances.size(), listed.number, listed.instances.size(), listed.service, host);
+        Instance instance = new Instance(
+                instances.size(), listed.number, listed.instances.size(), listed.service, host, new Life());
         instances.add(instance);
         listed.instances.add(instance);
         return instance;
@@ -206,6 +208,7 @@ public final class EnsembleDirectory implements Directory, ForwardingObserver.Li
 
     @Override
     public void became(String service, int server, Condition condition) {
+        life(service, server).set(Hold.DOWN, this, condition.down());
         registrant(service, server).became(condition);
     }
 
@@ -232,6 +235,10 @@ public final class EnsembleDirectory implements Directory, ForwardingObserver.Li
         return registrants.get(byName.get(service).instances.get(server).id());
     }
 
+    private Life life(String service, int server) {
+        return byName.get(service).instances.get(server).life();
+    }
+
     @Override
     public void up(String service, int server) {
         Listed listed = byName.get(service);
@@ -239,7 +246,11 @@ public final class EnsembleDirectory implements Directory, ForwardingObserver.Li
         if (listed.service.inContainers()) {
             atStart(listed, server, true);
         }
-        registrants.get(id).start(ensemble.now() == 0 && initial.has(id));
+        if (ensemble.now() == 0 && initial.has(id)) {
+            registrants.get(id).start(true);
+        } else {
+            life(service, server).boot().run(() -> registrants.get(id).start(false));
+        }
     }
 
     @Override
@@ -255,7 +266,7 @@ public final class EnsembleDirectory implements Directory, ForwardingObserver.Li
             // A deregistration that is still on its way would hit the container after a restart in the prelude.
             down(service, server);
         } else {
-            registrant(service, server).leave();
+            life(service, server).boot().run(registrant(service, server)::leave);
             atStart(listed, server, false);
         }
     }
@@ -274,7 +285,7 @@ public final class EnsembleDirectory implements Directory, ForwardingObserver.Li
 
     @Override
     public void paused(String service, int server, boolean paused) {
-        registrant(service, server).paused(paused);
+        life(service, server).set(Hold.FROZEN, this, paused);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.drydock.sim.registry.ensemble;
 
+import dev.drydock.engine.Life;
 import dev.drydock.sim.registry.RegisteredService;
 
 /**
@@ -9,8 +10,9 @@ import dev.drydock.sim.registry.RegisteredService;
  * @param service the number of its service
  * @param server its number in the service
  * @param host the number of its machine: its id if it has one of its own, and higher than all those for a container
+ * @param life that of its client, which counts as frozen while its container hangs or is cut off
  */
-public record Instance(int id, int service, int server, RegisteredService of, int host) {
+public record Instance(int id, int service, int server, RegisteredService of, int host, Life life) {
 
     /** Returns its name in sentences, such as {@code api/s3}. */
     public String name() {

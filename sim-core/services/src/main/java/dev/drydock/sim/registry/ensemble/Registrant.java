@@ -18,9 +18,6 @@ public interface Registrant {
     /** Deregisters the server. */
     void leave();
 
-    /** Called when the process freezes or resumes. */
-    void paused(boolean paused);
-
     /** Called when the server's faults have changed. */
     default void became(Condition condition) {}
 }

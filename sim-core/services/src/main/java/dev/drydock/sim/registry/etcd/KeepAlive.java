@@ -36,14 +36,10 @@ final class KeepAlive implements Registrant {
     private long lease;
     private long latest = Catalog.FIRST_SESSION;
     private long sentAt;
-    private long dueAt;
     /** When the lease counts as lost. */
     private long deadline;
     /** When the member counts as stuck; -1 while no request is unanswered. */
     private long stuckAt = -1;
-
-    private boolean running;
-    private boolean frozen;
 
     KeepAlive(Ensemble ensemble, List<EtcdNode> nodes, Instance instance) {
         EtcdSpec spec = EtcdSpec.of(instance.of());
@@ -53,23 +49,16 @@ final class KeepAlive implements Registrant {
         this.ttlNanos = spec.grantedNanos();
         this.periodNanos = (ttlNanos / 3 / LOOP_NANOS + 1) * LOOP_NANOS;
         this.requestNanos = 5 * SECOND + 2 * spec.tickedNanos();
-        this.loop = ensemble.timer(this::send);
+        this.loop = ensemble.timer(instance.life(), this::send);
         this.target = ensemble.anyMember();
     }
 
     @Override
     public void start(boolean listed) {
-        running = true;
+
         lease = listed ? Catalog.FIRST_SESSION : NONE;
         deadline = ensemble.now() + ttlNanos;
-        sendIn(listed ? ensemble.upTo(periodNanos) : 0);
-    }
-
-    private void sendIn(long nanos) {
-        dueAt = ensemble.now() + nanos;
-        if (!frozen) {
-            loop.arm(nanos);
-        }
+        loop.arm(listed ? ensemble.upTo(periodNanos) : 0);
     }
 
     private void send() {
@@ -84,7 +73,7 @@ final class KeepAlive implements Registrant {
         Connection over = connected();
         sentAt = now;
         stuckAt = stuckAt < 0 ? now + requestNanos : stuckAt;
-        sendIn(LOOP_NANOS);
+        loop.arm(LOOP_NANOS);
         if (lease == NONE) {
             register(over);
         } else {
@@ -116,7 +105,7 @@ final class KeepAlive implements Registrant {
         // The client compares its deadlines with the clock once a second.
         deadline = ensemble.now() + ttlNanos + ensemble.upTo(SECOND);
         lease = found ? lease : NONE;
-        sendIn(found ? Math.max(0, sentAt + periodNanos - ensemble.now()) : 0);
+        loop.arm(found ? Math.max(0, sentAt + periodNanos - ensemble.now()) : 0);
     }
 
     /** Opens a connection if there is none; gRPC passes over members that refuse connections. */
@@ -143,7 +132,7 @@ final class KeepAlive implements Registrant {
 
     @Override
     public void stop() {
-        running = false;
+
         loop.cancel();
         disconnect();
         // A registration that is still on its way belongs to the process that has ended.
@@ -152,21 +141,11 @@ final class KeepAlive implements Registrant {
 
     @Override
     public void leave() {
-        if (running && !frozen) {
+        if (loop.isArmed()) {
             Connection over = connected();
             Change revoke = new Change(Change.Kind.LEAVE, instance.id(), lease == NONE ? latest + 1 : lease);
             over.toNode(() -> over.member().write(revoke, () -> {}));
         }
         stop();
-    }
-
-    @Override
-    public void paused(boolean paused) {
-        frozen = paused;
-        if (paused) {
-            loop.cancel();
-        } else if (running) {
-            sendIn(Math.max(0, dueAt - ensemble.now()));
-        }
     }
 }

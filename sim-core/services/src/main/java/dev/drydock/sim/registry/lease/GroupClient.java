@@ -1,5 +1,7 @@
 package dev.drydock.sim.registry.lease;
 
+import dev.drydock.engine.Boot;
+import dev.drydock.engine.Life;
 import dev.drydock.engine.client.Client;
 import dev.drydock.engine.client.LeaderSearch;
 import dev.drydock.engine.node.ClientReply;
@@ -20,6 +22,9 @@ import java.util.function.Consumer;
  * answered or replaced by the next one.
  */
 final class GroupClient extends Client {
+    /** That of the process in which it runs. */
+    final Life life = new Life();
+
     private final Surroundings around;
     private final ClientSessions sessions;
     private final int number;
@@ -68,6 +73,11 @@ final class GroupClient extends Client {
     /** True if the client waits for an answer. */
     boolean isAsking() {
         return request != null;
+    }
+
+    @Override
+    protected Boot sender() {
+        return life.boot();
     }
 
     @Override

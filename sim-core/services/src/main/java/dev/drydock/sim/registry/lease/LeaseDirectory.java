@@ -1,6 +1,8 @@
 package dev.drydock.sim.registry.lease;
 
+import dev.drydock.engine.Life.Hold;
 import dev.drydock.engine.node.ClientReply;
+import dev.drydock.engine.server.Condition;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.Note;
@@ -254,7 +256,12 @@ public final class LeaseDirectory implements Directory, Network.Receiver, Forwar
 
     @Override
     public void paused(String service, int server, boolean paused) {
-        byName.get(service).servers.get(server).paused(paused);
+        byName.get(service).servers.get(server).life.set(Hold.FROZEN, this, paused);
+    }
+
+    @Override
+    public void became(String service, int server, Condition condition) {
+        byName.get(service).servers.get(server).life.set(Hold.DOWN, this, condition.down());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.drydock.sim.registry.zookeeper;
 
+import dev.drydock.engine.Life;
 import dev.drydock.record.cause.RegistryKind;
 import dev.drydock.sim.registry.ensemble.Connection;
 import dev.drydock.sim.registry.ensemble.Ensemble;
@@ -19,7 +20,7 @@ final class ChildrenWatch extends ZooKeeperClient {
     private final ServerList list;
 
     ChildrenWatch(Ensemble ensemble, List<ZooKeeperNode> nodes, ServerList list, int client) {
-        super(ensemble, nodes, client, ZooKeeperSpec.of(list.of()));
+        super(ensemble, nodes, client, new Life(), ZooKeeperSpec.of(list.of()));
         this.list = list;
     }
 

@@ -15,16 +15,15 @@ final class EphemeralNode extends ZooKeeperClient implements Registrant {
     private final Instance instance;
     private long session;
     private long latest = Catalog.FIRST_SESSION;
-    private boolean running;
 
     EphemeralNode(Ensemble ensemble, List<ZooKeeperNode> nodes, Instance instance) {
-        super(ensemble, nodes, instance.id(), ZooKeeperSpec.of(instance.of()));
+        super(ensemble, nodes, instance.id(), instance.life(), ZooKeeperSpec.of(instance.of()));
         this.instance = instance;
     }
 
     @Override
     public void start(boolean listed) {
-        running = true;
+
         session = listed ? Catalog.FIRST_SESSION : NONE;
         if (listed) {
             resumeSession();
@@ -71,7 +70,7 @@ final class EphemeralNode extends ZooKeeperClient implements Registrant {
 
     @Override
     public void stop() {
-        running = false;
+
         disconnect();
     }
 
@@ -80,14 +79,5 @@ final class EphemeralNode extends ZooKeeperClient implements Registrant {
         Change closing = new Change(Change.Kind.LEAVE, instance.id(), session);
         usable().ifPresent(over -> over.toNode(() -> over.member().write(closing, () -> {})));
         stop();
-    }
-
-    @Override
-    public void paused(boolean paused) {
-        if (paused) {
-            freeze();
-        } else {
-            thaw(running);
-        }
     }
 }

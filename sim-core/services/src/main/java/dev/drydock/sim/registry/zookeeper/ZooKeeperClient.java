@@ -1,5 +1,6 @@
 package dev.drydock.sim.registry.zookeeper;
 
+import dev.drydock.engine.Life;
 import dev.drydock.engine.Timer;
 import dev.drydock.engine.client.ZooKeeperReconnect;
 import dev.drydock.sim.registry.ensemble.Connection;
@@ -17,6 +18,7 @@ abstract class ZooKeeperClient {
     final Ensemble ensemble;
     private final List<ZooKeeperNode> nodes;
     private final int client;
+    private final Life life;
     private final long timeoutNanos;
     private final Timer ping;
     private final Timer silence;
@@ -26,19 +28,18 @@ abstract class ZooKeeperClient {
     private Connection connection;
 
     private boolean established;
-    private boolean frozen;
     private long heardAt;
-    private long pingAt;
     private int attempts;
 
-    ZooKeeperClient(Ensemble ensemble, List<ZooKeeperNode> nodes, int client, ZooKeeperSpec spec) {
+    ZooKeeperClient(Ensemble ensemble, List<ZooKeeperNode> nodes, int client, Life life, ZooKeeperSpec spec) {
+        this.life = life;
         this.ensemble = ensemble;
         this.nodes = nodes;
         this.client = client;
         this.timeoutNanos = spec.negotiatedNanos();
-        this.ping = ensemble.timer(this::ping);
-        this.silence = ensemble.timer(this::lost);
-        this.retry = ensemble.timer(this::connect);
+        this.ping = ensemble.timer(life, this::ping);
+        this.silence = ensemble.timer(life, this::lost);
+        this.retry = ensemble.timer(life, this::connect);
         this.target = ensemble.anyMember();
     }
 
@@ -61,7 +62,7 @@ abstract class ZooKeeperClient {
             attached(nodes.get(target.index()), connection);
             established = true;
             heard();
-            pingIn(ensemble.upTo(timeoutNanos / 3));
+            ping.arm(ensemble.upTo(timeoutNanos / 3));
         }
     }
 
@@ -72,8 +73,9 @@ abstract class ZooKeeperClient {
 
     /** Tries the next node now. */
     final void connect() {
-        if (frozen) {
+        if (!life.runs()) {
             disconnect();
+            retry.arm(0);
             return;
         }
         target = ensemble.after(target);
@@ -96,20 +98,17 @@ abstract class ZooKeeperClient {
             established = true;
             attempts = 0;
             heard();
-            if (!frozen) {
-                pingIn(timeoutNanos / 3);
-            }
+            ping.arm(timeoutNanos / 3);
         });
     }
 
-    private void pingIn(long nanos) {
-        pingAt = ensemble.now() + nanos;
-        ping.arm(nanos);
-    }
-
     private void ping() {
+        if (ensemble.now() - heardAt > 2 * timeoutNanos / 3) {
+            // After a freeze, the client first finds that the node has been silent for too long.
+            return;
+        }
         Connection over = connection;
-        pingIn(timeoutNanos / 3);
+        ping.arm(timeoutNanos / 3);
         over.toNode(() -> {
             pinged(nodes.get(over.member().index()));
             over.toClient(this::heard);
@@ -118,20 +117,21 @@ abstract class ZooKeeperClient {
 
     private void heard() {
         heardAt = ensemble.now();
-        if (!frozen) {
-            silence.arm(2 * timeoutNanos / 3);
-        }
+        silence.arm(2 * timeoutNanos / 3);
     }
 
     private void lost() {
+        if (!life.runs()) {
+            // It finds the connection closed when it thaws.
+            silence.arm(0);
+            return;
+        }
         if (connection != null) {
             failed(connection);
         }
         disconnect();
-        if (!frozen) {
-            attempts++;
-            retry.arm(ZooKeeperReconnect.pause(attempts, nodes.size(), ensemble.upTo(ZooKeeperReconnect.JITTER_NANOS)));
-        }
+        attempts++;
+        retry.arm(ZooKeeperReconnect.pause(attempts, nodes.size(), ensemble.upTo(ZooKeeperReconnect.JITTER_NANOS)));
     }
 
     /** Ends the connection and all attempts; the session lives on until it expires. */
@@ -148,26 +148,6 @@ abstract class ZooKeeperClient {
 
     /** Returns the connection if the client can use it now. */
     final Optional<Connection> usable() {
-        return established && !frozen ? Optional.of(connection) : Optional.empty();
-    }
-
-    /** Stops the client where it is. */
-    final void freeze() {
-        frozen = true;
-        ping.cancel();
-        silence.cancel();
-        retry.cancel();
-    }
-
-    /** Lets a frozen client continue, if it has a session to keep. */
-    final void thaw(boolean running) {
-        frozen = false;
-        long left = heardAt + 2 * timeoutNanos / 3 - ensemble.now();
-        if (running && established && left > 0) {
-            silence.arm(left);
-            pingIn(Math.max(0, pingAt - ensemble.now()));
-        } else if (running) {
-            lost();
-        }
+        return established ? Optional.of(connection) : Optional.empty();
     }
 }

@@ -67,7 +67,7 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
     Balancer(Balancers all, int number, Balancer proxy) {
         super(
                 all.simulation,
-                setup(all, number),
+                setup(all, number, ""),
                 setup -> proxy == null ? policy(all.spec, setup) : proxy.policy(),
                 all.spec.caller(),
                 all.simulation.stream(name(all, number) + "/caller"));
@@ -87,7 +87,7 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
         this.roster = new Roster(
                 simulation,
                 this,
-                setup(),
+                setup(all, number, "/phases"),
                 all.zones.all(),
                 proxy == null ? all.spec.balancer().health().orElse(null) : null,
                 all.notes);
@@ -105,9 +105,9 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
         return "service/" + all.spec.streamName() + "/balancer/" + number;
     }
 
-    private static Setup setup(Balancers all, int number) {
+    private static Setup setup(Balancers all, int number, String stream) {
         List<Integer> zones = all.zones.ofBalancers();
-        RandomStream random = all.simulation.stream(name(all, number));
+        RandomStream random = all.simulation.stream(name(all, number) + stream);
         return new Setup(number, all.spec.balancer().count(), zones.get(number), zones, random);
     }
 
@@ -399,11 +399,12 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
             jobs.close(job);
             return;
         }
+        SimRequest request = request(job.request);
         job.request = Job.NOBODY;
         if (job.isLost()) {
             servers.at(job.server()).cancel(job);
         } else if (tell) {
-            transit.cancel(job);
+            transit.cancel(job, request.sender());
         }
     }
 

@@ -230,6 +230,10 @@ public final class RequestDiagnosis implements Inquiry {
         }
         if (setbacks != null && setbacks.blame != null) {
             lastBlame = setbacks.blame;
+        } else if (ended == Ended.FAILED
+                && request.sender() != null
+                && request.sender().isOver()) {
+            lastBlame = causes.of(Failure.SENDER_DOWN);
         } else {
             lastBlame = ended == Ended.UNROUTED ? servers.none(request.balancer()) : causes.of(Failure.ENDED_BY_CALLER);
         }

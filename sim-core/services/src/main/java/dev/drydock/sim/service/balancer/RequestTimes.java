@@ -8,6 +8,7 @@ import dev.drydock.sim.service.cause.TimeUse;
 import dev.drydock.sim.service.cause.Trail;
 import dev.drydock.sim.service.server.CpuLosses;
 import dev.drydock.sim.service.server.Job;
+import dev.drydock.sim.service.server.Mishap;
 import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.server.Slowdown;
 
@@ -61,11 +62,11 @@ final class RequestTimes {
             before(request, job.sentAt(), setbacks == null ? null : setbacks.blame, into);
             soFar(request, job, into);
         } else if (setbacks != null && setbacks.blame != null) {
-            add(TimeUse.CALLER, setbacks.firstSent - request.arrived, into);
+            long held = waited(TimeUse.CALLER, setbacks.firstSent - request.arrived, request.heldNanos(), into);
             into.add(setbacks.blame, setbacks.failedAt - setbacks.firstSent - setbacks.backoff);
-            add(TimeUse.BACKOFF, setbacks.backoff + now - setbacks.failedAt, into);
+            waited(TimeUse.BACKOFF, setbacks.backoff + now - setbacks.failedAt, held, into);
         } else {
-            add(TimeUse.CALLER, now - request.arrived, into);
+            waited(TimeUse.CALLER, now - request.arrived, request.heldNanos(), into);
         }
     }
 
@@ -73,12 +74,12 @@ final class RequestTimes {
     private void before(SimRequest request, long sent, RequestBlame failed, Trail into) {
         RequestSetbacks setbacks = request.setbacks();
         if (setbacks == null || sent < setbacks.trySent) {
-            add(TimeUse.CALLER, sent - request.arrived, into);
+            waited(TimeUse.CALLER, sent - request.arrived, request.heldNanos(), into);
             return;
         }
-        add(TimeUse.CALLER, setbacks.firstSent - request.arrived, into);
-        add(TimeUse.BACKOFF, setbacks.backoff, into);
-        add(TimeUse.HEDGE_DELAY, sent - setbacks.trySent, into);
+        long held = waited(TimeUse.CALLER, setbacks.firstSent - request.arrived, request.heldNanos(), into);
+        held = waited(TimeUse.BACKOFF, setbacks.backoff, held, into);
+        waited(TimeUse.HEDGE_DELAY, sent - setbacks.trySent, held, into);
         long lost = setbacks.trySent - setbacks.firstSent - setbacks.backoff;
         if (lost > 0) {
             into.add(failed == null ? causes.of(TimeUse.FAILED_ATTEMPTS) : failed, lost);
@@ -98,6 +99,8 @@ final class RequestTimes {
         } else if (job.arrived < job.sentAt() + connectionWait(job)) {
             add(all.held == null ? TimeUse.CONNECTION : TimeUse.MAXCONN, connectionWait(job), into);
             travel(balancer, job, age - connectionWait(job), into);
+        } else if (job.server() >= 0 && all.servers.at(job.server()).condition().cutOff()) {
+            into.add(diagnosis.broken(balancer, job.server(), Mishap.HELD), age);
         } else {
             served(request, job, into);
         }
@@ -159,6 +162,14 @@ final class RequestTimes {
             work = job.number() == 0 ? request.setbacks().firstWork : all.attemptWork.of(request.seed, job.number());
         }
         return Math.round(work / all.servers.usualSpeed());
+    }
+
+    /** Adds a wait before an attempt, less the time for which its sender was held. Returns what is left of that time. */
+    private long waited(TimeUse use, long nanos, long held, Trail into) {
+        long part = Math.max(0, Math.min(nanos, held));
+        add(TimeUse.SENDER, part, into);
+        add(use, nanos - part, into);
+        return held - part;
     }
 
     private long connectionWait(Job job) {

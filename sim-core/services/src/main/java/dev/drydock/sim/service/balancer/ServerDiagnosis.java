@@ -59,7 +59,7 @@ final class ServerDiagnosis {
     private RequestBlame broken(Balancer balancer, int server, Mishap mishap, boolean sent) {
         Condition condition = all.servers.at(server).condition();
         if (all.endpoints != null && mishap != Mishap.DROPPED && mishap != Mishap.ANSWER_LOST) {
-            boolean refuses = mishap == Mishap.DOWN && !condition.silent();
+            boolean refuses = mishap == Mishap.DOWN && !condition.unreachable();
             if (refuses && balancer.roster().lists(server) && !balancer.roster().isOffered(server)) {
                 return causes.of(Failure.OLD_ADDRESSES);
             }
@@ -226,7 +226,10 @@ final class ServerDiagnosis {
         if (condition.down() || condition.refuses() || condition.stalled()) {
             return broken(balancer, server, condition.down() || condition.refuses() ? Mishap.DOWN : Mishap.HELD, false);
         }
-        return condition.paused() ? slow(balancer, server, Slowdown.Kind.FROZEN, waited) : null;
+        SimServer asked = all.servers.at(server);
+        return asked.speaks()
+                ? null
+                : slow(balancer, server, condition.paused() ? Slowdown.Kind.FROZEN : Slowdown.Kind.PAUSES, waited);
     }
 
     /** Returns why an attempt waits for a connection to a server that works: a slow one keeps its connections busy. */

@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.balancer;
 
+import dev.drydock.engine.Boot;
 import dev.drydock.engine.balance.PendingRequest;
 import dev.drydock.record.course.ListStats;
 import dev.drydock.sim.service.traffic.RequestDraw;
@@ -87,5 +88,10 @@ public final class SimRequest extends PendingRequest {
     @Override
     public long work() {
         return work;
+    }
+
+    @Override
+    public Boot sender() {
+        return origin.sender(tag);
     }
 }

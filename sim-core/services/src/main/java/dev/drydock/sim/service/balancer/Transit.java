@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.balancer;
 
+import dev.drydock.engine.Boot;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.Simulation;
@@ -42,8 +43,21 @@ final class Transit extends Entity {
         simulation.schedule(servers.at(job.server()), travel(job), SimServer.ARRIVE, job.row);
     }
 
-    /** Tells a server that an attempt is no longer needed. */
-    void cancel(Job job) {
+    /** Tells a server that an attempt is no longer needed, as soon as its sender can. The kernel does so for a dead one. */
+    void cancel(Job job, Boot sender) {
+        if (sender == null || sender.isHeard()) {
+            cancel(job);
+            return;
+        }
+        long handle = job.handle();
+        sender.await(() -> {
+            if (jobs.current(handle) != null && sender.isReachable()) {
+                cancel(job);
+            }
+        });
+    }
+
+    private void cancel(Job job) {
         SimServer server = servers.at(job.server());
         if (isInstant(job.server())) {
             server.cancel(job);

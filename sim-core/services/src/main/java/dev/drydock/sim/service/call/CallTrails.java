@@ -41,10 +41,15 @@ final class CallTrails implements CallInquiry {
         final int[] requests;
 
         int row;
+        /** The last call that was sent; -1 for none. */
+        int sent;
+
         long began;
 
         /** The end of the time that is in the trail. */
         long until;
+        /** The time before that in which no call was sent, because the server was frozen. */
+        long held;
 
         Course(int requests) {
             this.requests = new int[requests];
@@ -77,15 +82,23 @@ final class CallTrails implements CallInquiry {
         Course course = courses[job.row];
         course.trail.clear();
         course.row = row;
+        course.sent = -1;
         course.began = simulation.now();
         course.until = course.began;
+        course.held = 0;
     }
 
     /** Notes a request that is about to be sent; the job is null if it no longer waits. */
     void sends(Job job, int call, int part) {
         Inquiry callee = callees.get(call).inquiry();
-        if (job != null && callee != null) {
-            courses[job.row].requests[offsets[call] + part] = callee.next();
+        if (job != null) {
+            Course course = courses[job.row];
+            course.held += simulation.now() - course.until;
+            course.until = simulation.now();
+            course.sent = call;
+            if (callee != null) {
+                course.requests[offsets[call] + part] = callee.next();
+            }
         }
     }
 
@@ -98,6 +111,13 @@ final class CallTrails implements CallInquiry {
         } else {
             callee.explain(course.trail);
         }
+        course.until = simulation.now();
+    }
+
+    /** Adds the time for which a cut has held up the calls of a job. */
+    void healed(Job job) {
+        Course course = courses[job.row];
+        course.trail.add(causes.of(TimeUse.CUT_OFF), simulation.now() - course.until);
         course.until = simulation.now();
     }
 
@@ -132,14 +152,17 @@ final class CallTrails implements CallInquiry {
         }
         into.add(course.trail);
         if (!calls.keepsWaiting(course.row, job)) {
-            return course.until - course.began;
+            return course.until - course.began - course.held;
         }
         int call = 0;
         while (call < callees.size() - 1 && !calls.isOpen(course.row, call)) {
             call++;
         }
-        followOpen(course, call, into);
-        return simulation.now() - course.began;
+        boolean open = call <= course.sent && calls.isOpen(course.row, call);
+        if (open) {
+            followOpen(course, call, into);
+        }
+        return (open ? simulation.now() : course.until) - course.began - course.held;
     }
 
     /** Follows the first request of a call that is still in progress. */

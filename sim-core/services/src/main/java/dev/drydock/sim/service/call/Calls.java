@@ -1,6 +1,7 @@
 package dev.drydock.sim.service.call;
 
-import dev.drydock.engine.server.Condition;
+import dev.drydock.engine.Boot;
+import dev.drydock.engine.Life;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.random.RandomStream;
@@ -60,6 +61,10 @@ public final class Calls implements Downstream, RequestOrigin {
         private long firstSeed;
 
         private int server;
+        private Boot sender;
+        /** Whether the outcome is known. The server learns of it once it can. */
+        private boolean decided;
+
         private long key;
         private int priority;
         /** Number of requests in progress, plus one while some are still to be sent. */
@@ -126,6 +131,8 @@ public final class Calls implements Downstream, RequestOrigin {
         row.seed = job.seed;
         row.firstSeed = drawsAttempts ? AttemptWork.ofRequest(job.seed, job.number()) : job.seed;
         row.server = job.server();
+        row.sender = servers.at(row.server).life().boot();
+        row.decided = false;
         row.key = job.key;
         row.priority = job.priority;
         row.open = callees.size();
@@ -142,6 +149,10 @@ public final class Calls implements Downstream, RequestOrigin {
     }
 
     private void call(Waiting row, int call) {
+        if (!row.sender.isHeard()) {
+            later(row, () -> call(row, call));
+            return;
+        }
         Callee callee = callees.get(call);
         int count = spec.calls().get(call).count();
         row.out += count;
@@ -175,10 +186,7 @@ public final class Calls implements Downstream, RequestOrigin {
                 satisfied(row, call);
             }
         } else if (++row.failed[call] == what.count() - what.needed() + 1) {
-            if (trails != null && row.job != null) {
-                trails.failed(call);
-            }
-            decide(row, Ended.FAILED);
+            fail(row, call);
         }
         release(row);
     }
@@ -195,16 +203,45 @@ public final class Calls implements Downstream, RequestOrigin {
         }
     }
 
-    private void decide(Waiting row, Ended ended) {
-        Job decided = row.job;
-        if (decided != null) {
-            row.job = null;
-            if (!toGroup.isEmpty() && servers.at(row.server).condition().down()) {
-                servers.dropped(decided);
-            } else {
-                servers.called(decided, ended);
+    private void fail(Waiting row, int call) {
+        if (row.job != null && !row.decided) {
+            if (trails != null) {
+                trails.failed(call);
             }
+            servers.callFailed(row.job);
+            decide(row, Ended.FAILED);
         }
+    }
+
+    private void decide(Waiting row, Ended ended) {
+        Job job = row.job;
+        row.decided = true;
+        if (!row.sender.isHeard()) {
+            later(row, () -> decide(row, ended));
+        } else if (job != null) {
+            row.job = null;
+            servers.called(job, ended);
+        }
+    }
+
+    /** Takes the next step of a job once its server is heard again, if the job still waits then. */
+    private void later(Waiting row, Runnable step) {
+        row.out++;
+        boolean cutOff = !row.sender.isReachable();
+        row.sender.await(() -> {
+            if (row.job != null && !row.sender.isOver()) {
+                if (trails != null && cutOff) {
+                    trails.healed(row.job);
+                }
+                step.run();
+            }
+            release(row);
+        });
+    }
+
+    @Override
+    public Boot sender(int tag) {
+        return waiting.at(tag / callees.size()).sender;
     }
 
     /** Returns true if the job of a row, which has been taken, waits for answers. */
@@ -224,9 +261,9 @@ public final class Calls implements Downstream, RequestOrigin {
     }
 
     @Override
-    public void became(int server, Condition condition) {
+    public void became(int server, Life life) {
         for (int call = 0; call < toGroup.size(); call++) {
-            toGroup.get(call).became(server, condition);
+            toGroup.get(call).became(server, life);
         }
     }
 

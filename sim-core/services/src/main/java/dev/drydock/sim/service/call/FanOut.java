@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.call;
 
+import dev.drydock.engine.Boot;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.record.course.ServiceStats;
 import dev.drydock.sim.Simulation;
@@ -52,6 +53,7 @@ public final class FanOut implements RequestTarget, RequestOrigin, Inquiry {
         private RequestOrigin origin;
 
         private int tag;
+        private Boot sender;
         /** The legs in progress, if legs are cancelled. */
         private final SimRequest[] legs;
 
@@ -85,6 +87,7 @@ public final class FanOut implements RequestTarget, RequestOrigin, Inquiry {
         whole.out = spec.count();
         whole.origin = origin;
         whole.tag = tag;
+        whole.sender = origin.sender(tag);
         underWay++;
         stats.began(whole.arrived);
         if (balancers.distinct() != null) {
@@ -106,6 +109,11 @@ public final class FanOut implements RequestTarget, RequestOrigin, Inquiry {
             }
             request.begin();
         }
+    }
+
+    @Override
+    public Boot sender(int number) {
+        return wholes.at(number / spec.count()).sender;
     }
 
     /** Handles the end of a leg. */

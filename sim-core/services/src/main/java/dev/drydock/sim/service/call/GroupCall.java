@@ -1,9 +1,11 @@
 package dev.drydock.sim.service.call;
 
+import dev.drydock.engine.Boot;
+import dev.drydock.engine.Life;
+import dev.drydock.engine.Life.Hold;
 import dev.drydock.engine.balance.Attempt;
 import dev.drydock.engine.balance.CallerDriver;
 import dev.drydock.engine.balance.PendingRequest;
-import dev.drydock.engine.server.Condition;
 import dev.drydock.protocol.balance.Caller;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.protocol.balance.Setup;
@@ -81,15 +83,11 @@ public final class GroupCall implements Calls.Callee, Inquiry {
         request.origin = origin;
         request.tag = tag;
         request.time.begin(simulation.now());
-        if (servers.at(server).condition().down()) {
-            drivers[server].finish(request, Ended.FAILED);
-        } else {
-            drivers[server].begin(request);
-        }
+        drivers[server].begin(request);
     }
 
-    /** Handles a change in the faults of a server. */
-    void became(int server, Condition now) {
+    /** Handles a server that has gone down, was cut off, or is back. */
+    void became(int server, Life now) {
         Driver driver = server < drivers.length ? drivers[server] : null;
         if (driver == null) {
             return;
@@ -100,7 +98,7 @@ public final class GroupCall implements Calls.Callee, Inquiry {
                 attempt.meet(now);
             }
         }
-        if (now.down()) {
+        if (now.is(Hold.DOWN)) {
             // Its budgets and its breaker end with the process.
             drivers[server] = null;
             requests.all().forEach(request -> {
@@ -163,6 +161,11 @@ public final class GroupCall implements Calls.Callee, Inquiry {
         public long work() {
             return 0;
         }
+
+        @Override
+        public Boot sender() {
+            return origin.sender(tag);
+        }
     }
 
     /** An attempt. Its row is free once it has neither a request nor an operation. */
@@ -172,7 +175,7 @@ public final class GroupCall implements Calls.Callee, Inquiry {
         /** Null once it is given up. */
         Request request;
 
-        /** Null while its server is cut off. */
+        /** Null if it was lost, or its server could not send it. */
         GroupEntry.Started operation;
 
         Sent(int row) {
@@ -180,8 +183,8 @@ public final class GroupCall implements Calls.Callee, Inquiry {
         }
 
         /** Loses the operation with its server. After a cut, the server finds its connection broken. */
-        void meet(Condition now) {
-            if (!now.down() && !now.cutOff()) {
+        void meet(Life now) {
+            if (!now.is(Hold.DOWN) && !now.is(Hold.CUT_OFF)) {
                 if (request != null && operation == null) {
                     answer(Ended.FAILED);
                 }
@@ -190,6 +193,11 @@ public final class GroupCall implements Calls.Callee, Inquiry {
                 operation = null;
                 lost.drop();
             }
+        }
+
+        @Override
+        public Boot sender() {
+            return servers.at(server()).life().boot();
         }
 
         @Override
@@ -249,7 +257,7 @@ public final class GroupCall implements Calls.Callee, Inquiry {
             attempt.identify(request.attempts(), request.server, simulation.now());
             attempt.request = request;
             sent(request, attempt);
-            if (!servers.at(request.server).condition().cutOff()) {
+            if (request.sender().isHeard()) {
                 attempt.operation = group.entry().start(site, request.kind, request.storeKey, attempt);
             }
         }

@@ -42,6 +42,8 @@ public enum Failure {
     LIMIT(RequestKind.LIMIT),
     BREAKER(RequestKind.BREAKER),
     THROTTLE(RequestKind.THROTTLE),
+    /** The server that made it went down while it waited for its first attempt. */
+    SENDER_DOWN(RequestKind.SENDER_DOWN),
     /** A caller from a plug-in ended it, and gave no reason. */
     ENDED_BY_CALLER(RequestKind.ENDED_BY_CALLER);
 

@@ -128,7 +128,7 @@ final class LossRules {
             case LIMIT ->
                 DelayRules.overload(blame).map(RequestKind.LIMIT_HELD::of).orElse(kind.of());
             case BREAKER, THROTTLE -> kind.of().with(ofAttempts(blame.owner));
-            case ALL_DOWN, OLD_CONNECTION, NOT_CONNECTED, CLONED, ENDED_BY_CALLER -> kind.of();
+            case ALL_DOWN, OLD_CONNECTION, NOT_CONNECTED, CLONED, SENDER_DOWN, ENDED_BY_CALLER -> kind.of();
         };
     }
 

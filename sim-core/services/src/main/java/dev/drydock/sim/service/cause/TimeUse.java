@@ -17,6 +17,10 @@ public enum TimeUse {
     BROKER,
     /** Before the first attempt. */
     CALLER,
+    /** While the server that made the request was frozen or cut off. */
+    SENDER,
+    /** While a server could not make its calls or hear their answers. */
+    CUT_OFF,
     FAILED_ATTEMPTS,
     BACKOFF,
     /** Between the operations of a call to the group. */

@@ -54,6 +54,8 @@ public final class Endpoints {
         Condition condition = Condition.WELL;
         int open;
         boolean unconnected;
+        /** Whether its process has ended, and no reset has reached the clients yet. */
+        boolean lost;
     }
 
     /** Starts to follow the servers of a service that has connections. */
@@ -81,10 +83,12 @@ public final class Endpoints {
         silent += (reach(next) == Reach.SILENT ? 1 : 0) - (reach(before) == Reach.SILENT ? 1 : 0);
         recount(endpoint);
         // A machine that has lost its connections resets them as soon as it is back.
-        boolean resets = next.down() ? !next.silent() : before.down();
+        boolean lost = endpoint.lost || next.down();
+        boolean resets = lost && !next.unreachable();
+        endpoint.lost = lost && !resets;
         if (resets
                 || reach(next) != reach(before)
-                || isDead(next) != isDead(before)
+                || next.unreachable() != before.unreachable()
                 || next.paused() != before.paused()) {
             for (Connection.Entry entry : endpoint.connections.toList()) {
                 entry.connection.serverChanged(resets);
@@ -98,7 +102,7 @@ public final class Endpoints {
 
     private Reach reach(Condition condition) {
         if (condition.down() || condition.refuses()) {
-            return condition.down() && condition.silent() ? Reach.SILENT : Reach.REFUSES;
+            return condition.unreachable() ? Reach.SILENT : Reach.REFUSES;
         }
         // The kernel of a frozen process still answers TCP, which is all that HTTP/1.1 needs to connect and keep alive.
         return condition.cutOff() || (condition.paused() && !rules.http1) ? Reach.SILENT : Reach.ACCEPTS;
@@ -106,11 +110,7 @@ public final class Endpoints {
 
     /** Returns true if not even the kernel of a server answers. */
     boolean isDead(int server) {
-        return isDead(all.get(server).condition);
-    }
-
-    private static boolean isDead(Condition condition) {
-        return condition.down() ? condition.silent() : condition.cutOff();
+        return all.get(server).condition.unreachable();
     }
 
     /** Returns true if a server is able to close a connection, and its client would learn of that. */

@@ -28,6 +28,9 @@ public interface Information {
     /** Notes that a server has accepted a request or finished one. */
     default void changed(int server) {}
 
+    /** Notes that a server may be able to send a report again. */
+    default void recovered(int server) {}
+
     /** Prepares for a balancer's next choice. */
     default void look() {}
 

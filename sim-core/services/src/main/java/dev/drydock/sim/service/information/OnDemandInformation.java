@@ -63,6 +63,13 @@ final class OnDemandInformation implements Information {
     }
 
     @Override
+    public void recovered(int server) {
+        if (started != null) {
+            started.recovered(server);
+        }
+    }
+
+    @Override
     public void look() {
         if (started != null) {
             started.look();

@@ -9,6 +9,7 @@ import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.service.server.Rows;
 import dev.drydock.sim.service.server.SimServers;
 import dev.drydock.sim.service.spec.InformationSpec;
+import java.util.BitSet;
 
 /** A board of server reports that all balancers of a service read. Reports take time and may be lost. */
 final class ReportedInformation extends Entity implements Information {
@@ -18,6 +19,9 @@ final class ReportedInformation extends Entity implements Information {
     private final Distribution delay;
     private final RandomStream random;
     private final BulletinBoard board;
+    /** The servers that could not send their last report. */
+    private final BitSet overdue = new BitSet();
+
     private final Rows<Report> underWay = new Rows<>(Report::new);
 
     ReportedInformation(InformationSpec spec, Simulation simulation, String service, SimServers servers) {
@@ -63,8 +67,19 @@ final class ReportedInformation extends Entity implements Information {
         }
     }
 
+    @Override
+    public void recovered(int server) {
+        if (overdue.get(server)) {
+            report(server);
+        }
+    }
+
     /** Sends a server's current report. */
     private void report(int server) {
+        overdue.set(server, !servers.at(server).isHeard());
+        if (overdue.get(server)) {
+            return;
+        }
         if (spec.loss() > 0 && random.nextBoolean(spec.loss())) {
             return;
         }

@@ -14,6 +14,7 @@ import dev.drydock.sim.service.spec.BalancerSpec;
 import dev.drydock.sim.service.spec.InformationSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -30,6 +31,9 @@ public final class ServerReports implements ServerObserver {
     private final boolean loads;
     private final boolean idleness;
     private final int idleChoices;
+    /** The servers that became idle while they could not say so. */
+    private final BitSet idleUnreported = new BitSet();
+
     private final RandomStream random;
     private List<? extends IdleListener> balancers = List.of();
 
@@ -79,8 +83,28 @@ public final class ServerReports implements ServerObserver {
 
     @Override
     public void cameUp(SimServer server) {
-        if (idleness) {
+        if (idleness && mayReportIdle(server)) {
             idleTo().idle(server.number());
+        }
+    }
+
+    private boolean mayReportIdle(SimServer server) {
+        idleUnreported.set(server.number(), !server.speaks());
+        return server.speaks();
+    }
+
+    @Override
+    public void changed(SimServer server) {
+        information.recovered(server.number());
+        if (idleUnreported.get(server.number())) {
+            reportIfIdle(server);
+        }
+    }
+
+    @Override
+    public void restarted(SimServer server) {
+        if (measured) {
+            meters.get(server.number()).restart(server.busyArea(), simulation.now());
         }
     }
 
@@ -95,7 +119,11 @@ public final class ServerReports implements ServerObserver {
     @Override
     public void letGo(SimServer server) {
         information.changed(server.number());
-        if (idleness && server.present() == 0 && server.speaks()) {
+        reportIfIdle(server);
+    }
+
+    private void reportIfIdle(SimServer server) {
+        if (idleness && server.present() == 0 && mayReportIdle(server)) {
             idleTo().reportIdle(server.number());
         }
     }

@@ -1,5 +1,7 @@
 package dev.drydock.sim.service.queue;
 
+import dev.drydock.engine.Life;
+import dev.drydock.engine.Life.Hold;
 import dev.drydock.engine.balance.QueueWitness.Notice;
 import dev.drydock.sim.service.queue.cause.MessageCauses;
 import dev.drydock.sim.service.queue.cause.QueueRules;
@@ -15,8 +17,7 @@ import java.util.stream.LongStream;
 /** Holds the messages of one queue, and decides which consumer gets which. */
 public abstract class Broker implements RequestTarget {
     private final QueueParts parts;
-    /** Number of outages in progress. */
-    private int outages;
+    private final Life life = new Life(this::follow);
 
     protected Broker(QueueParts parts) {
         this.parts = parts;
@@ -65,17 +66,20 @@ public abstract class Broker implements RequestTarget {
     }
 
     public final boolean isDown() {
-        return outages > 0;
+        return life.is(Hold.DOWN);
     }
 
     /** Begins or ends an outage; outages may overlap. */
-    final void outage(boolean begins) {
-        outages += begins ? 1 : -1;
+    final void outage(Object reason, boolean begins) {
+        life.set(Hold.DOWN, reason, begins);
+    }
+
+    private void follow() {
         parts.ledger().causes().outage(isDown());
-        if (begins && outages == 1) {
+        if (isDown()) {
             parts.remark(Notice.Kind.BROKER_DOWN, -1, "the broker is down");
             goesDown();
-        } else if (outages == 0) {
+        } else {
             parts.remark(Notice.Kind.BROKER_BACK, -1, "the broker is back");
             comesUp();
         }

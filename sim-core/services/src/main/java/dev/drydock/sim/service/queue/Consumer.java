@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.queue;
 
+import dev.drydock.engine.Life.Hold;
 import dev.drydock.engine.Timer;
 import dev.drydock.engine.balance.QueueWitness.Step;
 import dev.drydock.protocol.balance.Ended;
@@ -12,6 +13,7 @@ import dev.drydock.sim.service.queue.cause.TimeParts;
 import dev.drydock.sim.service.server.CpuLosses;
 import dev.drydock.sim.service.server.Job;
 import dev.drydock.sim.service.server.JobSender;
+import dev.drydock.sim.service.server.Mishap;
 import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.spec.ServerSpec;
 
@@ -44,6 +46,7 @@ public abstract class Consumer implements JobSender {
     private boolean wanted;
 
     private boolean frozen;
+    private long frozenSince;
     /** The message in the handler; -1 for none. */
     private int row = -1;
 
@@ -57,6 +60,7 @@ public abstract class Consumer implements JobSender {
     private Outcome outcome;
 
     private boolean crashes;
+    private boolean callFailed;
     /** Whether the handler has finished its message for the first time. */
     private boolean useful;
     /** Why its process cannot work, and why its client gets no messages; null for no reason. */
@@ -201,6 +205,7 @@ public abstract class Consumer implements JobSender {
         started = parts.simulation().now();
         hung = server.condition().stalled();
         useful = false;
+        callFailed = false;
         log.starts(row, lane(), started);
         ledger.stats().busy(1, started);
         ledger.step(row, Step.STARTED, server.number(), "");
@@ -213,6 +218,11 @@ public abstract class Consumer implements JobSender {
 
     @Override
     public final void begun(Job begun) {}
+
+    @Override
+    public final void met(Job failing, Mishap mishap) {
+        callFailed |= mishap == Mishap.CALL_FAILED;
+    }
 
     @Override
     public final long prefetch(Job ending) {
@@ -261,12 +271,12 @@ public abstract class Consumer implements JobSender {
 
     @Override
     public final void lost(Job ended) {
-        boolean worked = !hung && !ended.poisoned;
+        boolean worked = !hung && !ended.poisoned && !callFailed;
         server.withdraw(ended);
         if (!takeBack(ended)) {
             return;
         }
-        if (worked && !makesCalls) {
+        if (worked) {
             done(ended);
             blame(frozen ? Reason.FROZEN : Reason.UNACKNOWLEDGED);
             // On a machine that is cut off, the acknowledgement is only delayed.
@@ -287,6 +297,13 @@ public abstract class Consumer implements JobSender {
     final void noteStuckCalls() {
         if (isStuckInCalls()) {
             loses(Reason.CALLS, log.ran());
+        }
+    }
+
+    /** Notes for how long it has been frozen, if it is. */
+    final void noteFreeze() {
+        if (frozen) {
+            causes.durations().froze(parts.simulation().now() - frozenSince);
         }
     }
 
@@ -337,7 +354,7 @@ public abstract class Consumer implements JobSender {
         if (current) {
             job = null;
         }
-        return current && !server.condition().down();
+        return current && (server.isHeard() || !server.life().is(Hold.DOWN));
     }
 
     @Override
@@ -404,7 +421,9 @@ public abstract class Consumer implements JobSender {
         }
         wanted = !isStopping;
         if (frozen != isFrozen) {
+            noteFreeze();
             frozen = isFrozen;
+            frozenSince = parts.simulation().now();
             if (phase != Phase.OFF) {
                 freezes(frozen);
             }
@@ -425,7 +444,7 @@ public abstract class Consumer implements JobSender {
      *
      * @param orderly whether the process exited by itself after it was asked to stop
      */
-    final void ends(boolean orderly, boolean silently) {
+    final void ends(boolean orderly) {
         if (row >= 0) {
             if (job != null) {
                 Job running = job;
@@ -442,10 +461,14 @@ public abstract class Consumer implements JobSender {
         if (phase == Phase.STOPPING && orderly && !frozen) {
             closes();
         } else if (phase != Phase.OFF) {
-            dies(silently);
+            dies(server.condition().unreachable());
         }
         phase = Phase.OFF;
         wanted = false;
+        if (frozen) {
+            // It is never heard again.
+            causes.durations().froze(Long.MAX_VALUE);
+        }
         frozen = false;
         ofClient = null;
     }

@@ -1,5 +1,7 @@
 package dev.drydock.sim.service.queue;
 
+import dev.drydock.engine.Life;
+import dev.drydock.engine.Life.Hold;
 import dev.drydock.engine.Timer;
 import dev.drydock.engine.balance.QueueWitness.Notice;
 import dev.drydock.engine.balance.QueueWitness.Turn;
@@ -75,13 +77,13 @@ public final class Consumers implements ServerObserver {
             } else {
                 crashes.crashed(parts.simulation().now(), name());
                 restart.arm(nanos);
-                update();
+                server.life().set(Hold.DOWN, this, true);
             }
         }
 
         private void recover() {
             crashes.over(parts.simulation().now(), name(), !faulty);
-            update();
+            server.life().set(Hold.DOWN, this, false);
         }
 
         private String name() {
@@ -117,27 +119,28 @@ public final class Consumers implements ServerObserver {
 
         void update() {
             Condition now = server.condition();
-            boolean cutOff = now.stalled() && now.loses() >= 1;
+            Life life = server.life();
+            boolean cutOff = life.is(Hold.CUT_OFF);
             if (faulty && !now.down() && restart.isArmed()) {
                 // The fault has reported a start that does not happen yet.
                 crashes.crashed(parts.simulation().now(), name());
             }
             faulty = now.down();
-            if (now.down() || restart.isArmed()) {
+            if (life.is(Hold.DOWN)) {
                 state.ended();
-                end = end != null ? end : now.silent() || cutOff ? Reason.MACHINE : Reason.CRASH;
+                end = end != null ? end : now.unreachable() ? Reason.MACHINE : Reason.CRASH;
                 troubled(end);
             } else {
                 end = end == trouble ? null : end;
                 replaced = false;
-                troubled(troubleWhileUp(server.rate() == 0 || cutOff, now));
-                state.runs(server.rate() == 0, cutOff, now.refuses() || now.drained());
+                troubled(troubleWhileUp(!life.isHeard(), now));
+                state.runs(!life.runs(), cutOff, now.refuses() || now.drained());
             }
             for (Consumer consumer : consumers) {
-                if (now.down() || restart.isArmed()) {
-                    consumer.ends(false, now.silent() || cutOff);
+                if (life.is(Hold.DOWN)) {
+                    consumer.ends(false);
                 } else {
-                    consumer.runs(server.rate() == 0 || cutOff, now.refuses() || now.drained());
+                    consumer.runs(!life.isHeard(), now.refuses() || now.drained());
                 }
             }
         }
@@ -152,7 +155,7 @@ public final class Consumers implements ServerObserver {
 
     /** On a machine that is cut off, the acknowledgement is only delayed. */
     private boolean losesAcknowledgement(int server) {
-        boolean lost = !answered && !host(server).state.isSilent();
+        boolean lost = !answered && host(server).server.isHeard();
         answered = false;
         return lost;
     }
@@ -226,7 +229,13 @@ public final class Consumers implements ServerObserver {
 
     /** Notes that the trial is over, before the broker takes stock. */
     public void close() {
-        hosts.stream().filter(Objects::nonNull).forEach(host -> host.consumers.forEach(Consumer::noteStuckCalls));
+        hosts.stream()
+                .filter(Objects::nonNull)
+                .flatMap(host -> host.consumers.stream())
+                .forEach(consumer -> {
+                    consumer.noteStuckCalls();
+                    consumer.noteFreeze();
+                });
     }
 
     /** Leaves crashes by poison to the containers in which the servers run, and with them the time until a restart. */
@@ -245,7 +254,7 @@ public final class Consumers implements ServerObserver {
         host(server).state.exits();
         host(server).end = Reason.STOPPED;
         host(server).troubled(Reason.STOPPED);
-        host(server).consumers.forEach(consumer -> consumer.ends(true, false));
+        host(server).consumers.forEach(consumer -> consumer.ends(true));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.queue;
 
+import dev.drydock.engine.Boot;
 import dev.drydock.engine.balance.QueueWitness;
 import dev.drydock.engine.balance.QueueWitness.Notice;
 import dev.drydock.engine.balance.QueueWitness.Step;
@@ -205,6 +206,16 @@ public final class Ledger {
         }
     }
 
+    /** Returns the server that published a message that is not confirmed yet; null if it came from outside. */
+    public Boot producer(int row) {
+        return messages.has(Extra.ORIGIN) ? publishers.sender(messages.get(row, Extra.ORIGIN)) : null;
+    }
+
+    /** A message stays with a producer that is frozen or cut off, so that those of other producers overtake it. */
+    public void overtaken(int row) {
+        laws.delayed.add(messages.serial(row));
+    }
+
     /** A message of a retry topic has waited out its delay. */
     public void due(int row) {
         waits(row, true);
@@ -220,7 +231,12 @@ public final class Ledger {
         if (confirms) {
             answer(row, how);
         }
-        fail(row, how == Ended.REJECTED ? Loss.OVERFLOW : Loss.REFUSED, how, -1, Exit.PLAIN);
+        fail(
+                row,
+                how == Ended.REJECTED ? Loss.OVERFLOW : how == Ended.FAILED ? Loss.UNSENT : Loss.REFUSED,
+                how,
+                -1,
+                Exit.PLAIN);
         laws.gone++;
         messages.release(row);
     }

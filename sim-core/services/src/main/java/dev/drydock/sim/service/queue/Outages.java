@@ -47,7 +47,8 @@ public final class Outages extends RecurringFaults<QueueSpec.Outage, Broker> {
 
     @Override
     protected Runnable begin(QueueSpec.Outage outage, List<Integer> hit, String what) {
-        means().outage(true);
-        return () -> means().outage(false);
+        Object reason = new Object();
+        means().outage(reason, true);
+        return () -> means().outage(reason, false);
     }
 }

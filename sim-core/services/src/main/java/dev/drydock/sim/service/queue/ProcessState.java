@@ -49,9 +49,4 @@ final class ProcessState {
         }
         return now;
     }
-
-    /** Returns true if it is frozen or cut off. */
-    boolean isSilent() {
-        return frozen || cutOff;
-    }
 }

@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.queue;
 
+import dev.drydock.engine.Boot;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.Simulation;
@@ -25,6 +26,10 @@ final class Publishers extends Entity {
             origins.add(origin);
         }
         return (long) origins.indexOf(origin) << TAG_BITS | tag;
+    }
+
+    Boot sender(long ticket) {
+        return origins.get((int) (ticket >> TAG_BITS)).sender((int) ticket);
     }
 
     void answer(long ticket, Ended how, long delay) {

@@ -6,6 +6,8 @@ import dev.drydock.record.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /** The laws of one queue. They compare what its broker reported with what the broker holds at the end. */
@@ -18,6 +20,9 @@ public final class QueueLaws {
     private final String queue;
     /** By partition: the serial number of the message that ended last. */
     private final long[] latest;
+
+    /** The serial numbers of the messages that reach their partition late, and so are exempt from its order. */
+    final Set<Long> delayed = new TreeSet<>();
 
     long published;
     long confirmed;
@@ -54,6 +59,9 @@ public final class QueueLaws {
 
     /** Notes that a message of a partition is done for the first time, or given up. */
     void ended(int partition, long serial) {
+        if (!delayed.isEmpty() && delayed.remove(serial)) {
+            return;
+        }
         ordered++;
         if (serial < latest[partition] && disorder == null) {
             disorder = overtaken(partition, serial);

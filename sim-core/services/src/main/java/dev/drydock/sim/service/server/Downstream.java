@@ -1,6 +1,6 @@
 package dev.drydock.sim.service.server;
 
-import dev.drydock.engine.server.Condition;
+import dev.drydock.engine.Life;
 
 /** Other services that a server calls before it answers. */
 public interface Downstream {
@@ -14,6 +14,6 @@ public interface Downstream {
     /** Notes that the job's server no longer waits for the answers. */
     void abandon(Job job);
 
-    /** Notes that the faults of a server have changed, after they have affected its jobs. */
-    void became(int server, Condition condition);
+    /** Notes that a server has gone down, was cut off, or is back, after that has affected its jobs. */
+    void became(int server, Life life);
 }

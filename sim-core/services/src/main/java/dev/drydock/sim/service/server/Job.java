@@ -27,6 +27,8 @@ public final class Job extends Attempt {
     static final byte LOST = 4;
     /** At its server, on a core that waits for the answers of other services. */
     static final byte CALLING = 5;
+    /** Accepted by the kernel of a server that is frozen. */
+    static final byte UNREAD = 6;
 
     /** Row in the table of jobs. */
     public final int row;

@@ -1,8 +1,11 @@
 package dev.drydock.sim.service.server;
 
+import dev.drydock.engine.Life.Hold;
+import dev.drydock.engine.Phase;
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.SimTimer;
 import dev.drydock.sim.Simulation;
+import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.service.spec.Noise;
 import dev.drydock.sim.service.spec.SpeedChanges;
@@ -18,11 +21,16 @@ import java.util.List;
  */
 final class Pace extends Entity {
     private static final int STEPS = 50;
+    /** The pauses of a process are drawn from this many cycles before its start, so that it starts at any phase. */
+    private static final int EARLIER_CYCLES = 8;
+    /** With a very heavy tail, those cycles can have any number of pauses. */
+    private static final int MOST_DRAWS = 1_000;
 
     private static final int WARMER = 0;
     private static final int DRIFT = 1;
     private static final int NOISE = 2;
     private static final int PAUSE = 3;
+    private static final int RESUME = 4;
 
     private final SimServer server;
     private final Simulation simulation;
@@ -30,11 +38,11 @@ final class Pace extends Entity {
     private final RandomStream pausing;
     private final SimTimer warmer;
     private final SimTimer pause;
+    private final SimTimer resume;
     private final Noise.Course course;
     private double warmth = 1;
     private double drift = 1;
     private double noise = 1;
-    private boolean pausedNow;
     /** Number of completed steps of the warm-up and of the drift. */
     private int warmSteps;
 
@@ -49,6 +57,7 @@ final class Pace extends Entity {
         this.pausing = simulation.stream(name + "/pauses");
         this.warmer = simulation.timer(this, WARMER, 0);
         this.pause = simulation.timer(this, PAUSE, 0);
+        this.resume = simulation.timer(this, RESUME, 0);
         RandomStream random = simulation.stream(name + "/noise");
         this.course = changes.noise().map(noise -> noise.course(random)).orElse(null);
     }
@@ -60,17 +69,47 @@ final class Pace extends Entity {
             drift();
         }
         if (course != null) {
-            vary();
+            vary(changes.noise().orElseThrow().isPeriodic());
         }
-        changes.pauses()
-                .ifPresent(pauses -> pause.arm(Math.max(1, pauses.every().sample(pausing))));
+        changes.pauses().ifPresent(this::firstPause);
         apply();
     }
 
     /** Starts again with the server. */
     void restarted() {
         changes.warmup().ifPresent(warmup -> warmUp());
+        changes.pauses().ifPresent(this::firstPause);
         apply();
+    }
+
+    /** Ends the pauses with the process. */
+    void stop() {
+        pause.cancel();
+        resume.cancel();
+        server.life().set(Hold.FROZEN, this, false);
+    }
+
+    /** A trial can begin during a pause, but a later process starts between two. */
+    private void firstPause(Pauses pauses) {
+        boolean fresh = simulation.now() > 0;
+        long cycle = (long) Math.min(
+                pauses.every().mean() + (fresh ? 0 : pauses.lasting().mean()),
+                (double) Distribution.LONGEST / EARLIER_CYCLES);
+        long begins;
+        long ends = -EARLIER_CYCLES * cycle - Phase.draw(pausing, cycle);
+        int draws = 0;
+        do {
+            begins = ends + untilPause();
+            ends = begins + (fresh ? 0 : pauses.lasting().sample(pausing));
+        } while (ends <= 0 && ++draws < MOST_DRAWS);
+        pause.arm(ends <= 0 ? untilPause() : Math.max(0, begins));
+        if (begins < 0 && ends > 0) {
+            resume.arm(ends);
+        }
+    }
+
+    private long untilPause() {
+        return Math.max(1, changes.pauses().orElseThrow().every().sample(pausing));
     }
 
     private void warmUp() {
@@ -105,35 +144,36 @@ final class Pace extends Entity {
         simulation.schedule(this, Math.max(0, end - simulation.now()), DRIFT, 0);
     }
 
-    private void vary() {
+    private void vary(boolean atRandomPhase) {
         noise = course.next();
-        simulation.schedule(this, course.span(), NOISE, 0);
+        long span = course.span();
+        simulation.schedule(
+                this,
+                atRandomPhase ? Phase.draw(simulation.stream(server.streamName() + "/phases"), span) : span,
+                NOISE,
+                0);
     }
 
-    private void pauseOrResume() {
-        Pauses pauses = changes.pauses().orElseThrow();
-        pausedNow = !pausedNow;
-        long lasts = pausedNow
-                ? pauses.lasting().sample(pausing)
-                : Math.max(1, pauses.every().sample(pausing));
-        pause.arm(lasts);
-        server.reportFreeze();
+    private void pause() {
+        if (!resume.isArmed()) {
+            resume.arm(changes.pauses().orElseThrow().lasting().sample(pausing));
+        }
+        server.life().set(Hold.FROZEN, this, true);
+    }
+
+    private void resume() {
+        pause.arm(untilPause());
+        server.life().set(Hold.FROZEN, this, false);
     }
 
     /** Returns what takes most of the server's speed now. */
     Slowdown.Kind slowest() {
-        if (pausedNow) {
-            return Slowdown.Kind.PAUSES;
-        }
+
         return warmth < 1 && warmth <= drift * noise ? Slowdown.Kind.WARMUP : Slowdown.Kind.VARYING;
     }
 
-    boolean isPausing() {
-        return pausedNow;
-    }
-
     private void apply() {
-        server.share(pausedNow ? 0 : warmth * drift * noise);
+        server.share(warmth * drift * noise);
     }
 
     @Override
@@ -141,8 +181,9 @@ final class Pace extends Entity {
         switch (kind) {
             case WARMER -> warmer();
             case DRIFT -> drift();
-            case NOISE -> vary();
-            case PAUSE -> pauseOrResume();
+            case NOISE -> vary(false);
+            case PAUSE -> pause();
+            case RESUME -> resume();
             default -> throw new IllegalStateException("no such event of a pace: " + kind);
         }
         apply();

@@ -39,7 +39,7 @@ final class PreemptiveServer extends SimServer {
     @Override
     void admit(Job job) {
         backlog += job.work;
-        job.ticket = taken();
+        job.ticket = nextTicket();
         job.since = simulation.now();
         if (busy() < spec.cores()) {
             begin(job, idleCore());
@@ -191,7 +191,7 @@ final class PreemptiveServer extends SimServer {
     @Override
     long spentOn(Job job) {
         long until = job.state == Job.WAITING ? job.since : simulation.now();
-        return job.state == Job.HELD ? 0 : until - job.arrived - job.waited;
+        return job.state == Job.HELD || job.state == Job.UNREAD ? 0 : until - job.arrived - job.waited;
     }
 
     @Override

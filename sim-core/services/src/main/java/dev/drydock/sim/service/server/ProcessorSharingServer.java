@@ -64,7 +64,7 @@ final class ProcessorSharingServer extends SimServer {
         job.state = Job.IN_SERVICE;
         job.rank = attained + job.work;
         job.onCore = onCore;
-        job.ticket = taken();
+        job.ticket = nextTicket();
         ranks += job.rank;
         present.add(job);
         changed();

@@ -14,6 +14,9 @@ public interface ServerObserver {
     /** A server has started, without any jobs. */
     void cameUp(SimServer server);
 
+    /** A new process has taken the place of one that went down. */
+    default void restarted(SimServer server) {}
+
     /** A server has accepted a job. */
     void took(SimServer server, Job job);
 

@@ -1,5 +1,7 @@
 package dev.drydock.sim.service.server;
 
+import dev.drydock.engine.Life;
+import dev.drydock.engine.Life.Hold;
 import dev.drydock.engine.server.Condition;
 import dev.drydock.engine.server.Intake;
 import dev.drydock.engine.server.Occupancy;
@@ -17,8 +19,8 @@ import java.util.function.IntConsumer;
  * when it leaves.
  *
  * <p>Under every discipline a job's waiting time is its time at the server minus its time on a core; a job that has a
- * share of a core for some time is on a core for that share of the time. So a slow or paused server increases the
- * service time, not the waiting time.
+ * share of a core for some time is on a core for that share of the time. So a slow server increases the service time, not the
+ * waiting time. A job that arrives during a freeze waits.
  */
 public abstract class SimServer extends Entity {
     /** A job arrives; the argument is its row. */
@@ -38,7 +40,7 @@ public abstract class SimServer extends Entity {
     final Jobs jobs;
     final Cores processor;
 
-    private final Intake intake;
+    private Intake intake;
     private final Occupancy occupancy;
     /** Whether it has rules of admission. */
     final boolean hasRules;
@@ -54,13 +56,17 @@ public abstract class SimServer extends Entity {
     private double rate;
 
     private double share = 1;
-    /** As last reported to discovery. */
-    private boolean frozen;
+    /** Null until it is asked for. */
+    private Life life;
+    /** Jobs that wait for their calls without a core; null until there is one. */
+    private JobList away;
+
+    private long tickets;
     /** Number of accepted jobs that were neither checks nor the cost of probes. */
     private long requests;
     /** Null if the speed only changes because of faults. */
     private Pace pace;
-    /** Null until the first fault. */
+    /** Null until the first fault or pause. */
     private FaultEffects faultEffects;
     /** Null until it is slower or faster than most servers of its service. */
     private Slowdown slowdown;
@@ -166,6 +172,31 @@ public abstract class SimServer extends Entity {
         }
     }
 
+    /** Handles a job that arrived during a freeze, and has been counted as present since. */
+    final void read(Job job) {
+        job.waited = simulation.now() - job.arrived;
+        if (!faultEffects.meets(job) && !rejects(job)) {
+            processor.accepts(job);
+            admit(job);
+            all.logLoad(number);
+            all.observer.took(this, job);
+        }
+    }
+
+    /** Ends a job without any service. */
+    final void turnAway(Job job, Ended ended) {
+        if (job.state == Job.UNREAD) {
+            requests -= job.request >= Job.NOBODY ? 1 : 0;
+            exit(job);
+        }
+        all.leave(this, job, ended);
+    }
+
+    /** Returns the place of a job in the order in which they are admitted. */
+    final long nextTicket() {
+        return ++tickets;
+    }
+
     /** Returns false if {@link #accepts} has nothing to do. */
     private boolean screens() {
         return alwaysScreens || faultEffects != null || slowdown != null;
@@ -188,7 +219,7 @@ public abstract class SimServer extends Entity {
         if (all.hasCaller) {
             job.spent = 0;
             if (job.stopped) {
-                all.leave(job, Ended.CANCELLED);
+                turnAway(job, Ended.CANCELLED);
                 return true;
             }
         }
@@ -201,7 +232,7 @@ public abstract class SimServer extends Entity {
         }
         met(job, intake.hasRoom(waiting(), busy()) ? Mishap.NOT_ADMITTED : Mishap.FULL);
         processor.rejects(job);
-        all.leave(job, Ended.REJECTED);
+        turnAway(job, Ended.REJECTED);
         return true;
     }
 
@@ -225,7 +256,7 @@ public abstract class SimServer extends Entity {
     /** Starts a job on a core. */
     final void begun(Job job) {
         processor.begins(job);
-        if (all.hasCaller && job.request >= 0) {
+        if (all.hasCaller && job.request >= 0 && isHeard()) {
             job.sender.begun(job);
         }
     }
@@ -234,8 +265,15 @@ public abstract class SimServer extends Entity {
     public final void cancel(Job job) {
         if (withdraw(job)) {
             job.sender.abandoned(job);
-        } else {
+        } else if (job.state == Job.AWAY) {
             job.stopped = true;
+        } else {
+            long handle = job.handle();
+            life.boot().send(() -> {
+                if (jobs.current(handle) != null) {
+                    cancel(job);
+                }
+            });
         }
     }
 
@@ -264,11 +302,35 @@ public abstract class SimServer extends Entity {
         if (hasRules) {
             intake.served(job.arrived, simulation.now());
         }
+        if (all.asksOthers(job) && !all.holdsCore) {
+            away = away == null ? new JobList(jobs) : away;
+            away.add(job);
+            all.downstream.call(job);
+        } else {
+            answer(job, ended);
+        }
+    }
+
+    /** Finishes a job that has waited for its calls without a core. */
+    final void called(Job job, Ended ended) {
+        away.remove(job);
+        answer(job, ended);
+    }
+
+    /** Moves the jobs that wait in that way to the end of a list, and abandons their calls. */
+    final void drainAwayTo(List<Job> out) {
+        while (away != null && away.size() > 0) {
+            out.add(away.take());
+            all.downstream.abandon(out.getLast());
+        }
+    }
+
+    private void answer(Job job, Ended ended) {
         if (faultEffects != null && faultEffects.losesAnswer()) {
             met(job, Mishap.ANSWER_LOST);
             lose(job);
         } else {
-            all.leave(job, ended);
+            all.leave(this, job, ended);
         }
     }
 
@@ -306,7 +368,7 @@ public abstract class SimServer extends Entity {
     /**
      * Drops a job that is no longer needed.
      *
-     * @return true if its row can be freed now; false if it is still in transit
+     * @return true if its row can be freed now; false if it is in transit, or with a process that cannot be told
      */
     public final boolean withdraw(Job job) {
         switch (job.state) {
@@ -314,11 +376,14 @@ public abstract class SimServer extends Entity {
                 return false;
             }
             case Job.LOST -> job.state = Job.AWAY;
-            case Job.HELD -> {
+            case Job.HELD, Job.UNREAD -> {
                 faultEffects.release(job);
                 exit(job);
             }
             default -> {
+                if (!isHeard()) {
+                    return false;
+                }
                 // The next job starts before this one has left, and its sender may choose a server at once.
                 all.logLoad(number);
                 processor.takeOut(this, job);
@@ -397,15 +462,6 @@ public abstract class SimServer extends Entity {
         all.observer.cameUp(this);
     }
 
-    /** Tells discovery if the process has frozen or resumed, by a fault or for a pause of its own. */
-    final void reportFreeze() {
-        boolean now = condition().paused() || (pace != null && pace.isPausing());
-        if (now != frozen) {
-            frozen = now;
-            all.discovery.paused(all.spec.name(), number, now);
-        }
-    }
-
     /** Starts the changes of speed, at the start of the run. */
     public final void start() {
         if (!spec.changes().equals(SpeedChanges.NONE)) {
@@ -414,16 +470,25 @@ public abstract class SimServer extends Entity {
         }
     }
 
-    /** Starts the changes of speed again, after a crash. */
+    /** Ends the pauses of a process that has gone down. */
+    final void wentDown() {
+        if (pace != null) {
+            pace.stop();
+        }
+    }
+
+    /** Gives a new process its own rules of admission, warm-up and pauses. */
     final void restarted() {
+        intake = all.intake(this);
         if (pace != null) {
             pace.restarted();
         }
+        all.observer.restarted(this);
     }
 
     /** Reschedules jobs after the share or the faults have changed. */
     final void speedChanged() {
-        double next = usual * share * condition().speed();
+        double next = isPausing() ? 0 : usual * share * condition().speed();
         noteSlowdown(next);
         if (next != rate) {
             settle();
@@ -433,6 +498,10 @@ public abstract class SimServer extends Entity {
             all.logSpeed(this);
             all.observer.changed(this);
         }
+    }
+
+    private boolean isPausing() {
+        return life != null && life.is(Hold.FROZEN);
     }
 
     private void noteSlowdown(double next) {
@@ -448,7 +517,9 @@ public abstract class SimServer extends Entity {
         double fault = condition().speed();
         double machine = usual / spec.speed();
         double least = Math.min(Math.min(fault, share), Math.min(machine, spec.speed() / all.usualSpeed()));
-        if (least >= 1) {
+        if (fault > 0 && isPausing()) {
+            return Slowdown.Kind.PAUSES;
+        } else if (least >= 1) {
             return Slowdown.Kind.VARYING;
         } else if (least == fault) {
             return fault == 0 ? Slowdown.Kind.FROZEN : Slowdown.Kind.FAULT;
@@ -480,24 +551,46 @@ public abstract class SimServer extends Entity {
 
     /** Sets the combined effect of the server's faults. */
     public final void condition(Condition next) {
+        faultEffects().condition(next);
+    }
+
+    private FaultEffects faultEffects() {
         if (faultEffects == null) {
             faultEffects = new FaultEffects(this);
         }
-        faultEffects.condition(next);
-        if (all.downstream != null) {
-            all.downstream.became(number, next);
-        }
-        all.observer.changed(this);
+        return faultEffects;
     }
 
-    /** Returns true if the server can send messages: it is neither down, nor a black hole, nor paused. */
-    public final boolean speaks() {
+    /** Returns the life of its process, which follows its faults, its pauses and whatever other reason it is given. */
+    public final Life life() {
+        if (life == null) {
+            life = new Life(() -> faultEffects().follow());
+        }
+        return life;
+    }
+
+    /** Returns true if its process is neither down, frozen nor cut off. */
+    public final boolean isHeard() {
+        return faultEffects == null || life.isHeard();
+    }
+
+    final boolean isUnreachable() {
+        return faultEffects != null && condition().unreachable();
+    }
+
+    /** Returns true if no fault keeps it from answering. It may be in a pause of its own. */
+    public final boolean isInService() {
         return condition().speaks();
+    }
+
+    /** Returns true if the server answers messages at this instant. */
+    public final boolean speaks() {
+        return isHeard() && isInService();
     }
 
     /** Returns how long the server would need for its jobs at its usual speed, in nanoseconds. */
     public final long workLeft() {
-        return Math.round(work() / (usual * spec.cores()));
+        return Math.round((work() + (faultEffects == null ? 0 : faultEffects.unreadWork())) / (usual * spec.cores()));
     }
 
     /** Returns the prefix of the names of its random streams. */
@@ -538,6 +631,11 @@ public abstract class SimServer extends Entity {
     /** Returns the total time the server has been down, in nanoseconds. */
     public final long downNanos() {
         return faultEffects == null ? 0 : faultEffects.downNanos();
+    }
+
+    /** Returns the total time the server has been frozen, in nanoseconds. */
+    public final long frozenNanos() {
+        return faultEffects == null ? 0 : faultEffects.frozenNanos();
     }
 
     /** Returns the total time the server has been up, in nanoseconds. */

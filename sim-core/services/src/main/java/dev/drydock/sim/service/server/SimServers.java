@@ -162,14 +162,18 @@ public final class SimServers {
         }
     }
 
-    /** Ends a job at its server with this outcome, unless other services must answer first. */
-    void leave(Job job, Ended ended) {
+    /** Ends a job at its server with this outcome. Every answer, refusal and reset passes here. */
+    void leave(SimServer server, Job job, Ended ended) {
         if (job.request == Job.PROBE) {
             jobs.close(job);
-        } else if (asksOthers(job) && ended == Ended.OK && !holdsCore) {
-            downstream.call(job);
+        } else if (server.isUnreachable()) {
+            SimServer.met(job, Mishap.ANSWER_LOST);
+            server.lose(job);
         } else {
-            answer(job, ended);
+            if (reportsJobs) {
+                observer.answers(server, job, ended);
+            }
+            job.sender.left(job, ended);
         }
     }
 
@@ -178,34 +182,18 @@ public final class SimServers {
         return downstream != null && job.request >= Job.NOBODY && !job.poisoned;
     }
 
+    /** Notes that a job will fail, because too many requests of one of its calls have. */
+    public void callFailed(Job job) {
+        SimServer.met(job, Mishap.CALL_FAILED);
+    }
+
     /** Ends a job after enough of its calls to other services were answered. */
     public void called(Job job, Ended ended) {
-        if (ended != Ended.OK) {
-            SimServer.met(job, Mishap.CALL_FAILED);
-        }
         if (holdsCore) {
             at(job.server()).resume(job, ended);
         } else {
-            answer(job, ended);
+            at(job.server()).called(job, ended);
         }
-    }
-
-    /** Ends a job that waited for its calls without a core, and whose server is down. */
-    public void dropped(Job job) {
-        SimServer server = at(job.server());
-        SimServer.met(job, Mishap.DROPPED);
-        if (server.condition().silent()) {
-            server.lose(job);
-        } else {
-            answer(job, Ended.FAILED);
-        }
-    }
-
-    private void answer(Job job, Ended ended) {
-        if (reportsJobs) {
-            observer.answers(at(job.server()), job, ended);
-        }
-        job.sender.left(job, ended);
     }
 
     /** Returns the calls that the servers make. */

@@ -54,7 +54,7 @@ final class UninterruptedServer extends SimServer {
         job.state = Job.WAITING;
         if (byPriority) {
             job.rank = job.priority;
-            job.ticket = taken();
+            job.ticket = nextTicket();
         }
         queue.add(job);
     }
@@ -177,7 +177,7 @@ final class UninterruptedServer extends SimServer {
     @Override
     void rejectRefused() {
         while (refused != null && refused.size() > 0) {
-            all.leave(refused.take(), Ended.REJECTED);
+            all.leave(this, refused.take(), Ended.REJECTED);
         }
     }
 

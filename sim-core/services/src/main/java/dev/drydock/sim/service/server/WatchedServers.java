@@ -57,6 +57,11 @@ final class WatchedServers implements ServerObserver {
     }
 
     @Override
+    public void restarted(SimServer server) {
+        usual.restarted(server);
+    }
+
+    @Override
     public void took(SimServer server, Job job) {
         holds(server);
         usual.took(server, job);

@@ -16,6 +16,16 @@ public sealed interface Noise {
     /** Returns the random factors for one server. */
     Course course(RandomStream random);
 
+    /** Returns true if the speed changes after constant times. */
+    default boolean isPeriodic() {
+        return switch (this) {
+            case Lognormal drawn -> drawn.every().variance() == 0;
+            case Measured measured -> measured.every().variance() == 0;
+            case Modulated modulated ->
+                modulated.states().stream().allMatch(state -> state.lasting().variance() == 0);
+        };
+    }
+
     /** The sequence of factors of one server. */
     interface Course {
         /** Returns the next factor. */

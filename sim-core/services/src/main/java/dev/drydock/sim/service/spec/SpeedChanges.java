@@ -25,7 +25,8 @@ public record SpeedChanges(
         Optional<Noise> noise,
 
         @About(
-                value = "A server pauses from time to time, as for garbage collection. Default: never.",
+                value =
+                        "A server pauses from time to time, as for garbage collection; each at its own phase. Default: never.",
                 example = "{ every: { exponential: 10s }, lasting: 200ms }")
         Optional<Pauses> pauses) {
     /** No changes. */

@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.traffic;
 
+import dev.drydock.engine.Boot;
 import dev.drydock.protocol.balance.Ended;
 
 /**
@@ -15,4 +16,9 @@ public interface RequestOrigin {
      * @param waited time it waited at servers, in attempts that were answered, in nanoseconds
      */
     void done(int tag, Ended ended, long waited);
+
+    /** Returns the server that made a request that has not ended; null if it came from outside. */
+    default Boot sender(int tag) {
+        return null;
+    }
 }

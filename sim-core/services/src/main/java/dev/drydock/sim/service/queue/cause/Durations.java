@@ -2,6 +2,7 @@ package dev.drydock.sim.service.queue.cause;
 
 /** Times of one trial that its causes quote, in nanoseconds. */
 public final class Durations {
+    private long longestFreeze;
     private long handled;
     private double handlers;
     private double calls;
@@ -24,6 +25,16 @@ public final class Durations {
             longestPoll = nanos;
             longestBatch = messages;
         }
+    }
+
+    /** Notes for how long a consumer was frozen or cut off. */
+    public void froze(long nanos) {
+        longestFreeze = Math.max(longestFreeze, nanos);
+    }
+
+    /** Returns the longest such time. */
+    public long longestFreeze() {
+        return longestFreeze;
     }
 
     /** Notes the grace period after which a consumer was killed. */

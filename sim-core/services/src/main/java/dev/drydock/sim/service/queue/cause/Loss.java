@@ -12,6 +12,8 @@ public enum Loss {
     GIVEN_UP(MessageKind.GIVEN_UP),
     /** It was published while the broker was down. */
     REFUSED(MessageKind.REFUSED),
+    /** Its producer kept it while the broker was down, and then could not send it. */
+    UNSENT(MessageKind.UNSENT),
     /** The broker had confirmed it, and kept no copy. */
     VANISHED(MessageKind.VANISHED);
 

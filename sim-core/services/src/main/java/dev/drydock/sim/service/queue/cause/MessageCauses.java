@@ -302,7 +302,9 @@ public final class MessageCauses {
         } else if (messages.deliveries(row) > 0 && (messages.note(row) & FRESH) != 0) {
             why = blamed(row);
         } else {
-            why = how == Loss.REFUSED || attendance.isBrokerDown() ? Reason.OUTAGE : Reason.TAKEN_BACK;
+            why = how == Loss.REFUSED || how == Loss.UNSENT || attendance.isBrokerDown()
+                    ? Reason.OUTAGE
+                    : Reason.TAKEN_BACK;
         }
         return why;
     }

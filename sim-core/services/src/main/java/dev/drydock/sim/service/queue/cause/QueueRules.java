@@ -113,6 +113,7 @@ public class QueueRules {
         return switch (loss) {
             case EXPIRED, OVERFLOW -> Term.NOTHING;
             case GIVEN_UP -> MessageKind.DEAD_LETTERS.of().keyed(waited(reason).key());
+            case UNSENT -> MessageKind.PRODUCER_DIED.of();
             case REFUSED -> MessageKind.NOT_PUBLISHED.of();
             case VANISHED -> MessageKind.NO_COPY.of().keyed(waited(reason).key());
         };

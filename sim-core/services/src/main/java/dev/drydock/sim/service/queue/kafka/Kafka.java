@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.queue.kafka;
 
+import dev.drydock.engine.Boot;
 import dev.drydock.engine.Timer;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.sim.service.queue.Broker;
@@ -13,8 +14,10 @@ import dev.drydock.sim.service.queue.cause.QueueRules;
 import dev.drydock.sim.service.queue.cause.Reason;
 import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.traffic.KeySource;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -23,6 +26,8 @@ import java.util.stream.IntStream;
 public final class Kafka extends Broker {
     /** What one fetch brings from a partition ({@code max.partition.fetch.bytes}). */
     private static final long FETCH_BYTES = 1 << 20;
+
+    private static final String STOPPED = "its producer stopped while the broker was down";
 
     final QueueParts parts;
     final KafkaSpec spec;
@@ -40,6 +45,9 @@ public final class Kafka extends Broker {
     private final IntQueue unsentTo = new IntQueue();
     /** The names of their keys by row, if a witness needs them. */
     private final Map<Integer, String> unsentKeys = new TreeMap<>();
+
+    /** The producers with such messages that were frozen or cut off when the broker came back. */
+    private final Set<Boot> awaited = new LinkedHashSet<>();
 
     private final Timer deliveryTimeout;
     /** Null unless it is a retry topic. */
@@ -92,6 +100,9 @@ public final class Kafka extends Broker {
             prefetcher.published();
         }
         String name = ledger.isWatched() ? partitioner.name(key) : null;
+        if (!awaited.isEmpty()) {
+            catchUp(ledger.producer(row));
+        }
         if (!isDown()) {
             append(row, partition(partition), name);
             return;
@@ -127,7 +138,12 @@ public final class Kafka extends Broker {
             }
             unsentTo.take();
             unsentKeys.remove(unsent.at(0));
-            ledger.refused(unsent.take(), Ended.TIMED_OUT, "the broker was down for longer than deliveryTimeout");
+            Boot producer = ledger.producer(unsent.at(0));
+            if (producer == null || producer.isHeard()) {
+                ledger.refused(unsent.take(), Ended.TIMED_OUT, "the broker was down for longer than deliveryTimeout");
+            } else {
+                ledger.refused(unsent.take(), Ended.FAILED, STOPPED);
+            }
         }
     }
 
@@ -152,12 +168,48 @@ public final class Kafka extends Broker {
     @Override
     protected void comesUp() {
         partitions.forEach(partition -> partition.brokerIsDown(false));
-        deliveryTimeout.cancel();
-        while (!unsent.isEmpty()) {
-            int row = unsent.take();
-            append(row, partition(unsentTo.take()), unsentKeys.remove(row));
-        }
+        sendUnsent();
         group.resume();
+    }
+
+    /** Empties the buffers of the producers that the broker can hear. That of a dead one has gone with it. */
+    private void sendUnsent() {
+        if (isDown()) {
+            return;
+        }
+        for (int left = unsent.size(); left > 0; left--) {
+            int row = unsent.take();
+            int partition = unsentTo.take();
+            Boot producer = ledger.producer(row);
+            if (producer == null || producer.isHeard()) {
+                append(row, partition(partition), unsentKeys.remove(row));
+            } else if (producer.isOver()) {
+                unsentKeys.remove(row);
+                ledger.refused(row, Ended.FAILED, STOPPED);
+            } else {
+                unsent.add(row);
+                unsentTo.add(partition);
+                ledger.overtaken(row);
+                if (awaited.add(producer)) {
+                    producer.await(() -> catchUp(producer));
+                }
+            }
+        }
+        if (unsent.isEmpty()) {
+            deliveryTimeout.cancel();
+        }
+    }
+
+    /** Lets a producer that is heard again empty its buffer, before it sends anything new. */
+    private void catchUp(Boot producer) {
+        if (!awaited.remove(producer) || unsent.isEmpty()) {
+            return;
+        }
+        if (!producer.isOver()) {
+            long late = parts.simulation().now() - ledger.messages().published(unsent.at(0));
+            partitions.forEach(each -> each.lane.lose(Reason.OUTAGE, (double) late));
+        }
+        sendUnsent();
     }
 
     @Override

@@ -331,7 +331,7 @@ final class KafkaConsumer extends Consumer {
         if (!overdue && isMember()) {
             Reason why = froze ? Reason.FROZEN : lateness(member);
             String event = name() + " did not poll within maxPollInterval";
-            if (spec.groupInstanceId()) {
+            if (spec.groupInstanceId() || kafka.isDown()) {
                 parts.remark(Notice.Kind.OTHER, server().number(), event + ", and stops its heartbeats");
                 member.lapse(why);
             } else {

@@ -58,7 +58,11 @@ final class KafkaRules extends QueueRules {
             case CALL_FAILURE -> unlessDown(retries(failedCalls()));
             case POISON_CRASH -> MessageKind.CRASHES_EACH.of();
             case HUNG -> event.with(MessageKind.KEEPS_PARTITIONS.of(pollInterval()));
-            case FROZEN, CRASH, MACHINE -> event.with(session());
+            case FROZEN ->
+                causes.durations().longestFreeze() < spec.sessionTimeoutNanos() - spec.heartbeatNanos()
+                        ? super.waited(reason)
+                        : event.with(session());
+            case CRASH, MACHINE -> event.with(session());
             case STOPPED -> stopped();
             default -> super.waited(reason);
         };

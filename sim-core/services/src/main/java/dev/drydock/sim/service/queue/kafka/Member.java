@@ -234,7 +234,7 @@ final class Member {
 
     /** Stops its heartbeats for good, although its consumer lives on. It keeps its partitions until it is replaced or expires. */
     void lapse(Reason why) {
-        away |= !silent;
+        away |= !silent && !kafka.isDown();
         silent(true, why);
         consumer.lapsed(this, why);
     }

@@ -28,6 +28,8 @@ final class Channel extends Entity {
     /** Time in which the broker notices that a process has ended; 11 to 78 ms were measured. */
     private static final long NOTICE = 20_000_000;
 
+    private static final String NO_COPY = ", and with autoAck the broker had no copy";
+
     /** Whether it is in the broker's line. */
     boolean inTurn;
 
@@ -56,6 +58,8 @@ final class Channel extends Entity {
     private int taken;
     /** Number of messages that wait at the consumer. */
     private int arrived;
+    /** Number of messages after those, which wait for a cut to heal. */
+    private int stranded;
 
     /** Number of unanswered messages, the oldest, that the queue has taken back. The consumer still handles them. */
     private int overdue;
@@ -179,11 +183,38 @@ final class Channel extends Entity {
     }
 
     private void arrive(int count) {
-        if (consumer != null && (open || broker.spec.autoAck())) {
+        if (server.condition().cutOff() && open) {
+            if (stranded == 0) {
+                server.life().boot().send(this::healed);
+            }
+            stranded += count;
+        } else if (consumer != null && (open || broker.spec.autoAck())) {
             arrived += count;
             server.prefetched(count);
             consumer.wake();
         }
+    }
+
+    private void healed() {
+        int count = stranded;
+        stranded = 0;
+        arrive(count);
+    }
+
+    /** Loses the messages that never reached the consumer, and of which the broker has no copy. */
+    private void loseStranded(String why) {
+        int first = taken + arrived;
+        int all = unanswered.size();
+        for (int place = 0; place < all; place++) {
+            int row = unanswered.take();
+            if (place < first || place >= first + stranded) {
+                unanswered.add(row);
+            } else {
+                ledger.causes().blame(row, reason, worked);
+                ledger.removed(row, why + NO_COPY);
+            }
+        }
+        stranded = 0;
     }
 
     /** Returns true if a message waits at the consumer. */
@@ -329,6 +360,8 @@ final class Channel extends Entity {
                 server.prefetched(-arrived);
                 arrived = 0;
                 empty(why);
+            } else {
+                loseStranded(why);
             }
             forgetIfSpent();
             broker.resume();
@@ -345,7 +378,7 @@ final class Channel extends Entity {
             }
             int row = forgotten.isEmpty() ? unanswered.take() : forgotten.take();
             if (broker.spec.autoAck()) {
-                ledger.removed(row, why + ", and with autoAck the broker had no copy");
+                ledger.removed(row, why + NO_COPY);
             } else {
                 broker.restore(row, server.number(), true, why);
             }

@@ -4,6 +4,7 @@ import dev.drydock.engine.Timer;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.sim.service.queue.Broker;
 import dev.drydock.sim.service.queue.Consumer;
+import dev.drydock.sim.service.queue.IntQueue;
 import dev.drydock.sim.service.queue.Ledger;
 import dev.drydock.sim.service.queue.Messages;
 import dev.drydock.sim.service.queue.Messages.Extra;
@@ -33,6 +34,9 @@ public final class RabbitMq extends Broker {
     private final Messages messages;
     private final ReadyMessages ready;
     private final DelayedRetries delayed;
+    /** Messages that reached the delivery limit when the broker went down. It gives them up when it is back. */
+    private final IntQueue exhausted = new IntQueue();
+
     private final boolean countsRequeues;
     private final int maxLength;
     private final int redeliveries;
@@ -149,7 +153,7 @@ public final class RabbitMq extends Broker {
     }
 
     private void dropOverflow() {
-        if (length() > maxLength && spec.overflow() == RabbitMqSpec.Overflow.DROP_HEAD) {
+        if (length() > maxLength && !isDown() && spec.overflow() == RabbitMqSpec.Overflow.DROP_HEAD) {
             while (length() > maxLength && ready.size() > 0) {
                 dropHead(Ended.REJECTED, "it was the oldest message of a full queue (maxlen)");
             }
@@ -232,14 +236,22 @@ public final class RabbitMq extends Broker {
         ledger.returned(row, server, why);
         int failures = deliveries == null ? messages.deliveries(row) : deliveries.returned(row, failed);
         if (failures > redeliveries) {
-            deadLetter(
-                    row, Ended.FAILED, "it had been delivered " + messages.deliveries(row) + " times (delivery_limit)");
+            exhausted.add(row);
+            dropExhausted();
         } else if (spec.delays(failed)) {
             delayed.add(row, messages.serial(row), spec.retryDelayNanos(failures));
         } else {
             return true;
         }
         return false;
+    }
+
+    private void dropExhausted() {
+        while (!exhausted.isEmpty() && !isDown()) {
+            int row = exhausted.take();
+            deadLetter(
+                    row, Ended.FAILED, "it had been delivered " + messages.deliveries(row) + " times (delivery_limit)");
+        }
     }
 
     /** Goes on after messages have come back, or a consumer has room again. Only a quorum queue delivers before it drops. */
@@ -275,6 +287,7 @@ public final class RabbitMq extends Broker {
 
     @Override
     protected void comesUp() {
+        dropExhausted();
         resume();
     }
 
@@ -282,6 +295,7 @@ public final class RabbitMq extends Broker {
     protected void explainRest(MessageCauses causes) {
         Reason crowding = spec.singleActiveConsumer() ? Reason.SINGLE_ACTIVE : null;
         delayed.stream().forEach(row -> causes.left(IntStream.of(row), causes.blamed(row)));
+        causes.left(exhausted.stream(), Reason.OUTAGE);
         IntStream delivered = channels.stream().flatMapToInt(Channel::explainRest);
         causes.left(
                 IntStream.concat(delivered, ready.stream()),
@@ -301,6 +315,6 @@ public final class RabbitMq extends Broker {
     protected IntStream held() {
         return IntStream.concat(
                 IntStream.concat(ready.stream(), delayed.stream()),
-                channels.stream().flatMapToInt(Channel::held));
+                IntStream.concat(exhausted.stream(), channels.stream().flatMapToInt(Channel::held)));
     }
 }

@@ -29,10 +29,14 @@ final class RabbitMqRules extends QueueRules {
             case CALL_FAILURE -> unlessDown(delayed(usual));
             case HUNG, UNACKNOWLEDGED -> spec.autoAck() ? usual : usual.with(unanswered());
             case FROZEN, MACHINE ->
-                usual.with(
-                        timesOutBeforeHeartbeats()
-                                ? unanswered()
-                                : MessageKind.HEARTBEATS.of(Term.time(spec.heartbeatNanos())));
+                reason == Reason.FROZEN
+                                && causes.durations().longestFreeze()
+                                        < Math.min(spec.heartbeatNanos(), spec.consumerTimeoutNanos())
+                        ? usual
+                        : usual.with(
+                                timesOutBeforeHeartbeats()
+                                        ? unanswered()
+                                        : MessageKind.HEARTBEATS.of(Term.time(spec.heartbeatNanos())));
             default -> usual;
         };
     }
@@ -112,7 +116,7 @@ final class RabbitMqRules extends QueueRules {
                 reason == Reason.OUTAGE && !spec.durable()
                         ? MessageKind.NOT_DURABLE.of()
                         : MessageKind.NO_COPY.of().keyed("autoAck", true);
-            case REFUSED -> super.rule(loss, reason);
+            case REFUSED, UNSENT -> super.rule(loss, reason);
         };
     }
 
