@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 
 /**
@@ -69,18 +70,14 @@ record Combination(String template) {
         return USUAL.in(template);
     }
 
+    /** Runs trials, and checks their laws. */
+    List<TrialRecord> lawfulTrials(int trials) throws Refused {
+        return run(USUAL, trials);
+    }
+
     void check() throws Refused {
-        VariantRecord usual = run(USUAL);
-        assertThat(usual.trials()).hasSize(TRIALS);
-        assertThat(usual.verdicts())
-                .as("broken invariants")
-                .filteredOn(verdict -> verdict.status() == Verdict.Status.BROKEN && !mayBreak(verdict.name()))
-                .isEmpty();
-
-        usual.trials().forEach(RequestSums::check);
-
-        Map<String, Double> before = measures(usual, USUAL);
-        Map<String, Double> after = measures(run(OTHER), OTHER);
+        Map<String, Double> before = measures(lawfulTrials(TRIALS), USUAL);
+        Map<String, Double> after = measures(run(OTHER, TRIALS), OTHER);
         Set<String> names = new TreeSet<>(before.keySet());
         names.addAll(after.keySet());
         assertThat(names.stream()
@@ -103,14 +100,32 @@ record Combination(String template) {
         assertThat(done.out()).doesNotContain("NaN", "Infinity");
     }
 
-    private VariantRecord run(Presentation presentation) throws Refused {
+    private List<TrialRecord> run(Presentation presentation, int trials) throws Refused {
         try {
             List<Variant> variants = new ScenarioLoader(PROTOCOLS)
                     .load(new ScenarioText("combined.yaml", presentation.in(template)), List.of())
                     .variants();
-            Runner runner = new Runner(variants, PROTOCOLS, TRIALS, Combination::limited, RunProgress.SILENT);
+            // A variant's record keeps only its first trials.
+            Map<Integer, TrialRecord> all = new ConcurrentSkipListMap<>();
+            Runner runner = new Runner(
+                    variants,
+                    PROTOCOLS,
+                    trials,
+                    (spec, seed, number) -> {
+                        TrialOutcome outcome = limited(spec, seed, number);
+                        all.put(number, outcome.record());
+                        return outcome;
+                    },
+                    RunProgress.SILENT);
             runner.run(presentation.jobs());
-            return runner.records().getFirst();
+            VariantRecord first = runner.records().getFirst();
+            assertThat(all.size()).isEqualTo(trials);
+            assertThat(first.verdicts())
+                    .as("broken invariants")
+                    .filteredOn(verdict -> verdict.status() == Verdict.Status.BROKEN && !mayBreak(verdict.name()))
+                    .isEmpty();
+            first.trials().forEach(RequestSums::check);
+            return first.trials().size() == trials ? first.trials() : List.copyOf(all.values());
         } catch (InputException wrong) {
             String message = wrong instanceof Mistakes mistakes ? mistakes.text() : wrong.getMessage();
             assertThat(presentation).as("refused only then: " + message).isEqualTo(USUAL);
@@ -129,9 +144,9 @@ record Combination(String template) {
     }
 
     /** Returns the measures of all trials, under names that do not depend on those of the services. */
-    private static Map<String, Double> measures(VariantRecord variant, Presentation presentation) {
+    private static Map<String, Double> measures(List<TrialRecord> trials, Presentation presentation) {
         Map<String, Double> measures = new TreeMap<>();
-        for (TrialRecord trial : variant.trials()) {
+        for (TrialRecord trial : trials) {
             trial.measures()
                     .forEach((name, value) -> measures.put(
                             name.replace(presentation.first(), "FIRST").replace(presentation.second(), "SECOND")
@@ -141,9 +156,10 @@ record Combination(String template) {
         return measures;
     }
 
-    /** No protocol is safe with disks that forget, but every request must still be accounted for. */
+    /** No protocol is safe with disks or brokers that forget, but every request must still be accounted for. */
     private boolean mayBreak(String check) {
-        boolean forgets = text().contains("wipe") || text().contains("lyingDisk");
+        boolean forgets =
+                Stream.of("wipe", "lyingDisk", "durable: false", "autoAck").anyMatch(text()::contains);
         return MAY_BREAK.contains(check)
                 || (forgets && !check.equals(Checks.ACCOUNTED) && !check.equals(Checks.CAPACITY));
     }

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.testing.FixedSeeds;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,9 +24,6 @@ class CombinationTest {
 
     private static final int REPORTED_ONE_IN = 50;
 
-    /** Its usual table is slow to fill, which it is whenever a server comes or goes. */
-    private static final String SMALL_MAGLEV = "{ maglev: { tableSize: 251 } }";
-
     @TempDir
     private Path folder;
 
@@ -46,7 +41,7 @@ class CombinationTest {
 
     /** Checks this many scenarios, and then those with a rule that no accepted scenario has used yet. */
     private void check(long firstSeed, int count) throws IOException {
-        Grammar grammar = grammar();
+        Grammar grammar = Grammar.of("scenarios.grammar");
         List<String> failures = new ArrayList<>();
         List<String> refusals = new ArrayList<>();
         Set<String> occurred = new TreeSet<>();
@@ -79,17 +74,5 @@ class CombinationTest {
                 .as("rules of accepted scenarios")
                 .containsAll(grammar.rules())
                 .containsAll(Combination.PROTOCOLS.names());
-    }
-
-    private static Grammar grammar() throws IOException {
-        try (InputStream in = CombinationTest.class.getResourceAsStream("scenarios.grammar")) {
-            return new Grammar(new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    + rule("policy", Combination.PROTOCOLS.policies().keySet()).replace("maglev", SMALL_MAGLEV)
-                    + rule("placement", Combination.PROTOCOLS.placements().keySet()));
-        }
-    }
-
-    private static String rule(String name, Set<String> choices) {
-        return name + " = (" + String.join("|", new TreeSet<>(choices)) + ")\n";
     }
 }

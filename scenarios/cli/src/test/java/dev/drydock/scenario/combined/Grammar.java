@@ -1,6 +1,9 @@
 package dev.drydock.scenario.combined;
 
 import dev.drydock.check.schedule.Dice;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,10 +26,13 @@ import java.util.TreeSet;
  * Commas that separate nothing are removed.
  */
 final class Grammar {
+    /** Its usual table is slow to fill, which it is whenever a server comes or goes. */
+    private static final String SMALL_MAGLEV = "{ maglev: { tableSize: 251 } }";
+
     private final Map<String, String> rules = new TreeMap<>();
 
-    /** A text, and the rules that it was drawn from. */
-    record Drawn(String text, Set<String> rules) {}
+    /** A text, the rules that it was drawn from, and how many optional parts it took. */
+    record Drawn(String text, Set<String> rules, int optionalParts) {}
 
     Grammar(String source) {
         for (String rule :
@@ -38,19 +44,44 @@ final class Grammar {
         }
     }
 
+    /** Reads the rules of these resources, and adds {@code policy} and {@code placement}. */
+    static Grammar of(String... resources) throws IOException {
+        StringBuilder source = new StringBuilder(
+                rule("policy", Combination.PROTOCOLS.policies().keySet()).replace("maglev", SMALL_MAGLEV)
+                        + rule("placement", Combination.PROTOCOLS.placements().keySet()));
+        for (String resource : resources) {
+            try (InputStream in = Grammar.class.getResourceAsStream(resource)) {
+                source.append(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            }
+        }
+        return new Grammar(source.toString());
+    }
+
+    private static String rule(String name, Set<String> choices) {
+        return name + " = (" + String.join("|", new TreeSet<>(choices)) + ")\n";
+    }
+
     Set<String> rules() {
         return rules.keySet();
     }
 
     Drawn draw(String rule, long seed) {
-        Drawing drawing = new Drawing(new Dice(seed));
-        String text = drawing.named(rule)
-                .replaceAll(" +", " ")
+        return draw(rule, seed, Set.of());
+    }
+
+    /** Draws the same text without some of its optional parts, which are numbered from 0. */
+    Drawn draw(String rule, long seed, Set<Integer> without) {
+        Drawing drawing = new Drawing(new Dice(seed), without);
+        return new Drawn(tidy(drawing.named(rule)) + "\n", drawing.used, drawing.optionalParts);
+    }
+
+    /** Removes the spaces and commas that separate nothing, and breaks the lines. */
+    static String tidy(String text) {
+        return text.replaceAll(" +", " ")
                 .replaceAll("( ?,)+", ",")
                 .replaceAll("([{\\[]) ?,", "$1")
                 .replaceAll(",( ?[}\\]])", "$1")
-                .replaceAll("( ?~ ?)+", "\n");
-        return new Drawn(text + "\n", drawing.used);
+                .replaceAll("( ?[~\n] ?)+", "\n");
     }
 
     private final class Drawing {
@@ -58,7 +89,11 @@ final class Grammar {
         private final Map<String, String> variables = new HashMap<>();
         private final Set<String> used = new TreeSet<>();
 
-        Drawing(Dice dice) {
+        private final Set<Integer> without;
+        private int optionalParts;
+
+        Drawing(Dice dice, Set<Integer> without) {
+            this.without = without;
             this.dice = dice;
         }
 
@@ -73,6 +108,10 @@ final class Grammar {
             return expanded(rules.get(name));
         }
 
+        private String optional(String text) {
+            return without.contains(optionalParts++) ? "" : text;
+        }
+
         private String expanded(String text) {
             StringBuilder result = new StringBuilder();
             int at = 0;
@@ -84,7 +123,7 @@ final class Grammar {
                         List<String> choices = choices(inside(part));
                         result.append(expanded(choices.get(dice.below(choices.size()))));
                     }
-                    case '<' -> result.append(dice.below(3) == 0 ? expanded(inside(part)) : "");
+                    case '<' -> result.append(dice.below(3) == 0 ? optional(expanded(inside(part))) : "");
                     case '$' -> result.append(named(part.substring(1)));
                     case '!' -> {
                         String[] sides = inside(part).split("=", 2);
