@@ -14,6 +14,9 @@ public final class Gate {
     private final int room;
     private int inside;
     private final NumberQueue line = new NumberQueue();
+    /** Requests that have had their turn, and so come before the others. */
+    private final NumberQueue resuming = new NumberQueue();
+
     private boolean[] isInside = {};
     private int[] insideThen = {};
     private long[] enteredAt = {};
@@ -30,12 +33,17 @@ public final class Gate {
 
     /** True if another request may wait. */
     public boolean hasRoom() {
-        return line.size() < room;
+        return waiting() < room;
     }
 
-    /** True if a request has started and not left. */
-    boolean has(int request) {
-        return request < isInside.length && isInside[request];
+    /** Lets a request go on that has had its turn. Returns false if it gave its place up, and now waits at the front. */
+    boolean resume(int request, long now) {
+        if (!isInside[request] && isOpen()) {
+            enter(request, now);
+        } else if (!isInside[request]) {
+            resuming.add(request);
+        }
+        return isInside[request];
     }
 
     /** Starts a request. */
@@ -55,9 +63,10 @@ public final class Gate {
 
     /** Removes and returns the first waiting request, or {@link #NONE}. */
     public int next() {
-        int next = line.first();
+        NumberQueue from = resuming.size() > 0 ? resuming : line;
+        int next = from.first();
         if (next != NONE) {
-            line.remove(next);
+            from.remove(next);
         }
         return next;
     }
@@ -73,6 +82,7 @@ public final class Gate {
             }
         } else {
             line.remove(request);
+            resuming.remove(request);
         }
     }
 
@@ -80,6 +90,7 @@ public final class Gate {
         if (request >= isInside.length) {
             int length = Math.max(2 * isInside.length, request + 16);
             line.limit(length);
+            resuming.limit(length);
             isInside = Arrays.copyOf(isInside, length);
             insideThen = Arrays.copyOf(insideThen, length);
             enteredAt = Arrays.copyOf(enteredAt, length);
@@ -93,6 +104,6 @@ public final class Gate {
 
     /** Returns the number of waiting requests. */
     public int waiting() {
-        return line.size();
+        return resuming.size() + line.size();
     }
 }

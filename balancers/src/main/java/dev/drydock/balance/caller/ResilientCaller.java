@@ -65,12 +65,7 @@ public final class ResilientCaller implements Caller {
         if (deadlineNanos != NEVER) {
             steps.set(request, DEADLINE, deadlineNanos);
         }
-        enter(request, now, steps);
-    }
-
-    /** Starts a try if the request is within the limit. Otherwise it waits or is rejected. */
-    private void enter(int request, long now, Steps steps) {
-        if (gate.isEmpty() || gate.get().has(request)) {
+        if (gate.isEmpty()) {
             launch(request, now, steps);
         } else if (gate.get().isOpen()) {
             gate.get().enter(request, now);
@@ -114,7 +109,9 @@ public final class ResilientCaller implements Caller {
                 admit(limit, now, steps);
             });
         } else if (retries.isEmpty() || retries.get().retake(request, now)) {
-            enter(request, now, steps);
+            if (gate.isEmpty() || gate.get().resume(request, now)) {
+                launch(request, now, steps);
+            }
         } else {
             steps.explain(request, retries.get().isFull() ? Reason.TOO_MANY_RETRIES : Reason.NO_BUDGET);
             finish(request, Ended.FAILED, now, steps);

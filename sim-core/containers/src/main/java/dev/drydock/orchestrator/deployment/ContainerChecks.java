@@ -1,5 +1,6 @@
 package dev.drydock.orchestrator.deployment;
 
+import dev.drydock.engine.Boot;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.TimeText;
@@ -10,6 +11,7 @@ import dev.drydock.sim.container.Container;
 import dev.drydock.sim.container.ContainerObserver;
 import dev.drydock.sim.container.HealthCheck;
 import dev.drydock.sim.container.UnmetNeed;
+import dev.drydock.sim.node.SimNode;
 import dev.drydock.sim.orchestration.ProbeEvent;
 import dev.drydock.sim.orchestration.World;
 import java.util.ArrayList;
@@ -22,7 +24,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Answers the probes and health checks of containers that run a service or wait for others. A deep check fails at once
+ * Answers the probes and health checks of containers that run a service or a group, or wait for others. A deep check fails at once
  * while a need is not met. A queued one then waits like a request, in the queue of each service in the container;
  * it does not wait for the messages of consumers. No check is answered during a freeze.
  */
@@ -51,15 +53,34 @@ final class ContainerChecks extends Entity implements CheckResponder, ContainerO
         // Servers are idle during a prelude, and their clock stands still.
         boolean queued = check.queued() && !world.simulation().inPrelude();
         List<ServedReplicas.Queue> queues = queued ? queues(container) : List.of();
+        Optional<Boot> frozen = serving.frozenIn(container);
+        List<Boot> awaited =
+                frozen.isPresent() ? List.of(frozen.get()) : check.deep() ? frozenNeed(container) : List.of();
         if (need.isPresent()) {
             note(container, check, Outage.NEED_UNMET);
             done.accept(CheckResult.failed("it " + need.get().phrase()));
-        } else if (queues.isEmpty() && serving.frozenIn(container).isEmpty()) {
+        } else if (serving.nodeIn(container).filter(SimNode::isHalted).isPresent()) {
+            note(container, check, Outage.EXITED);
+            done.accept(CheckResult.failed("its node has halted"));
+        } else if (queues.isEmpty() && awaited.isEmpty()) {
             note(container, check, null);
             done.accept(CheckResult.PASSED);
         } else {
-            new QueuedCheck(container, check, done).send(queues);
+            new QueuedCheck(container, check, done)
+                    .send(queues, awaited, frozen.isPresent() ? Outage.PROBES_PAUSED : Outage.NEED_UNMET);
         }
+    }
+
+    /** Returns the servers of a need if all are frozen, and otherwise none. */
+    private List<Boot> frozenNeed(Container container) {
+        if (!container.spec().waitsForOthers()) {
+            return List.of();
+        }
+        return needs.askedBy(container).stream()
+                .map(serving::allFrozen)
+                .filter(all -> !all.isEmpty())
+                .findFirst()
+                .orElse(List.of());
     }
 
     private void note(Container container, HealthCheck check, Outage failure) {
@@ -137,6 +158,8 @@ final class ContainerChecks extends Entity implements CheckResponder, ContainerO
         private final List<Runnable> withdrawals = new ArrayList<>();
         private int found;
         private int open;
+        /** Why it fails if no frozen process thaws in time; null if it waits for none. */
+        private Outage frozenFor;
 
         QueuedCheck(Container container, HealthCheck check, Consumer<CheckResult> done) {
             this.container = container;
@@ -144,16 +167,23 @@ final class ContainerChecks extends Entity implements CheckResponder, ContainerO
             this.done = done;
         }
 
-        void send(List<ServedReplicas.Queue> queues) {
-            open = Math.max(1, queues.size());
-            if (queues.isEmpty()) {
-                serving.frozenIn(container).orElseThrow().run(() -> answered(Ended.OK));
-            }
+        /** @param frozen processes of which one must thaw, if there are any */
+        void send(List<ServedReplicas.Queue> queues, List<Boot> frozen, Outage otherwise) {
+            open = queues.size() + (frozen.isEmpty() ? 0 : 1);
+            frozenFor = frozen.isEmpty() ? null : otherwise;
+            frozen.forEach(process -> process.run(this::thawed));
             for (ServedReplicas.Queue queue : queues) {
                 found += queue.pool().present(queue.server());
                 withdrawals.add(queue.pool().check(queue.server(), this::answered));
             }
             world.simulation().schedule(ContainerChecks.this, check.timeoutNanos(), 0, 0, this);
+        }
+
+        private void thawed() {
+            if (frozenFor != null && open > 0) {
+                frozenFor = null;
+                answered(Ended.OK);
+            }
         }
 
         private void answered(Ended ended) {
@@ -167,11 +197,11 @@ final class ContainerChecks extends Entity implements CheckResponder, ContainerO
         }
 
         void timedOut() {
-            if (open > 0 && serving.frozenIn(container).isPresent()) {
+            if (open > 0 && frozenFor != null) {
                 end(
                         CheckResult.failed(
                                 "no answer within " + TimeText.seconds(check.timeoutNanos()) + ", during a pause"),
-                        Outage.PROBES_PAUSED);
+                        frozenFor);
             } else if (open > 0) {
                 // A cut loses all answers of a server, but a check does not leave its machine.
                 end(

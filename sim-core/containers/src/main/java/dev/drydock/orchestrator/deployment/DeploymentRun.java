@@ -164,6 +164,9 @@ public final class DeploymentRun extends Entity implements Part, EndState, Conta
         });
         List<WorkloadSpec> checked = spec.workloads().stream()
                 .filter(workload -> needs.hasNeeds(workload.name())
+                        || (group != null
+                                && group.runsInContainers()
+                                && group.containers().containers().workload().equals(workload.name()))
                         || bindings.stream()
                                 .anyMatch(binding -> binding.workload().equals(workload.name())))
                 .filter(this::hasChecks)

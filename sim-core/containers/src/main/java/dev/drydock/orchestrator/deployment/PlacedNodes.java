@@ -8,6 +8,7 @@ import dev.drydock.sim.container.Docker;
 import dev.drydock.sim.container.UnmetNeed;
 import dev.drydock.sim.machine.Machines;
 import dev.drydock.sim.node.NodeHost;
+import dev.drydock.sim.node.SimNode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -140,6 +141,12 @@ final class PlacedNodes implements Serving.Tenant {
             nodes.crash(node);
             assignNodes(false);
         }
+    }
+
+    /** Returns the node that runs in a container, if any. */
+    Optional<SimNode<?, ?>> nodeIn(Container container) {
+        int node = nodeOf(container);
+        return node < 0 ? Optional.empty() : Optional.of(nodes.node(node));
     }
 
     private int nodeOf(Container container) {

@@ -15,7 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Measures what probes and health checks do to the workloads that run a service or wait for others. */
+/** Measures what probes and health checks do to the workloads that run a service or a group, or wait for others. */
 final class ProbeMeter {
     private static final String FAILED = "probes.failed";
     private static final String UNREADY = "probes.unready";
@@ -139,7 +139,7 @@ final class ProbeMeter {
                                 FAILED,
                                 "Failed probes",
                                 "Number of probes and health checks that failed although the process had started up, in a"
-                                        + " workload that runs a service or waits for others.")
+                                        + " workload that runs a service or a group, or waits for others.")
                         .phrased("number of failed probes"),
                 Measure.count(
                                 UNREADY,

@@ -50,6 +50,14 @@ final class ReadinessNeeds {
                 .or(() -> isCutOff(machines, container) ? Optional.of(cutOff(need)) : Optional.empty());
     }
 
+    /** Returns the workloads that a deep check of a container asks. */
+    List<String> askedBy(Container container) {
+        return container.spec().behaviour().needs().stream()
+                .filter(need -> !need.equals(Behaviour.QUORUM) && !graph.isQueue(need))
+                .flatMap(need -> graph.workloadOf(need).stream())
+                .toList();
+    }
+
     /** Returns why no container can use a queue, a workload or a service now. */
     private Optional<String> absence(String need) {
         if (graph.isQueue(need)) {

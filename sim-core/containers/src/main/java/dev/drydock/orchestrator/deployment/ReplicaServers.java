@@ -13,6 +13,7 @@ import dev.drydock.sim.service.ServerPool;
 import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.spec.CallSpec;
 import dev.drydock.sim.service.spec.SpeedChanges;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -147,6 +148,18 @@ abstract class ReplicaServers implements Serving.Tenant {
                 .map(server -> pool.server(server.number).life())
                 .filter(life -> life.is(Hold.FROZEN))
                 .map(Life::boot);
+    }
+
+    /** Returns the processes that could serve if all of them are frozen now, and otherwise none. */
+    List<Boot> allFrozen() {
+        List<Boot> frozen = new ArrayList<>();
+        for (Server server : servers.values()) {
+            if (pool.server(server.number).speaks()) {
+                return List.of();
+            }
+            frozenIn(server.container).ifPresent(frozen::add);
+        }
+        return frozen;
     }
 
     /** Returns the share of its usual speed that the server in a container has reached; 1 unless it is warming up. */

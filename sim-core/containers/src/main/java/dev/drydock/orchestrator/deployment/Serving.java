@@ -1,6 +1,7 @@
 package dev.drydock.orchestrator.deployment;
 
 import dev.drydock.engine.Boot;
+import dev.drydock.engine.Life.Hold;
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.cluster.ClusterRun;
 import dev.drydock.sim.cluster.GroupNodes;
@@ -8,6 +9,7 @@ import dev.drydock.sim.container.Container;
 import dev.drydock.sim.container.ContainerObserver;
 import dev.drydock.sim.container.Docker;
 import dev.drydock.sim.machine.MachineObserver;
+import dev.drydock.sim.node.SimNode;
 import dev.drydock.sim.orchestration.Orchestrator;
 import dev.drydock.sim.orchestration.RouteListener;
 import dev.drydock.sim.orchestration.WorkloadSpec;
@@ -112,7 +114,7 @@ final class Serving extends Entity {
                 .toList();
     }
 
-    /** Returns a server or a consumer in a container that is frozen now. */
+    /** Returns a server, a consumer or a node in a container that is frozen now. */
     Optional<Boot> frozenIn(Container container) {
         for (ReplicaServers each : servers.getOrDefault(container.workload(), List.of())) {
             Optional<Boot> frozen = each.frozenIn(container);
@@ -120,7 +122,16 @@ final class Serving extends Entity {
                 return frozen;
             }
         }
-        return Optional.empty();
+        return nodeIn(container).filter(node -> node.is(Hold.FROZEN)).map(SimNode::gate);
+    }
+
+    Optional<SimNode<?, ?>> nodeIn(Container container) {
+        return placed == null ? Optional.empty() : placed.nodeIn(container);
+    }
+
+    /** Returns the servers of a workload if all are frozen now, and otherwise none. */
+    List<Boot> allFrozen(String workload) {
+        return servers.containsKey(workload) ? servers.get(workload).getFirst().allFrozen() : List.of();
     }
 
     /** Without an update, only the other changes can stop the replicas of a workload. */

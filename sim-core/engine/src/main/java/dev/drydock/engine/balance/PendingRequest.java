@@ -41,6 +41,7 @@ public abstract class PendingRequest implements Request {
     private long held;
 
     private long heldSince = -1;
+    private int heldTimer;
 
     private CallerDriver<?, ?> driver;
 
@@ -237,11 +238,11 @@ public abstract class PendingRequest implements Request {
         // It counts as set while it waits, so that it can be cleared.
         set(timer, 0);
         timers[timer].cancel();
+        heldTimer = timer;
         heldSince = heldSince < 0 ? driver.world().now() : heldSince;
         sender.await(() -> {
             if ((armed & 1 << timer) != 0 && !timers[timer].isArmed()) {
-                held = heldNanos();
-                heldSince = -1;
+                endHold();
                 timers[timer].arm(0);
             }
         });
@@ -258,7 +259,15 @@ public abstract class PendingRequest implements Request {
         driver.fired(number, timer);
     }
 
+    private void endHold() {
+        held = heldNanos();
+        heldSince = -1;
+    }
+
     void clear(int timer) {
+        if (heldSince >= 0 && timer == heldTimer) {
+            endHold();
+        }
         if ((armed & 1 << timer) != 0) {
             timers[timer].cancel();
             armed &= ~(1 << timer);

@@ -5,6 +5,7 @@ import dev.drydock.record.cause.Term;
 import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.OperationRules;
 import dev.drydock.sim.node.NodeHost;
+import dev.drydock.sim.node.SimNode;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
@@ -34,6 +35,11 @@ public final class GroupNodes {
     /** Returns the name of a node, such as {@code n1}. */
     public String name(int node) {
         return cluster.nodes.get(node).name();
+    }
+
+    /** Returns a node, to look at it. */
+    public SimNode<?, ?> node(int node) {
+        return cluster.nodes.get(node);
     }
 
     /** True if a node runs, and exchanges messages with enough running members to make a majority. */

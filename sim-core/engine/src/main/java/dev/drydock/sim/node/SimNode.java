@@ -1,5 +1,6 @@
 package dev.drydock.sim.node;
 
+import dev.drydock.engine.Boot;
 import dev.drydock.engine.Life;
 import dev.drydock.engine.Life.Hold;
 import dev.drydock.engine.node.NodeClock;
@@ -229,6 +230,11 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
     /** Returns true while any reason for this hold applies. */
     public boolean is(Hold hold) {
         return life.is(hold);
+    }
+
+    /** Returns the gate for what else its process does, such as answering probes. */
+    public Boot gate() {
+        return life.boot();
     }
 
     /**

@@ -159,6 +159,11 @@ public enum RequestKind implements CauseKind {
             "frozen or cut-off callers of {service}",
             "in frozen or cut-off callers of {service}",
             ""),
+    GROUP_SENDER_HELD(
+            "{service}-group-sender-held",
+            "frozen or cut-off servers of {service}",
+            "in frozen or cut-off servers of {service}, before calls to the group",
+            ""),
     CALLS_CUT_OFF(
             "{service}-calls-cut-off",
             "cut-off machines of {service}",

@@ -143,7 +143,7 @@ public final class GroupCall implements Calls.Callee, Inquiry {
 
     /** A request with all its attempts. */
     private final class Request extends PendingRequest {
-        final GroupCallTime time = new GroupCallTime(blames);
+        final GroupCallTime time = new GroupCallTime(blames, this);
         OperationKind kind;
         int storeKey;
         int server;

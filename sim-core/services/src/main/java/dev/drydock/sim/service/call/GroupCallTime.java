@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.call;
 
+import dev.drydock.engine.balance.PendingRequest;
 import dev.drydock.protocol.balance.Caller;
 import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.Setbacks;
@@ -17,6 +18,10 @@ final class GroupCallTime implements ObjLongConsumer<OperationCause> {
     /** Null if it is not needed. */
     private final GroupBlames blames;
 
+    private final PendingRequest request;
+    /** The part of the time for which the request was held that is in the trail. */
+    private long held;
+
     private long began;
 
     /** The end of the time that is in the trail. */
@@ -33,13 +38,15 @@ final class GroupCallTime implements ObjLongConsumer<OperationCause> {
 
     private double share;
 
-    GroupCallTime(GroupBlames blames) {
+    GroupCallTime(GroupBlames blames, PendingRequest request) {
+        this.request = request;
         this.blames = blames;
     }
 
     void begin(long now) {
         trail.clear();
         began = now;
+        held = 0;
         until = now;
         worst = null;
         longest = -1;
@@ -52,6 +59,7 @@ final class GroupCallTime implements ObjLongConsumer<OperationCause> {
         if (blames != null) {
             spend(operation, sent, now, trail);
             until = now;
+            held = request.heldNanos();
         }
     }
 
@@ -63,7 +71,13 @@ final class GroupCallTime implements ObjLongConsumer<OperationCause> {
 
     private void spend(GroupEntry.Started operation, long sent, long now, Trail into) {
         if (sent > until) {
-            into.add(blames.backoff(), sent - until);
+            long stopped = Math.min(sent - until, request.heldNanos() - held);
+            if (stopped > 0) {
+                into.add(blames.held(), stopped);
+            }
+            if (sent - until > stopped) {
+                into.add(blames.backoff(), sent - until - stopped);
+            }
         }
         long open = now - Math.max(sent, until);
         if (open > 0) {

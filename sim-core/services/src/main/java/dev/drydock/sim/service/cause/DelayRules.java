@@ -52,6 +52,7 @@ final class DelayRules {
             case BROKER -> RequestKind.BROKER.of(service, Term.some(blame.owner.queues));
             case CALLER -> gated(blame, RequestKind.CALLER.of(service));
             case SENDER -> RequestKind.SENDER_HELD.of(service);
+            case GROUP_SENDER -> RequestKind.GROUP_SENDER_HELD.of(service);
             case CUT_OFF -> RequestKind.CALLS_CUT_OFF.of(service);
             case BACKOFF -> RequestKind.BACKOFF.of(service);
             case GROUP_BACKOFF -> RequestKind.GROUP_BACKOFF.of(service);

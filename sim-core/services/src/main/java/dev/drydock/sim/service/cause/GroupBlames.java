@@ -29,6 +29,11 @@ public final class GroupBlames {
         return caller.of(TimeUse.GROUP_BACKOFF);
     }
 
+    /** Returns the blame for the time in which the calling server could not start an operation. */
+    public RequestBlame held() {
+        return caller.of(TimeUse.GROUP_SENDER);
+    }
+
     /** Returns the blame for a call that was given up or timed out, mostly for this cause. */
     public RequestBlame lost(OperationCause cause) {
         return caller.of(waits.losses, cause, Blamed.LostInGroup::new);

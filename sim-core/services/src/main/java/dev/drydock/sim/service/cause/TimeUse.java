@@ -25,6 +25,8 @@ public enum TimeUse {
     BACKOFF,
     /** Between the operations of a call to the group. */
     GROUP_BACKOFF,
+    /** The same while the calling server was frozen or cut off. */
+    GROUP_SENDER,
     /** Before the hedge that was answered. */
     HEDGE_DELAY
 }

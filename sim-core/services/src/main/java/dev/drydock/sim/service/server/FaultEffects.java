@@ -193,9 +193,13 @@ final class FaultEffects {
 
     /** The kernel accepts a job for a frozen process, whose own faults and rules apply when it reads the job. */
     private void awaitThaw(Job job) {
-        if (unread.size() == 0) {
-            life.boot().run(this::readAll);
-        }
+        long handle = job.handle();
+        life.boot().run(() -> {
+            if (server.jobs.current(handle) != null) {
+                release(job);
+                server.read(job);
+            }
+        });
         server.enter(job);
         job.state = Job.UNREAD;
         unread.add(job);
@@ -204,14 +208,6 @@ final class FaultEffects {
             server.slowdown().arrived(true, job.arrived);
         }
         server.all.observer.took(server, job);
-    }
-
-    private void readAll() {
-        while (unread.size() > 0) {
-            Job job = unread.first();
-            release(job);
-            server.read(job);
-        }
     }
 
     double unreadWork() {

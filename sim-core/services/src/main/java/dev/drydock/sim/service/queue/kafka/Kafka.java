@@ -139,7 +139,7 @@ public final class Kafka extends Broker {
             unsentTo.take();
             unsentKeys.remove(unsent.at(0));
             Boot producer = ledger.producer(unsent.at(0));
-            if (producer == null || producer.isHeard()) {
+            if (producer == null || !(producer.isOver() || awaited.contains(producer))) {
                 ledger.refused(unsent.take(), Ended.TIMED_OUT, "the broker was down for longer than deliveryTimeout");
             } else {
                 ledger.refused(unsent.take(), Ended.FAILED, STOPPED);
