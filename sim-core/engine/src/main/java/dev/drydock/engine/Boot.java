@@ -1,13 +1,16 @@
 package dev.drydock.engine;
 
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** A process from one start until it goes down, and the gate for all that it does in that time. */
 public final class Boot {
+    private static final Runnable NOTHING = () -> {};
+
     private final Life life;
-    /** Each tries again to pass the gate; null if nothing waits. */
-    private List<Runnable> held;
+    /** In order of arrival; null until something waits. */
+    private Set<Held> held;
 
     private boolean over;
 
@@ -30,13 +33,18 @@ public final class Boot {
         return !life.is(Life.Hold.CUT_OFF);
     }
 
-    /** Runs code of the process: now, at its thaw, or never if it goes down first. */
-    public void run(Runnable action) {
-        if (!over && life.runs()) {
-            action.run();
+    /**
+     * Runs code of the process: now, at its thaw, or never if it goes down first.
+     *
+     * @return withdraws the action if it still waits
+     */
+    public Runnable run(Runnable action) {
+        if (!over && !life.runs()) {
+            return hold(new Held(() -> run(action), false));
         } else if (!over) {
-            hold(() -> run(action));
+            action.run();
         }
+        return NOTHING;
     }
 
     /** Like {@link #run}, for a message to or from the process. It also waits for a cut to heal, as TCP does. */
@@ -44,32 +52,46 @@ public final class Boot {
         await(() -> run(action));
     }
 
-    /** Runs an action as soon as the process is heard or has gone down. It is for those who must clean up either way. */
+    /** Runs an action as soon as the process is heard or has gone down, for those who must clean up either way. */
     public void await(Runnable action) {
         if (over || life.isHeard()) {
             action.run();
         } else {
-            hold(() -> await(action));
+            hold(new Held(action, true));
         }
     }
 
-    private void hold(Runnable retry) {
+    private Runnable hold(Held entry) {
         if (held == null) {
-            held = new ArrayList<>();
+            held = new LinkedHashSet<>();
         }
-        held.add(retry);
+        held.add(entry);
+        return () -> held.remove(entry);
     }
 
     void end() {
         over = true;
     }
 
-    /** Lets all that can pass now do so, in order. */
+    /** Lets all that can pass now do so, in order. Each action may change what the next one meets. */
     void release() {
         if (held != null && (over || life.runs())) {
-            List<Runnable> retries = held;
-            held = null;
-            retries.forEach(Runnable::run);
+            for (Held entry : List.copyOf(held)) {
+                if ((over || (entry.needsNetwork ? life.isHeard() : life.runs())) && held.remove(entry)) {
+                    entry.action.run();
+                }
+            }
+        }
+    }
+
+    /** Not a record, because the same action may wait twice. */
+    private static final class Held {
+        final Runnable action;
+        final boolean needsNetwork;
+
+        Held(Runnable action, boolean needsNetwork) {
+            this.action = action;
+            this.needsNetwork = needsNetwork;
         }
     }
 }

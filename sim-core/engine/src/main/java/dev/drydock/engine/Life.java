@@ -1,8 +1,9 @@
 package dev.drydock.engine;
 
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
-import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -12,18 +13,20 @@ import java.util.Set;
 public final class Life {
     /** What keeps a process from acting. They are independent: a freeze or a cut outlasts a restart. */
     public enum Hold {
-        DOWN,
-        FROZEN,
-        CUT_OFF;
+        DOWN(1),
+        FROZEN(2),
+        CUT_OFF(4);
 
-        private int bit() {
-            return 1 << ordinal();
+        private final int bit;
+
+        Hold(int bit) {
+            this.bit = bit;
         }
     }
 
     private final Runnable changed;
-    /** By hold; empty until the first reason. */
-    private List<Set<Object>> reasons = List.of();
+    /** Empty until the first reason. */
+    private Map<Hold, Set<Object>> reasons = Map.of();
     /** One bit for each hold that has a reason. */
     private int holds;
 
@@ -54,28 +57,26 @@ public final class Life {
     /** Removes all reasons for a hold, as an operator would, and returns true if there were any. */
     public boolean clear(Hold hold) {
         if (is(hold)) {
-            reasons.get(hold.ordinal()).clear();
+            reasons.get(hold).clear();
         }
         return update();
     }
 
     private void note(Hold hold, Object reason, boolean applies) {
         if (applies && reasons.isEmpty()) {
-            reasons = List.of(new LinkedHashSet<>(), new LinkedHashSet<>(), new LinkedHashSet<>());
+            reasons = new EnumMap<>(Hold.class);
         }
         if (applies) {
-            reasons.get(hold.ordinal()).add(reason);
+            reasons.computeIfAbsent(hold, any -> new LinkedHashSet<>()).add(reason);
         } else if (is(hold)) {
-            reasons.get(hold.ordinal()).remove(reason);
+            reasons.get(hold).remove(reason);
         }
     }
 
     private boolean update() {
         int before = holds;
         holds = 0;
-        for (int hold = 0; hold < reasons.size(); hold++) {
-            holds |= reasons.get(hold).isEmpty() ? 0 : 1 << hold;
-        }
+        reasons.forEach((hold, all) -> holds |= all.isEmpty() ? 0 : hold.bit);
         if (holds == before) {
             return false;
         }
@@ -92,12 +93,12 @@ public final class Life {
 
     /** Returns true while any reason for this hold applies. */
     public boolean is(Hold hold) {
-        return (holds & hold.bit()) != 0;
+        return (holds & hold.bit) != 0;
     }
 
     /** Returns true if it is neither down nor frozen. */
     public boolean runs() {
-        return (holds & ~Hold.CUT_OFF.bit()) == 0;
+        return (holds & ~Hold.CUT_OFF.bit) == 0;
     }
 
     /** Returns true if it runs and is not cut off. */

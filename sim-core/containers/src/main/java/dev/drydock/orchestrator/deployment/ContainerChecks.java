@@ -53,9 +53,7 @@ final class ContainerChecks extends Entity implements CheckResponder, ContainerO
         // Servers are idle during a prelude, and their clock stands still.
         boolean queued = check.queued() && !world.simulation().inPrelude();
         List<ServedReplicas.Queue> queues = queued ? queues(container) : List.of();
-        Optional<Boot> frozen = serving.frozenIn(container);
-        List<Boot> awaited =
-                frozen.isPresent() ? List.of(frozen.get()) : check.deep() ? frozenNeed(container) : List.of();
+        List<Freeze> awaited = freezes(container, check);
         if (need.isPresent()) {
             note(container, check, Outage.NEED_UNMET);
             done.accept(CheckResult.failed("it " + need.get().phrase()));
@@ -66,22 +64,24 @@ final class ContainerChecks extends Entity implements CheckResponder, ContainerO
             note(container, check, null);
             done.accept(CheckResult.PASSED);
         } else {
-            new QueuedCheck(container, check, done)
-                    .send(queues, awaited, frozen.isPresent() ? Outage.PROBES_PAUSED : Outage.NEED_UNMET);
+            new QueuedCheck(container, check, done, queues, awaited).send();
         }
     }
 
-    /** Returns the servers of a need if all are frozen, and otherwise none. */
-    private List<Boot> frozenNeed(Container container) {
-        if (!container.spec().waitsForOthers()) {
-            return List.of();
+    /** Returns the freezes that hold a check up: that of its own process, and those of the others that it asks. */
+    private List<Freeze> freezes(Container container, HealthCheck check) {
+        List<Freeze> freezes = new ArrayList<>();
+        serving.frozenIn(container).ifPresent(own -> freezes.add(new Freeze(List.of(own), Outage.PROBES_PAUSED)));
+        if (check.deep() && container.spec().waitsForOthers()) {
+            needs.askedBy(container).stream()
+                    .flatMap(serving::stalled)
+                    .forEach(others -> freezes.add(new Freeze(others, Outage.NEED_UNMET)));
         }
-        return needs.askedBy(container).stream()
-                .map(serving::allFrozen)
-                .filter(all -> !all.isEmpty())
-                .findFirst()
-                .orElse(List.of());
+        return freezes;
     }
+
+    /** Processes of which one must thaw, and the outage if none does in time. */
+    private record Freeze(List<Boot> processes, Outage otherwise) {}
 
     private void note(Container container, HealthCheck check, Outage failure) {
         serving.served(container.workload()).forEach(served -> served.checked(container, check, failure));
@@ -158,20 +158,29 @@ final class ContainerChecks extends Entity implements CheckResponder, ContainerO
         private final List<Runnable> withdrawals = new ArrayList<>();
         private int found;
         private int open;
-        /** Why it fails if no frozen process thaws in time; null if it waits for none. */
-        private Outage frozenFor;
+        private final List<ServedReplicas.Queue> queues;
+        private final List<Freeze> freezes;
+        private long frozenBefore;
 
-        QueuedCheck(Container container, HealthCheck check, Consumer<CheckResult> done) {
+        QueuedCheck(
+                Container container,
+                HealthCheck check,
+                Consumer<CheckResult> done,
+                List<ServedReplicas.Queue> queues,
+                List<Freeze> freezes) {
+            this.queues = queues;
+            this.freezes = freezes;
             this.container = container;
             this.check = check;
             this.done = done;
         }
 
-        /** @param frozen processes of which one must thaw, if there are any */
-        void send(List<ServedReplicas.Queue> queues, List<Boot> frozen, Outage otherwise) {
-            open = queues.size() + (frozen.isEmpty() ? 0 : 1);
-            frozenFor = frozen.isEmpty() ? null : otherwise;
-            frozen.forEach(process -> process.run(this::thawed));
+        void send() {
+            open = queues.size() + freezes.size();
+            frozenBefore = frozenNanos();
+            for (Freeze freeze : freezes) {
+                freeze.processes().forEach(process -> withdrawals.add(process.run(() -> thawed(freeze))));
+            }
             for (ServedReplicas.Queue queue : queues) {
                 found += queue.pool().present(queue.server());
                 withdrawals.add(queue.pool().check(queue.server(), this::answered));
@@ -179,11 +188,18 @@ final class ContainerChecks extends Entity implements CheckResponder, ContainerO
             world.simulation().schedule(ContainerChecks.this, check.timeoutNanos(), 0, 0, this);
         }
 
-        private void thawed() {
-            if (frozenFor != null && open > 0) {
-                frozenFor = null;
+        private void thawed(Freeze freeze) {
+            if (freezes.remove(freeze)) {
                 answered(Ended.OK);
             }
+        }
+
+        private long frozenNanos() {
+            long sum = 0;
+            for (ServedReplicas.Queue queue : queues) {
+                sum += queue.pool().server(queue.server()).frozenNanos();
+            }
+            return sum;
         }
 
         private void answered(Ended ended) {
@@ -197,11 +213,13 @@ final class ContainerChecks extends Entity implements CheckResponder, ContainerO
         }
 
         void timedOut() {
-            if (open > 0 && frozenFor != null) {
+            if (open > 0 && (!freezes.isEmpty() || 2 * (frozenNanos() - frozenBefore) > check.timeoutNanos())) {
                 end(
                         CheckResult.failed(
                                 "no answer within " + TimeText.seconds(check.timeoutNanos()) + ", during a pause"),
-                        frozenFor);
+                        freezes.isEmpty()
+                                ? Outage.PROBES_PAUSED
+                                : freezes.getFirst().otherwise());
             } else if (open > 0) {
                 // A cut loses all answers of a server, but a check does not leave its machine.
                 end(

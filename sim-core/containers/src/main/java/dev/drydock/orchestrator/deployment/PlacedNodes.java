@@ -1,5 +1,7 @@
 package dev.drydock.orchestrator.deployment;
 
+import dev.drydock.engine.Boot;
+import dev.drydock.engine.Life.Hold;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.cluster.ContainerNodes.Volume;
 import dev.drydock.sim.cluster.GroupNodes;
@@ -29,6 +31,7 @@ final class PlacedNodes implements Serving.Tenant {
     private static final int NOWHERE = -1;
     private static final String QUORUM = "a quorum";
 
+    private final Simulation simulation;
     private final Machines machines;
     private final Docker engine;
     private final GroupNodes nodes;
@@ -46,6 +49,7 @@ final class PlacedNodes implements Serving.Tenant {
     private int hosts;
 
     PlacedNodes(Simulation simulation, Machines machines, Docker engine, GroupNodes nodes) {
+        this.simulation = simulation;
         this.engine = engine;
         this.cpu = new ReplicaCpu(simulation, machines, engine);
         this.machines = machines;
@@ -147,6 +151,32 @@ final class PlacedNodes implements Serving.Tenant {
     Optional<SimNode<?, ?>> nodeIn(Container container) {
         int node = nodeOf(container);
         return node < 0 ? Optional.empty() : Optional.of(nodes.node(node));
+    }
+
+    /** Returns the frozen nodes if all nodes in the containers of a workload are frozen or halted; otherwise empty. */
+    Optional<List<Boot>> stalled(String workload) {
+        List<SimNode<?, ?>> placed = IntStream.range(0, holders.length)
+                .filter(node ->
+                        holders[node] != null && holders[node].workload().equals(workload))
+                .<SimNode<?, ?>>mapToObj(nodes::node)
+                .toList();
+        return placed.isEmpty() || placed.stream().anyMatch(node -> !node.is(Hold.FROZEN) && !node.isHalted())
+                ? Optional.empty()
+                : Optional.of(placed.stream()
+                        .filter(node -> !node.isHalted())
+                        .map(SimNode::gate)
+                        .toList());
+    }
+
+    /** A node that a fault has frozen neither begins its shutdown nor ends it before the thaw. */
+    @Override
+    public void closes(Container container) {
+        nodeIn(container).filter(any -> container.answers()).map(SimNode::gate).ifPresent(gate -> {
+            Runnable mayExit = engine.delayExit(container);
+            // Just before the engine's own event, so that a node that is not frozen exits with that.
+            long left = Math.max(0, engine.stopLeft(container) - 1);
+            gate.run(() -> simulation.timer(() -> gate.run(mayExit)).arm(left));
+        });
     }
 
     private int nodeOf(Container container) {

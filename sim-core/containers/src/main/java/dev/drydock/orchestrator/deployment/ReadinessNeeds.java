@@ -50,11 +50,10 @@ final class ReadinessNeeds {
                 .or(() -> isCutOff(machines, container) ? Optional.of(cutOff(need)) : Optional.empty());
     }
 
-    /** Returns the workloads that a deep check of a container asks. */
+    /** Returns the services and workloads that a deep check of a container asks. */
     List<String> askedBy(Container container) {
         return container.spec().behaviour().needs().stream()
                 .filter(need -> !need.equals(Behaviour.QUORUM) && !graph.isQueue(need))
-                .flatMap(need -> graph.workloadOf(need).stream())
                 .toList();
     }
 

@@ -150,16 +150,16 @@ abstract class ReplicaServers implements Serving.Tenant {
                 .map(Life::boot);
     }
 
-    /** Returns the processes that could serve if all of them are frozen now, and otherwise none. */
-    List<Boot> allFrozen() {
+    /** Returns the frozen processes if no other could serve now; empty if one could, or none is frozen. */
+    Optional<List<Boot>> stalled() {
         List<Boot> frozen = new ArrayList<>();
         for (Server server : servers.values()) {
             if (pool.server(server.number).speaks()) {
-                return List.of();
+                return Optional.empty();
             }
             frozenIn(server.container).ifPresent(frozen::add);
         }
-        return frozen;
+        return Optional.of(frozen).filter(all -> !all.isEmpty());
     }
 
     /** Returns the share of its usual speed that the server in a container has reached; 1 unless it is warming up. */

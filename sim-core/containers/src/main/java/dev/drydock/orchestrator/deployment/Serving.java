@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Connects traffic with containers: servers of services, consumers of queues and nodes of a consensus group that are replicas of workloads.
@@ -39,6 +40,7 @@ final class Serving extends Entity {
     private final Orchestrator orchestrator;
     private final DeploymentSpec spec;
     private final SortedMap<String, List<ReplicaServers>> servers = new TreeMap<>();
+    private final SortedMap<String, ReplicaServers> byService = new TreeMap<>();
     private final SortedMap<String, List<Tenant>> tenants = new TreeMap<>();
 
     /** Of the workloads whose load the orchestrator may ask for. */
@@ -89,6 +91,7 @@ final class Serving extends Entity {
             servers.computeIfAbsent(binding.workload(), name -> new ArrayList<>())
                     .add(served);
             add(binding.workload(), served);
+            byService.put(binding.service(), served);
             computing.add(binding.workload());
         }
         GroupNodes nodes = group != null && group.runsInContainers() ? group.containers() : null;
@@ -129,9 +132,14 @@ final class Serving extends Entity {
         return placed == null ? Optional.empty() : placed.nodeIn(container);
     }
 
-    /** Returns the servers of a workload if all are frozen now, and otherwise none. */
-    List<Boot> allFrozen(String workload) {
-        return servers.containsKey(workload) ? servers.get(workload).getFirst().allFrozen() : List.of();
+    /** Returns the frozen processes of each part of a service or a workload that cannot answer now. */
+    Stream<List<Boot>> stalled(String need) {
+        if (byService.containsKey(need) && !tenants.containsKey(need)) {
+            return byService.get(need).stalled().stream();
+        }
+        return Stream.concat(
+                servers.getOrDefault(need, List.of()).stream().flatMap(each -> each.stalled().stream()),
+                placed == null ? Stream.empty() : placed.stalled(need).stream());
     }
 
     /** Without an update, only the other changes can stop the replicas of a workload. */

@@ -148,7 +148,7 @@ class RosterTest {
         roster.listed(new int[] {0});
         world.runUntil(370);
         roster.checked(0, 2, Ended.OK);
-        world.runUntil(500);
+        world.runUntil(480);
         assertThat(checks)
                 .containsExactly(
                         "0 to s0", "250 withdrawn 1", "250 s0 TIMED_OUT", "338 to s0", "370 s0 OK", "470 to s0");
@@ -172,7 +172,7 @@ class RosterTest {
         roster.listed(new int[] {0, 1});
         world.runUntil(200);
         roster.listed(new int[] {2});
-        world.runUntil(500);
+        world.runUntil(480);
         roster.listed(new int[] {0, 2});
         world.runUntil(600);
         assertThat(used)

@@ -125,7 +125,7 @@ public enum MessageKind implements CauseKind {
     SESSION(", and its session had to expire", "sessionTimeout: {time}"),
     STATIC_SESSION(", and its partitions waited for its return or expiry", "sessionTimeout: {time}"),
     UNCOMMITTED(" before offsets were committed", "{key}: {value}"),
-    PRODUCER_DIED(", and their producer crashed, froze or was cut off before it could send them", "outages"),
+    PRODUCER_DIED(", and their producer stopped", "outages"),
     PRODUCER_GAVE_UP(", and the producer gave up", "deliveryTimeout: {time}"),
 
     // Details of RabbitMQ.

@@ -211,9 +211,10 @@ public final class Ledger {
         return messages.has(Extra.ORIGIN) ? publishers.sender(messages.get(row, Extra.ORIGIN)) : null;
     }
 
-    /** A message stays with a producer that is frozen or cut off, so that those of other producers overtake it. */
-    public void overtaken(int row) {
+    /** A message leaves a producer that was frozen or cut off, after those of other producers have overtaken it. */
+    public void sentLate(int row) {
         laws.delayed.add(messages.serial(row));
+        causes.sentLate(row);
     }
 
     /** A message of a retry topic has waited out its delay. */

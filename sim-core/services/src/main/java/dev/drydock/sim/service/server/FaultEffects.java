@@ -9,7 +9,9 @@ import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.registry.Discovery;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** What the faults of one server and the life of its process do to its jobs. */
@@ -19,8 +21,8 @@ final class FaultEffects {
     /** Jobs accepted by the server while it answers none. */
     private final JobList held;
 
-    /** Jobs that have arrived during a freeze, and their work. */
-    private final JobList unread;
+    /** Jobs that have arrived during a freeze, each with what withdraws it from the gate, and their work. */
+    private final Map<Job, Runnable> unread = new LinkedHashMap<>();
 
     private double unreadWork;
     private final Life life;
@@ -40,7 +42,7 @@ final class FaultEffects {
         this.server = server;
         this.random = server.simulation.stream(server.streamName() + "/troubles");
         this.held = new JobList(server.jobs);
-        this.unread = new JobList(server.jobs);
+
         this.life = server.life();
         this.since = server.conditionSince();
     }
@@ -132,7 +134,8 @@ final class FaultEffects {
         List<Job> all = new ArrayList<>();
         server.drainTo(all);
         held.drainTo(all);
-        unread.drainTo(all);
+        all.addAll(unread.keySet());
+        unread.clear();
         unreadWork = 0;
         server.drainAwayTo(all);
         for (Job job : all) {
@@ -193,16 +196,13 @@ final class FaultEffects {
 
     /** The kernel accepts a job for a frozen process, whose own faults and rules apply when it reads the job. */
     private void awaitThaw(Job job) {
-        long handle = job.handle();
-        life.boot().run(() -> {
-            if (server.jobs.current(handle) != null) {
-                release(job);
-                server.read(job);
-            }
-        });
+
         server.enter(job);
         job.state = Job.UNREAD;
-        unread.add(job);
+        unread.put(job, life.boot().run(() -> {
+            release(job);
+            server.read(job);
+        }));
         unreadWork += (double) job.work;
         if (server.slowdown() != null) {
             server.slowdown().arrived(true, job.arrived);
@@ -224,7 +224,7 @@ final class FaultEffects {
         if (job.state == Job.HELD) {
             held.remove(job);
         } else {
-            unread.remove(job);
+            unread.remove(job).run();
             unreadWork -= (double) job.work;
         }
     }

@@ -109,6 +109,9 @@ public final class ConsumerLog {
             delays.set(lane.delays, (double) queued);
             return;
         }
+        if (!causes.unsent.isEmpty() && causes.unsent.containsKey(row)) {
+            lane.lose(Reason.OUTAGE, (double) causes.unsent.remove(row));
+        }
         overtaken = causes.newest - due;
         causes.newest = Math.max(causes.newest, due);
         if (causes.latency > 0 && ended < started && due < ended) {

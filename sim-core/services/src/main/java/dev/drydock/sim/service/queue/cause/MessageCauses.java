@@ -13,7 +13,9 @@ import dev.drydock.sim.Simulation;
 import dev.drydock.sim.service.cause.LossTimes;
 import dev.drydock.sim.service.cause.OverloadedCallee;
 import dev.drydock.sim.service.spec.ServiceSpec;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -30,6 +32,9 @@ public final class MessageCauses {
 
     final MessageRows messages;
     final Attendance attendance;
+    /** By row, until a handler starts: for how long a message was {@linkplain #sentLate with its producer}. */
+    final Map<Integer, Long> unsent = new TreeMap<>();
+
     final TimeSplit split = new TimeSplit();
     /** The time for which a retry topic holds each message back. */
     final long delay;
@@ -232,6 +237,11 @@ public final class MessageCauses {
     /** Notes a message that is published now. */
     public void published() {
         measured += isMeasured(now()) ? 1 : 0;
+    }
+
+    /** Notes that a message has spent all its time so far with its producer, since an outage. */
+    public void sentLate(int row) {
+        unsent.put(row, now() - messages.published(row));
     }
 
     /**
