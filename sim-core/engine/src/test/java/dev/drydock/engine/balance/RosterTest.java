@@ -172,7 +172,7 @@ class RosterTest {
         roster.listed(new int[] {0, 1});
         world.runUntil(200);
         roster.listed(new int[] {2});
-        world.runUntil(480);
+        world.runUntil(500);
         roster.listed(new int[] {0, 2});
         world.runUntil(600);
         assertThat(used)
