@@ -6,8 +6,6 @@ import java.util.Set;
 
 /** A process from one start until it goes down, and the gate for all that it does in that time. */
 public final class Boot {
-    private static final Runnable NOTHING = () -> {};
-
     private final Life life;
     /** In order of arrival; null until something waits. */
     private Set<Held> held;
@@ -44,7 +42,7 @@ public final class Boot {
         } else if (!over) {
             action.run();
         }
-        return NOTHING;
+        return () -> {};
     }
 
     /** Like {@link #run}, for a message to or from the process. It also waits for a cut to heal, as TCP does. */
