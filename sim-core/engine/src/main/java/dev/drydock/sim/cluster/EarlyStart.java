@@ -34,35 +34,21 @@ final class EarlyStart {
         }
     }
 
-    /** Boots the first group now, unless a fault could meet its heartbeats at a fixed phase, and the others later. */
+    /** Boots the first group now, and the others later. */
     void boot() {
         if (programs != null) {
             programs.start();
             return;
         }
-        boolean needsPhase =
-                hasFixedPhase() && (store.shards != null || !store.spec.faults().isEmpty());
-        if (!needsPhase) {
-            store.groups.getFirst().start();
-        }
+        store.groups.getFirst().start();
         long timeout =
                 store.protocol.tuning().timeout().map(TimeRange::minNanos).orElse(0L);
         long spread = Math.min(LONGEST_SPREAD_NANOS, Math.max(SHORTEST_SPREAD_NANOS, timeout));
-        for (Cluster<?, ?> group : store.groups.subList(needsPhase ? 0 : 1, store.groups.size())) {
+        for (Cluster<?, ?> group : store.groups.subList(1, store.groups.size())) {
             long at = prelude.stream("shards/boot").nextLong(spread);
             lastBoot = Math.max(lastBoot, at);
             prelude.timer(group::start).arm(at);
         }
-    }
-
-    /** Returns true if the first election comes at about the same time in every trial: its winner is chosen, or timeouts hardly vary. */
-    private boolean hasFixedPhase() {
-        return !store.groups.getFirst().spec.group().leaders().isEmpty()
-                || store.protocol
-                        .tuning()
-                        .timeout()
-                        .filter(range -> range.maxNanos() - range.minNanos() < range.minNanos() / 2)
-                        .isPresent();
     }
 
     /** Returns true while a group has not booted, or lacks a leader that may still come. */

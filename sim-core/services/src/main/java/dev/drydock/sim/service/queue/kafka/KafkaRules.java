@@ -59,7 +59,7 @@ final class KafkaRules extends QueueRules {
             case POISON_CRASH -> MessageKind.CRASHES_EACH.of();
             case HUNG -> event.with(MessageKind.KEEPS_PARTITIONS.of(pollInterval()));
             case FROZEN ->
-                causes.durations().longestFreeze() < spec.sessionTimeoutNanos() - spec.heartbeatNanos()
+                causes.durations().longestFreeze() < spec.heartbeatNanos()
                         ? super.waited(reason)
                         : event.with(session());
             case CRASH, MACHINE -> event.with(session());
