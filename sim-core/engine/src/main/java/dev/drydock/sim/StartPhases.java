@@ -5,7 +5,7 @@ import java.util.function.LongConsumer;
 
 /**
  * Gives a random phase to periodic timers that count from an event of the prelude, such as the probes of a container.
- * The prelude stands for a past of any length, but ends at the same time in most trials.
+ * The prelude has the same length in most trials, so these timers would otherwise have the same phase.
  */
 public final class StartPhases {
     private StartPhases() {}
