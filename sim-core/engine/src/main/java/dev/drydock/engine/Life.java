@@ -1,5 +1,6 @@
 package dev.drydock.engine;
 
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
@@ -26,7 +27,7 @@ public final class Life {
 
     private final Runnable changed;
     /** Empty until the first reason. */
-    private Map<Hold, Set<Object>> reasons = Map.of();
+    private Map<Hold, Set<Object>> reasons = Collections.emptySortedMap();
     /** One bit for each hold that has a reason. */
     private int holds;
 

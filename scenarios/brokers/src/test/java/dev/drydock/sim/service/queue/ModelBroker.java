@@ -134,7 +134,7 @@ public final class ModelBroker implements QueueWitness {
 
     /** Begins or ends an outage of the broker. */
     public void outage(boolean begins) {
-        broker.outage(begins);
+        broker.outage(this, begins);
     }
 
     /** Publishes a message whose key is {@code key-1} for rank 0, and so on. */
