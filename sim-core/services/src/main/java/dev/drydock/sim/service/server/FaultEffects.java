@@ -87,7 +87,7 @@ final class FaultEffects {
             server.exit(job);
             server.lose(job);
         }
-        server.speedChanged();
+        server.speed().update();
         if (server.all.downstream != null && (stopsOrStarts || cutOrHealed)) {
             server.all.downstream.became(server.number, life);
         }
@@ -116,7 +116,7 @@ final class FaultEffects {
         downSince = server.simulation.now();
         server.all.discovery.down(server.all.spec.name(), server.number);
         dropAll();
-        server.wentDown();
+        server.speed().wentDown();
     }
 
     private void restart() {

@@ -50,12 +50,9 @@ public abstract class SimServer extends Entity {
 
     /** When it was first started. */
     private final long opened;
-    /** Work that a core does per nanosecond when nothing changes its speed. */
-    private double usual;
     /** Work that a core does per nanosecond; 0 while the server is paused. */
     private double rate;
 
-    private double share = 1;
     /** Null until it is asked for. */
     private Life life;
     /** Jobs that wait for their calls without a core; null until there is one. */
@@ -64,12 +61,10 @@ public abstract class SimServer extends Entity {
     private long tickets;
     /** Number of accepted jobs that were neither checks nor the cost of probes. */
     private long requests;
-    /** Null if the speed only changes because of faults. */
-    private Pace pace;
     /** Null until the first fault or pause. */
     private FaultEffects faultEffects;
-    /** Null until it is slower or faster than most servers of its service. */
-    private Slowdown slowdown;
+    /** Null while nothing has made it differ from most servers of its service. */
+    private ServerSpeed speed;
 
     /** Counts the messages that its consumers have fetched ahead, as if they were busy cores; null without a broker. */
     private final Occupancy prefetched;
@@ -93,9 +88,8 @@ public abstract class SimServer extends Entity {
         this.opened = simulation.now();
         this.occupancy = new Occupancy(opened);
         this.prefetched = all.spec.broker().isPresent() ? new Occupancy(opened) : null;
-        this.usual = spec.speed();
-        this.rate = usual;
-        noteSlowdown(rate);
+        this.rate = spec.speed();
+        this.speed = rate == all.usualSpeed() ? null : new ServerSpeed(this);
     }
 
     /**
@@ -199,7 +193,7 @@ public abstract class SimServer extends Entity {
 
     /** Returns false if {@link #accepts} has nothing to do. */
     private boolean screens() {
-        return alwaysScreens || faultEffects != null || slowdown != null;
+        return alwaysScreens || faultEffects != null || slowdown() != null;
     }
 
     /** Takes an arriving job through the optional parts of the server. Returns false if one of them has dealt with it. */
@@ -208,8 +202,8 @@ public abstract class SimServer extends Entity {
         if (wasCancelled(job) || (faultEffects != null && faultEffects.meets(job)) || rejects(job)) {
             return false;
         }
-        if (slowdown != null) {
-            slowdown.arrived(busy() >= spec.cores(), simulation.now());
+        if (slowdown() != null) {
+            slowdown().arrived(busy() >= spec.cores(), simulation.now());
         }
         processor.accepts(job);
         return true;
@@ -440,20 +434,25 @@ public abstract class SimServer extends Entity {
 
     /** Returns the work that a core does per nanosecond when nothing changes its speed. */
     public final double usual() {
-        return usual;
+        return speed == null ? spec.speed() : speed.usual();
     }
 
     /** Sets the usual speed. */
-    public final void usual(double speed) {
-        usual = speed;
-        speedChanged();
+    public final void usual(double next) {
+        speed().usual(next);
         all.logSpeed(this);
     }
 
     /** Sets the speed as a share of the usual speed, apart from faults. */
     public final void share(double of) {
-        share = of;
-        speedChanged();
+        speed().share(of);
+    }
+
+    final ServerSpeed speed() {
+        if (speed == null) {
+            speed = new ServerSpeed(this);
+        }
+        return speed;
     }
 
     /** Reports that the server has started, or no longer drains, so that balancers may learn of it. */
@@ -465,31 +464,19 @@ public abstract class SimServer extends Entity {
     /** Starts the changes of speed, at the start of the run. */
     public final void start() {
         if (!spec.changes().equals(SpeedChanges.NONE)) {
-            pace = new Pace(this);
-            pace.begin();
-        }
-    }
-
-    /** Ends the pauses of a process that has gone down. */
-    final void wentDown() {
-        if (pace != null) {
-            pace.stop();
+            speed().startPace();
         }
     }
 
     /** Gives a new process its own rules of admission, warm-up and pauses. */
     final void restarted() {
         intake = all.intake(this);
-        if (pace != null) {
-            pace.restarted();
-        }
+        speed().restarted();
         all.observer.restarted(this);
     }
 
-    /** Reschedules jobs after the share or the faults have changed. */
-    final void speedChanged() {
-        double next = isPausing() ? 0 : usual * share * condition().speed();
-        noteSlowdown(next);
+    /** Sets the rate, and reschedules the jobs. */
+    final void rate(double next) {
         if (next != rate) {
             settle();
             rate = next;
@@ -500,38 +487,13 @@ public abstract class SimServer extends Entity {
         }
     }
 
-    private boolean isPausing() {
+    final boolean isFrozen() {
         return life != null && life.is(Hold.FROZEN);
-    }
-
-    private void noteSlowdown(double next) {
-        if (slowdown != null || next != all.usualSpeed()) {
-            Slowdown.Kind kind = slowest();
-            slowdown = slowdown == null ? new Slowdown(kind, all.spare) : slowdown;
-            slowdown.changed(kind, 1 - next / all.usualSpeed(), simulation.now());
-        }
-    }
-
-    /** Returns what takes most of its speed now. */
-    private Slowdown.Kind slowest() {
-        double fault = condition().speed();
-        double machine = usual / spec.speed();
-        double least = Math.min(Math.min(fault, share), Math.min(machine, spec.speed() / all.usualSpeed()));
-        if (fault > 0 && isPausing()) {
-            return Slowdown.Kind.PAUSES;
-        } else if (least >= 1) {
-            return Slowdown.Kind.VARYING;
-        } else if (least == fault) {
-            return fault == 0 ? Slowdown.Kind.FROZEN : Slowdown.Kind.FAULT;
-        } else if (least == share) {
-            return pace == null ? Slowdown.Kind.VARYING : pace.slowest();
-        }
-        return least == machine ? Slowdown.Kind.SLOW_MACHINE : Slowdown.Kind.SLOWER;
     }
 
     /** Returns the time that it has lost by being slow; null if it never was. */
     public final Slowdown slowdown() {
-        return slowdown;
+        return speed == null ? null : speed.slowdown();
     }
 
     /** Returns the time that its jobs lose for lack of processor time; null unless it runs in a container. */
@@ -590,7 +552,7 @@ public abstract class SimServer extends Entity {
 
     /** Returns how long the server would need for its jobs at its usual speed, in nanoseconds. */
     public final long workLeft() {
-        return Math.round((work() + (faultEffects == null ? 0 : faultEffects.unreadWork())) / (usual * spec.cores()));
+        return Math.round((work() + (faultEffects == null ? 0 : faultEffects.unreadWork())) / (usual() * spec.cores()));
     }
 
     /** Returns the prefix of the names of its random streams. */
