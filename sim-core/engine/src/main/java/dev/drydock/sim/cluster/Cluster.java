@@ -63,7 +63,7 @@ final class Cluster<S, M extends Message> {
     final NodeLinks links;
     final boolean resetsConnections;
     final SimulatedNodes means;
-    private final ClusterSpec spec;
+    final ClusterSpec spec;
     private final ProtocolSpec<S, M, ?> protocol;
 
     /** True if its nodes may have to wait for a core. */

@@ -148,6 +148,11 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, S
     }
 
     @Override
+    public long lingerNanos() {
+        return wait == null ? 0 : wait.lingerNanos();
+    }
+
+    @Override
     public List<String> markRunning() {
         return wait == null ? List.of() : wait.finish();
     }

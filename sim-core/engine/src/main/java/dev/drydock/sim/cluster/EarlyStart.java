@@ -1,5 +1,6 @@
 package dev.drydock.sim.cluster;
 
+import dev.drydock.engine.Phase;
 import dev.drydock.protocol.TimeRange;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.shard.ShardVerdicts;
@@ -41,14 +42,36 @@ final class EarlyStart {
             return;
         }
         store.groups.getFirst().start();
-        long timeout =
-                store.protocol.tuning().timeout().map(TimeRange::minNanos).orElse(0L);
-        long spread = Math.min(LONGEST_SPREAD_NANOS, Math.max(SHORTEST_SPREAD_NANOS, timeout));
+
         for (Cluster<?, ?> group : store.groups.subList(1, store.groups.size())) {
-            long at = prelude.stream("shards/boot").nextLong(spread);
+            long at = prelude.stream("shards/boot").nextLong(spread());
             lastBoot = Math.max(lastBoot, at);
             prelude.timer(group::start).arm(at);
         }
+    }
+
+    private long spread() {
+        long timeout =
+                store.protocol.tuning().timeout().map(TimeRange::minNanos).orElse(0L);
+        return Math.min(LONGEST_SPREAD_NANOS, Math.max(SHORTEST_SPREAD_NANOS, timeout));
+    }
+
+    /** Returns a random time if a fault would meet the heartbeats at the same phase in every trial; otherwise 0. */
+    long lingerNanos() {
+        boolean mayHaveFaults = store.shards != null || !store.spec.faults().isEmpty();
+        return programs == null && mayHaveFaults && hasFixedPhase()
+                ? Phase.draw(prelude.stream("phases/heartbeats"), spread())
+                : 0;
+    }
+
+    /** Returns true if the first election comes at about the same time in every trial: its winner is chosen, or timeouts hardly vary. */
+    private boolean hasFixedPhase() {
+        return !store.groups.getFirst().spec.group().leaders().isEmpty()
+                || store.protocol
+                        .tuning()
+                        .timeout()
+                        .filter(range -> range.maxNanos() - range.minNanos() < range.minNanos() / 2)
+                        .isPresent();
     }
 
     /** Returns true while a group has not booted, or lacks a leader that may still come. */

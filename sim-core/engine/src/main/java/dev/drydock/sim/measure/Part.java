@@ -34,6 +34,11 @@ public interface Part {
         return false;
     }
 
+    /** Returns how much longer the prelude must last once all parts are at work, to give this part's timers a random phase. */
+    default long lingerNanos() {
+        return 0;
+    }
+
     /**
      * Marks the end of the prelude, if there is one.
      *

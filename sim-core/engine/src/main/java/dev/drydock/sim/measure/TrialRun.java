@@ -43,7 +43,7 @@ import org.HdrHistogram.Histogram;
 /** One trial: runs the parts of a simulation through their start, the warm-up, the load, and the time after it. */
 public final class TrialRun {
     /**
-     * A prelude lasts whole seconds. If it ended at an event, such as an election, heartbeats and probes would have the
+     * A prelude is checked each second. If it ended at an event, such as an election, heartbeats and probes would have the
      * same phase in every trial, and so would a fault among them.
      */
     private static final long LOOK_NANOS = 1_000_000_000;
@@ -58,6 +58,8 @@ public final class TrialRun {
     private Stage stage = Stage.NEW;
     /** When the parts are next asked whether they are at work, by the clock of the prelude. */
     private long look = LOOK_NANOS;
+
+    private boolean lingered;
 
     /** When a {@link Sampled} part next takes a reading. */
     private long nextSample;
@@ -129,12 +131,22 @@ public final class TrialRun {
             for (Part part : parts) {
                 starting |= part.isStarting();
             }
-            if (!starting) {
+            long more = starting ? LOOK_NANOS : linger();
+            if (more == 0) {
                 return false;
             }
-            look += LOOK_NANOS;
+            look += more;
         }
         return true;
+    }
+
+    private long linger() {
+        long longest = 0;
+        for (Part part : parts) {
+            longest = lingered ? 0 : Math.max(longest, part.lingerNanos());
+        }
+        lingered = true;
+        return longest;
     }
 
     /** Sets what receives the lines that guests log. */
