@@ -33,7 +33,9 @@ class SlowFaultCausesTest {
         return trial.times().getFirst().largest().cause();
     }
 
-    private static double slowest(TrialRecord trial, String part) {
+    private static double slowest(TrialRecord trial) { return trial.times().getFirst().parts().stream().mapToDouble(TimeSpent.Part::slowestNanos).sum(); }
+
+private static double slowest(TrialRecord trial, String part) {
         return trial.times().getFirst().parts().stream()
                 .filter(each -> each.cause().name().equals(part))
                 .mapToDouble(TimeSpent.Part::slowestNanos)
@@ -110,7 +112,9 @@ class SlowFaultCausesTest {
 
         assertThat(largest(patient).reason()).isEqualTo("waiting for a deposed leader (workload.timeout: 2s)");
         assertThat(largest(patient).key()).isEqualTo("workload.timeout");
-        assertThat(slowest(patient, "node-deposed") - slowest(hasty, "node-deposed"))
+        // The earlier timeout may find the old leader still stalled, which is another cause with the same key.
+assertThat(largest(hasty).key()).isEqualTo("workload.timeout");
+assertThat(slowest(patient) - slowest(hasty))
                 .isBetween(0.8e9, 1.2e9);
     }
 
