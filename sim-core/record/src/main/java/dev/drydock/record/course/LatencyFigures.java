@@ -13,26 +13,27 @@ final class LatencyFigures {
 
     private LatencyFigures() {}
 
-    /** Adds these figures as measures, such as {@code read.p99}. */
-    static void measure(String name, List<String> figures, QuickHistogram times, Map<String, Double> measures) {
-        measure(name, figures, new Percentiles(times.histogram()), times.mean(), measures);
-    }
-
-    /** Adds these figures of several histograms together; the mean is that of the rounded values. */
-    static void measureRounded(
-            String name, List<String> figures, List<QuickHistogram> parts, Map<String, Double> measures) {
-        Percentiles all =
+    /**
+     * Adds these figures of several histograms together as measures, such as {@code read.p99}. Only a percentile between the extremes is rounded, up
+     * to the top of its bucket.
+     */
+    static void measure(String name, List<String> figures, List<QuickHistogram> parts, Map<String, Double> measures) {
+        Percentiles percentiles =
                 new Percentiles(parts.stream().map(QuickHistogram::histogram).toList());
-        measure(name, figures, all, QuickHistogram.roundedMean(parts), measures);
-    }
-
-    private static void measure(
-            String name, List<String> figures, Percentiles percentiles, double mean, Map<String, Double> measures) {
+        QuickHistogram.Exact exact = parts.stream()
+                .map(QuickHistogram::exact)
+                .reduce(QuickHistogram.Exact::plus)
+                .orElseThrow();
         for (String figure : figures) {
             double value = switch (figure) {
-                case "mean" -> mean;
-                case "max" -> percentiles.max();
-                default -> percentiles.at(Measures.percentileOf(figure));
+                case "mean" -> exact.mean();
+                case "max" -> exact.max();
+                default -> {
+                    double percentile = Measures.percentileOf(figure);
+                    yield percentiles.rank(percentile) <= exact.atMin()
+                            ? exact.min()
+                            : Math.min(percentiles.at(percentile), exact.max());
+                }
             };
             measures.put(name + "." + figure, value);
         }

@@ -193,7 +193,7 @@ public final class OperationStats {
                 kind.unanswered.figures(
                         kind.name, Measures.LATENCY_FIGURES, kind.latencies, recording.withUnanswered());
             }
-            LatencyFigures.measureRounded("all", Measures.LATENCY_FIGURES, all, recording.withUnanswered());
+            LatencyFigures.measure("all", Measures.LATENCY_FIGURES, all, recording.withUnanswered());
             if (places != null) {
                 places.measureWithUnanswered(recording.withUnanswered());
             }
@@ -335,7 +335,7 @@ public final class OperationStats {
 
     private static void figures(String kind, List<QuickHistogram> parts, Map<String, Double> measures) {
         if (parts.stream().anyMatch(part -> part.size() > 0)) {
-            LatencyFigures.measureRounded(kind, Measures.LATENCY_FIGURES, parts, measures);
+            LatencyFigures.measure(kind, Measures.LATENCY_FIGURES, parts, measures);
         }
     }
 

@@ -48,8 +48,7 @@ public final class Percentiles {
         if (total == 0) {
             return 0;
         }
-        double share = Math.nextAfter(percentile, Double.NEGATIVE_INFINITY) * (double) total / 100;
-        long rank = Math.max(1, Math.min(total, (long) Math.ceil(share)));
+        long rank = rank(percentile);
         if (rank <= below) {
             value = min;
             below = 0;
@@ -57,6 +56,12 @@ public final class Percentiles {
         approach(rank, STRIDE);
         approach(rank, 1);
         return percentile == 0 ? value : scale.highestEquivalentValue(value);
+    }
+
+    /** Returns the position of a percentile among the sorted values, from 1. */
+    long rank(double percentile) {
+        double share = Math.nextAfter(percentile, Double.NEGATIVE_INFINITY) * (double) total / 100;
+        return Math.max(1, Math.min(total, (long) Math.ceil(share)));
     }
 
     /** Passes up to this number of buckets at a time, as long as the value of this rank lies beyond them. */
@@ -70,10 +75,6 @@ public final class Percentiles {
             below += count;
             value = scale.nextNonEquivalentValue(last);
         }
-    }
-
-    long max() {
-        return max;
     }
 
     /** Returns a value in the last of up to this number of buckets, and not beyond the maximum. */

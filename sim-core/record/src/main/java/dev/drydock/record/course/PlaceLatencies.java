@@ -148,7 +148,7 @@ final class PlaceLatencies {
         if (parts.getFirst().histogram != null) {
             List<QuickHistogram> all =
                     parts.stream().map(part -> part.histogram).toList();
-            LatencyFigures.measureRounded(name, PlaceMeasures.FIGURES, all, measures);
+            LatencyFigures.measure(name, PlaceMeasures.FIGURES, all, measures);
             return;
         }
         long[] times = new long[parts.stream().mapToInt(part -> part.size).sum()];

@@ -1,7 +1,6 @@
 package dev.drydock.record.course;
 
 import java.util.Arrays;
-import java.util.List;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -39,8 +38,11 @@ final class QuickHistogram {
     /** The sum of the values that have left the list, added in their order. */
     private double sum;
 
-    /** The sum of the values in the histogram, each rounded to the middle of its bucket. */
-    private double roundedSum;
+    /** The exact extremes of those values, and how often the smallest occurs. */
+    private long min = Long.MAX_VALUE;
+
+    private long max;
+    private long atMin;
 
     QuickHistogram(int significantDigits) {
         this.histogram = new Histogram(significantDigits);
@@ -79,6 +81,7 @@ final class QuickHistogram {
             most = Math.max(most, list[i]);
         }
         cover(least, most);
+        noteExtremes(least, most);
         int[] to = counts;
         double total = sum;
         for (int i = 0; i < listed; i++) {
@@ -90,6 +93,19 @@ final class QuickHistogram {
         listed = 0;
         if (counted >= MOST_COUNTED) {
             moveCounts();
+        }
+    }
+
+    /** Takes the extremes of the listed values. */
+    private void noteExtremes(long least, long most) {
+        max = Math.max(max, most);
+        if (least <= min) {
+            long count = least == min ? atMin : 0;
+            for (int i = 0; i < listed; i++) {
+                count += list[i] == least ? 1 : 0;
+            }
+            min = least;
+            atMin = count;
         }
     }
 
@@ -116,20 +132,24 @@ final class QuickHistogram {
         return sum / Math.max(1, size());
     }
 
-    /** Returns {@link Histogram#getMean} of these together, usually without its pass over all buckets. */
-    static double roundedMean(List<QuickHistogram> parts) {
-        long size = 0;
-        double total = 0;
-        for (QuickHistogram part : parts) {
-            size += part.histogram().getTotalCount();
-            total += part.roundedSum;
+    /** What is known of the values without rounding. */
+    record Exact(long size, double sum, long min, long atMin, long max) {
+
+        Exact plus(Exact other) {
+            long least = Math.min(min, other.min);
+            long atLeast = (min == least ? atMin : 0) + (other.min == least ? other.atMin : 0);
+            return new Exact(size + other.size, sum + other.sum, least, atLeast, Math.max(max, other.max));
         }
-        if (total < Ranks.EXACT) {
-            return total / Math.max(1, size);
+
+        /** Returns 0 without values. */
+        double mean() {
+            return min == max ? (double) max : sum / Math.max(1, size);
         }
-        Histogram all = new Histogram(parts.getFirst().histogram.getNumberOfSignificantValueDigits());
-        parts.forEach(part -> all.add(part.histogram));
-        return all.getMean();
+    }
+
+    Exact exact() {
+        long size = histogram().getTotalCount();
+        return new Exact(size, sum, min, atMin, max);
     }
 
     /** Returns the number of values. */
@@ -161,7 +181,9 @@ final class QuickHistogram {
         clearCounts();
         listed = 0;
         sum = 0;
-        roundedSum = 0;
+        min = Long.MAX_VALUE;
+        max = 0;
+        atMin = 0;
     }
 
     /** Returns the histogram of the values so far; always the same object. */
@@ -178,34 +200,33 @@ final class QuickHistogram {
     /** For a few values, a second set of counts does not pay. */
     private void moveList() {
         int largest = 0;
+        long least = Long.MAX_VALUE;
         for (int i = 0; i < listed; i++) {
             sum += checked(list[i]);
             largest = list[i] > list[largest] ? i : largest;
+            least = Math.min(least, list[i]);
         }
+        noteExtremes(least, list[largest]);
+
         // The largest first, because a histogram grows by catching an exception.
-        move(list[largest], 1);
+        histogram.recordValueWithCount(list[largest], 1);
         list[largest] = list[--listed];
         while (listed > 0) {
-            move(list[--listed], 1);
+            histogram.recordValueWithCount(list[--listed], 1);
         }
     }
 
     private void moveCounts() {
         if (counted > 0) {
             // The largest first and then the smallest, so that the histogram's size and extremes change only once.
-            move(lowestOf(top), counts[top]);
+            histogram.recordValueWithCount(lowestOf(top), counts[top]);
             for (int bucket = bottom; bucket < top; bucket++) {
                 if (counts[bucket] != 0) {
-                    move(lowestOf(bucket), counts[bucket]);
+                    histogram.recordValueWithCount(lowestOf(bucket), counts[bucket]);
                 }
             }
             clearCounts();
         }
-    }
-
-    private void move(long value, int count) {
-        histogram.recordValueWithCount(value, count);
-        roundedSum += (double) histogram.medianEquivalentValue(value) * count;
     }
 
     private void clearCounts() {

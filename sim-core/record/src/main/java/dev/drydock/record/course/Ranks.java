@@ -5,7 +5,7 @@ import java.util.Arrays;
 /** Finds what sorting the first times of an array would show, in linear time. Times are not negative, and get reordered. */
 final class Ranks {
     /** Up to here, a double holds every whole number, so a sum does not depend on its order. */
-    static final double EXACT = 0x1p53;
+    private static final double EXACT = 0x1p53;
 
     /** After this many partitions the pivots are taken to be bad, and the rest is sorted. */
     private static final int MOST_ROUNDS = 64;

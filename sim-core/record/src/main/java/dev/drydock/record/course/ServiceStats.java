@@ -292,8 +292,8 @@ public final class ServiceStats {
         }
         measures.put(prefix + Measures.IN_SYSTEM, (areaAtEnd - areaAtWarmup) / (end - warmup));
         if (ok > 0) {
-            LatencyFigures.measure(prefix + Measures.SOJOURN, Measures.SERVICE_FIGURES, sojourns, measures);
-            LatencyFigures.measure(prefix + Measures.WAIT, Measures.SERVICE_FIGURES, waits, measures);
+            LatencyFigures.measure(prefix + Measures.SOJOURN, Measures.SERVICE_FIGURES, List.of(sojourns), measures);
+            LatencyFigures.measure(prefix + Measures.WAIT, Measures.SERVICE_FIGURES, List.of(waits), measures);
         }
     }
 

@@ -107,7 +107,7 @@ public final class Staleness {
     public void measure(Map<String, Double> measures) {
         if (reads > 0) {
             measures.put(STALE_READS, stale.size() / (double) reads);
-            LatencyFigures.measureRounded(NAME, FIGURES, List.of(stale), measures);
+            LatencyFigures.measure(NAME, FIGURES, List.of(stale), measures);
         }
     }
 

@@ -38,7 +38,7 @@ final class Unanswered {
     /** Adds the figures of a time with these requests at their ages, if there are any. */
     void figures(String name, List<String> figures, QuickHistogram answered, Map<String, Double> to) {
         if (ages != null) {
-            LatencyFigures.measureRounded(name, figures, with(answered), to);
+            LatencyFigures.measure(name, figures, with(answered), to);
         }
     }
 

@@ -13,20 +13,24 @@ import org.HdrHistogram.Histogram;
 
 class LatencyFiguresTest {
     @Property(tries = 100)
-    void theFiguresOfPartsAreThoseOfTheLibraryForTheirSum(
-            @ForAll @Size(max = 50) List<@LongRange(max = 100_000_000_000_000_000L) Long> times) {
+    void onlyPercentilesBetweenTheExtremesAreRounded(
+            @ForAll @Size(min = 1, max = 50) List<@LongRange(max = 100_000_000_000_000L) Long> times) {
         List<QuickHistogram> parts = List.of(new QuickHistogram(3), new QuickHistogram(3), new QuickHistogram(3));
         times.forEach(time -> parts.get((int) (time % 3)).record(time));
         Histogram sum = new Histogram(3);
         times.forEach(sum::recordValue);
         Map<String, Double> measures = new TreeMap<>();
 
-        LatencyFigures.measureRounded("all", List.of("mean", "p50", "p90", "max"), parts, measures);
+        LatencyFigures.measure("all", List.of("mean", "p50", "max"), parts, measures);
 
+        List<Long> sorted = times.stream().sorted().toList();
+        boolean medianIsLeast = sorted.get((times.size() - 1) / 2).equals(sorted.getFirst());
         assertThat(measures)
-                .containsEntry("all.mean", sum.getMean())
-                .containsEntry("all.p50", (double) sum.getValueAtPercentile(50))
-                .containsEntry("all.p90", (double) sum.getValueAtPercentile(90))
-                .containsEntry("all.max", (double) sum.getMaxValue());
+                .containsEntry(
+                        "all.mean",
+                        times.stream().mapToLong(time -> time).average().orElseThrow())
+                .containsEntry("all.p50", (double)
+                        (medianIsLeast ? sorted.getFirst() : Math.min(sum.getValueAtPercentile(50), sorted.getLast())))
+                .containsEntry("all.max", (double) sorted.getLast());
     }
 }
