@@ -57,15 +57,6 @@ record Combination(String template) {
         }
     }
 
-    /** The scenario was refused with a message for the user. */
-    static final class Refused extends Exception {
-        private static final long serialVersionUID = 1;
-
-        Refused(String message, Throwable cause) {
-            super(message, cause);
-        }
-    }
-
     String text() {
         return USUAL.in(template);
     }

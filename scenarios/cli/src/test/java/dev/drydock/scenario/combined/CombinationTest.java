@@ -61,7 +61,7 @@ class CombinationTest {
                     combination.checkPrinted(folder, "--no-report");
                 }
                 occurred.addAll(drawn.rules());
-            } catch (Combination.Refused refused) {
+            } catch (Refused refused) {
                 refusals.add(refused.getMessage());
             } catch (AssertionError | RuntimeException failure) {
                 failures.add("\nScenario " + seed + ": " + failure + "\n" + combination.text());

@@ -25,14 +25,14 @@ import java.util.TreeSet;
  *
  * Commas that separate nothing are removed.
  */
-final class Grammar {
+public final class Grammar {
     /** Its usual table is slow to fill, which it is whenever a server comes or goes. */
     private static final String SMALL_MAGLEV = "{ maglev: { tableSize: 251 } }";
 
     private final Map<String, String> rules = new TreeMap<>();
 
     /** A text, the rules that it was drawn from, and how many optional parts it took. */
-    record Drawn(String text, Set<String> rules, int optionalParts) {}
+    public record Drawn(String text, Set<String> rules, int optionalParts) {}
 
     Grammar(String source) {
         for (String rule :
@@ -45,7 +45,7 @@ final class Grammar {
     }
 
     /** Reads the rules of these resources, and adds {@code policy} and {@code placement}. */
-    static Grammar of(String... resources) throws IOException {
+    public static Grammar of(String... resources) throws IOException {
         StringBuilder source = new StringBuilder(
                 rule("policy", Combination.PROTOCOLS.policies().keySet()).replace("maglev", SMALL_MAGLEV)
                         + rule("placement", Combination.PROTOCOLS.placements().keySet()));
@@ -65,12 +65,12 @@ final class Grammar {
         return rules.keySet();
     }
 
-    Drawn draw(String rule, long seed) {
+    public Drawn draw(String rule, long seed) {
         return draw(rule, seed, Set.of());
     }
 
     /** Draws the same text without some of its optional parts, which are numbered from 0. */
-    Drawn draw(String rule, long seed, Set<Integer> without) {
+    public Drawn draw(String rule, long seed, Set<Integer> without) {
         Drawing drawing = new Drawing(new Dice(seed), without);
         return new Drawn(tidy(drawing.named(rule)) + "\n", drawing.used, drawing.optionalParts);
     }

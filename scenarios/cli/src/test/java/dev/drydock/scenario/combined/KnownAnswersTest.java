@@ -23,7 +23,7 @@ class KnownAnswersTest {
 
     @ParameterizedTest
     @MethodSource("scenarios")
-    void theMeanIsAsCalculated(String text) throws Combination.Refused {
+    void theMeanIsAsCalculated(String text) throws Refused {
         String[] words = text.split("[ :]", 7);
         double mean = new Combination(text)
                 .lawfulTrials(TRIALS).stream()

@@ -28,7 +28,7 @@ record Relation(String template) {
     private static final int CERTAIN = 6;
 
     /** Returns how the runs disagree; empty if they agree. */
-    Optional<String> violation(long seed) throws Combination.Refused {
+    Optional<String> violation(long seed) throws Refused {
         if (!words().getFirst().equals("near")) {
             return violation(seed, 1, 0);
         }
@@ -42,7 +42,7 @@ record Relation(String template) {
                 template.strip().lines().findFirst().orElseThrow().substring(2).split(" ", -1));
     }
 
-    private Optional<String> violation(long seed, int trials, int errors) throws Combination.Refused {
+    private Optional<String> violation(long seed, int trials, int errors) throws Refused {
         String comparison = words().getFirst();
         List<TrialRecord> first = run("$1", seed, trials);
         List<TrialRecord> second = comparison.equals("zero") ? first : run("$2", seed, trials);
@@ -72,7 +72,7 @@ record Relation(String template) {
         };
     }
 
-    private List<TrialRecord> run(String side, long seed, int trials) throws Combination.Refused {
+    private List<TrialRecord> run(String side, long seed, int trials) throws Refused {
         String text = Grammar.tidy(template.replaceAll("(?s)«(.*?)¦(.*?)»", side));
         return new Combination("scenario: Related\nseed: " + seed + "\n" + text).lawfulTrials(trials);
     }
