@@ -41,6 +41,9 @@ final class JobQueue {
 
     private long requestsTaken;
 
+    /** True if it became idle while it could not say so. */
+    private boolean idleUnreported;
+
     /** Receives events of jobs. */
     interface Listener {
         /** A core starts working on a job. */
@@ -80,10 +83,8 @@ final class JobQueue {
         switch (condition.receive(random)) {
             case REFUSED -> leave(job, Ended.REJECTED);
             case FAILED -> {
+                reportIfIdle();
                 leave(job, Ended.FAILED);
-                if (isIdle()) {
-                    listener.idle();
-                }
             }
             case HELD -> {
                 enter(job);
@@ -191,13 +192,20 @@ final class JobQueue {
     }
 
     private void exit(Job job) {
-        int left = occupancy.exit(world.now());
+        occupancy.exit(world.now());
         if (job.isCost()) {
             probeCosts--;
         }
         job.state = Job.State.GONE;
-        if (left == 0 && condition.speaks()) {
-            listener.idle();
+        reportIfIdle();
+    }
+
+    private void reportIfIdle() {
+        if (occupancy.present() == 0) {
+            idleUnreported = !condition.speaks();
+            if (!idleUnreported) {
+                listener.idle();
+            }
         }
     }
 
@@ -247,6 +255,9 @@ final class JobQueue {
             forgotten.forEach(this::exit);
         }
         speedChanged();
+        if (idleUnreported) {
+            reportIfIdle();
+        }
     }
 
     Condition condition() {
@@ -257,9 +268,7 @@ final class JobQueue {
     void restart(Admission admission) {
         intake = intake(admission);
         meter.restart(busyArea(), world.now());
-        if (isIdle()) {
-            listener.idle();
-        }
+        reportIfIdle();
     }
 
     private Intake intake(Admission admission) {

@@ -270,7 +270,9 @@ class ServerQueueContractTest {
     }
 
     private static Step step(long now, int tag, List<Trouble> troubles, RandomStream random) {
-        int what = random.nextInt(20);
+        // A live server is frozen as a process, so nothing reaches its queue then. Only the simulation models what the
+        // kernel holds.
+        int what = troubles.contains(new Trouble.Pause()) ? 17 + random.nextInt(3) : random.nextInt(20);
         if (what < 13) {
             long work = 1 + (long) (random.nextExponential() * MILLI);
             int priority = random.nextInt(3);
