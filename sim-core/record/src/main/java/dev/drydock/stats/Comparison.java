@@ -111,7 +111,7 @@ public final class Comparison {
             }
         }
         List<Standing> standings = standings();
-        this.pairs = pairs(standings);
+        this.pairs = pairs(standings, variants);
         this.ranking = standings.stream().map(this::besideBest).toList();
     }
 
@@ -174,7 +174,7 @@ public final class Comparison {
     }
 
     /** Returns all pairs, with the better mean on the left. */
-    private List<Pair> pairs(List<Standing> standings) {
+    private List<Pair> pairs(List<Standing> standings, List<VariantRecord> variants) {
         List<int[]> sides = new ArrayList<>();
         List<PairedDifference> differences = new ArrayList<>();
         for (int i = 0; i < standings.size(); i++) {
@@ -191,7 +191,12 @@ public final class Comparison {
                         .toList()
                 : MeanDifference.corrected(
                         sides.stream()
-                                .map(each -> MeanDifference.paired(measure, samples.get(each[1]), samples.get(each[0])))
+                                .map(each -> MeanDifference.of(
+                                        measure,
+                                        samples.get(each[1]),
+                                        samples.get(each[0]),
+                                        true,
+                                        Resolution.of(measure, variants.get(each[0]), variants.get(each[1]))))
                                 .toList(),
                         confidence);
         List<Pair> all = new ArrayList<>();

@@ -48,6 +48,11 @@ public final class Intervals {
      * @throws IllegalArgumentException if a sample is outside the range
      */
     public static Estimate mean(Samples samples, double most, double confidence) {
+        return mean(samples, most, 0, confidence);
+    }
+
+    /** Like the method without a step, but samples that vary have at least the variance of rounding to this {@link Resolution}. */
+    static Estimate mean(Samples samples, double most, double step, double confidence) {
         if (samples.min() < 0 || samples.max() > most) {
             throw new IllegalArgumentException(
                     "samples must be from 0 to " + most + ", not from " + samples.min() + " to " + samples.max());
@@ -57,6 +62,9 @@ public final class Intervals {
         double mean = student.value();
         if (!(half > 0)) {
             return student;
+        }
+        if (step > 0) {
+            half = Math.max(half, step / Math.sqrt(12.0 * samples.size()) * standardErrors(samples.size(), confidence));
         }
         double spread = half * half / (mean * (1 - mean / most));
         double middle = mean + spread / 2;

@@ -24,8 +24,8 @@ import org.apache.commons.math3.util.FastMath;
  *       sample is more than twice every value of the other, their logarithms are tested too. Samples with equal means are
  *       that far apart only if they are so skewed that the plain test is conservative, so false alarms stay near the level.
  *   <li>Two trials that both change from 0 to 1 have no variance, but prove little. Such values get a rank test.
- *   <li>Counts can differ by the same number or factor in every trial by chance. They get the variance of rounding
- *       then, and no logarithms.
+ *   <li>Counts, and the shares and rates made of them, can differ by the same amount in every trial by chance. They get at least the
+ *       variance of rounding to their {@link Resolution}, and whole numbers get no logarithms.
  * </ul>
  */
 public final class MeanDifference {
@@ -82,6 +82,10 @@ public final class MeanDifference {
             return 2 * new TDistribution(null, freedom).cumulativeProbability(-Math.abs(value) / error);
         }
 
+        Student withErrorOfAtLeast(double least) {
+            return value == 0 ? this : new Student(value, Math.max(error, least), freedom);
+        }
+
         double halfWidth(double level) {
             return error == 0
                     ? 0
@@ -115,15 +119,17 @@ public final class MeanDifference {
         }
     }
 
-    private MeanDifference(Measure measure, double[] before, double[] after, boolean paired) {
+    private MeanDifference(Measure measure, double[] before, double[] after, boolean paired, double step) {
         Student student = Student.of(before, after, paired);
         this.samples = Math.min(before.length, after.length);
         boolean counted = measure.unit() == Measure.Unit.COUNT
                 && both(before, after).allMatch(value -> value == Math.rint(value));
-        this.plain = counted && student.error() == 0 && student.value() != 0
-                ? new Student(student.value(), Math.sqrt(ROUNDING / samples), student.freedom())
-                : student;
-        this.ratio = counted ? Optional.empty() : Ratio.of(before, after, paired);
+        double rounding = (counted && student.error() == 0 ? 1 : step) * Math.sqrt(ROUNDING / samples);
+        this.plain = student.withErrorOfAtLeast(rounding);
+        this.ratio = counted
+                ? Optional.empty()
+                : Ratio.of(before, after, paired)
+                        .map(far -> new Ratio(far.logarithm().withErrorOfAtLeast(rounding / far.least()), far.least()));
         // A share of lost requests that is 0 or 1 rests on many requests, not on one event.
         if (!measure.is(Traits.Kind.LOSS) && both(before, after).allMatch(value -> value == 0 || value == 1)) {
             double ranks =
@@ -137,12 +143,17 @@ public final class MeanDifference {
 
     /** Compares at least two pairs by the paired t test. */
     public static MeanDifference paired(Measure measure, double[] before, double[] after) {
-        return new MeanDifference(measure, before, after, true);
+        return new MeanDifference(measure, before, after, true, 0);
     }
 
     /** Compares independent samples of at least two values by Welch's t test, which does not assume equal variances. */
     public static MeanDifference unpaired(Measure measure, double[] before, double[] after) {
-        return new MeanDifference(measure, before, after, false);
+        return new MeanDifference(measure, before, after, false, 0);
+    }
+
+    /** Compares samples of a measure that has this {@link Resolution}. */
+    public static MeanDifference of(Measure measure, double[] before, double[] after, boolean paired, double step) {
+        return new MeanDifference(measure, before, after, paired, step);
     }
 
     private static DoubleStream both(double[] before, double[] after) {

@@ -35,10 +35,21 @@ public final class Summaries {
      */
     public static MeasureSummary summarise(
             Measure measure, List<Double> samples, List<Integer> censored, double most, double confidence) {
+        return summarise(measure, samples, censored, most, 0, confidence);
+    }
+
+    /** Like the method without a step, for a measure with this {@link Resolution}. */
+    public static MeasureSummary summarise(
+            Measure measure,
+            List<Double> samples,
+            List<Integer> censored,
+            double most,
+            double step,
+            double confidence) {
         Samples checked = check(measure, samples);
         return new MeasureSummary(
                 measure,
-                mean(measure, checked, most, confidence),
+                mean(measure, checked, most, step, confidence),
                 Intervals.median(checked, confidence),
                 checked.min(),
                 checked.max(),
@@ -53,16 +64,27 @@ public final class Summaries {
      * that of errors: if it is 0 in every trial, this is not a proportion of trials.
      */
     static Estimate mean(Measure measure, Samples samples, double confidence) {
-        return mean(measure, samples, measure.unit().most(), confidence);
+        return mean(measure, samples, measure.unit().most(), 0, confidence);
     }
 
-    private static Estimate mean(Measure measure, Samples samples, double most, double confidence) {
+    private static Estimate mean(Measure measure, Samples samples, double most, double step, double confidence) {
         if (measure.is(Traits.Kind.INDICATOR) && samples.areIndicators()) {
             double ones = Arrays.stream(samples.toSortedArray()).sum();
             return Intervals.share((int) ones, samples.size(), confidence);
         }
         boolean inRange = samples.min() >= 0 && samples.max() <= most;
-        return inRange ? Intervals.mean(samples, most, confidence) : Intervals.mean(samples, confidence);
+        Estimate mean = inRange ? Intervals.mean(samples, most, step, confidence) : Intervals.mean(samples, confidence);
+        double least = measure.name().endsWith(Measures.IMBALANCE) && samples.min() >= 1 ? 1 : 0;
+        // A plug-in's measure may be negative.
+        boolean limited = inRange || measure.unit() == Measure.Unit.SHARE;
+        return limited
+                ? new Estimate(
+                        mean.value(),
+                        Math.min(mean.value(), Math.max(least, mean.low())),
+                        Math.max(mean.value(), Math.min(most, mean.high())),
+                        confidence,
+                        mean.samples())
+                : mean;
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.stats.MeanDifference;
+import dev.drydock.stats.Resolution;
 
 /** Two variants of a sweep, compared by one measure, of which both must have several values. */
 public final class Contrast {
@@ -11,12 +12,15 @@ public final class Contrast {
     private final MeasureSummary theirs;
     private final MeanDifference difference;
     private final double level;
+    private final double step;
 
     public Contrast(Measure measure, VariantRecord one, VariantRecord other) {
         this.ours = Variants.summary(one, measure.name()).orElseThrow();
         this.theirs = Variants.summary(other, measure.name()).orElseThrow();
-        this.difference =
-                Pairs.exist(one, ours, other, theirs) ? Pairs.paired(ours, theirs) : Pairs.unpaired(ours, theirs);
+        this.step = Resolution.of(measure, one, other);
+        this.difference = Pairs.exist(one, ours, other, theirs)
+                ? Pairs.paired(ours, theirs, step)
+                : Pairs.unpaired(ours, theirs, step);
         this.level = 1 - ours.mean().confidence();
     }
 
@@ -30,7 +34,7 @@ public final class Contrast {
         // Pairing halves the degrees of freedom, which two or three trials cannot spare if their ranges are far apart.
         boolean apart = gap > Math.max(ours.max() - ours.min(), theirs.max() - theirs.min());
         return difference.pValue() * tests < level
-                || (apart && Pairs.unpaired(ours, theirs).pValue() * tests < level);
+                || (apart && Pairs.unpaired(ours, theirs, step).pValue() * tests < level);
     }
 
     /** Returns true if their difference is shown to be within the {@link Margin}. */

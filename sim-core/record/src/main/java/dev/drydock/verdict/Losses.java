@@ -7,6 +7,7 @@ import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.course.QueueMeasures;
+import dev.drydock.stats.Resolution;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -103,7 +104,7 @@ public record Losses(Measure measure) {
     private static boolean isHigher(
             VariantRecord first, MeasureSummary higher, VariantRecord second, MeasureSummary lower) {
         return !Pairs.exist(first, higher, second, lower)
-                || Pairs.paired(lower, higher)
+                || Pairs.paired(lower, higher, Resolution.of(lower.measure(), first, second))
                                 .at(1 - higher.mean().confidence())
                                 .low()
                         > 0;

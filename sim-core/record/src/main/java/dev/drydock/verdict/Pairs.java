@@ -17,17 +17,19 @@ public final class Pairs {
     }
 
     /** Returns the second summary minus the first; pairs must {@link #exist}. */
-    static MeanDifference paired(MeasureSummary before, MeasureSummary after) {
+    static MeanDifference paired(MeasureSummary before, MeasureSummary after, double step) {
         int count = Math.min(before.samples().size(), after.samples().size());
-        return MeanDifference.paired(before.measure(), first(count, before), first(count, after));
+        return MeanDifference.of(before.measure(), first(count, before), first(count, after), true, step);
     }
 
     /** Returns the second summary minus the first, as if their trials were independent; both must have several values. */
-    static MeanDifference unpaired(MeasureSummary before, MeasureSummary after) {
-        return MeanDifference.unpaired(
+    static MeanDifference unpaired(MeasureSummary before, MeasureSummary after, double step) {
+        return MeanDifference.of(
                 before.measure(),
                 first(before.samples().size(), before),
-                first(after.samples().size(), after));
+                first(after.samples().size(), after),
+                false,
+                step);
     }
 
     private static double[] first(int count, MeasureSummary summary) {

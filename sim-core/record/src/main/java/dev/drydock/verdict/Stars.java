@@ -45,6 +45,9 @@ public final class Stars {
                         && IntStream.range(0, rivals.size())
                                 .allMatch(other -> other == one || beats(values.get(one), values.get(other))))
                 .mapToObj(rivals::get)
+                .filter(best -> rivals.stream()
+                        .allMatch(
+                                other -> other.equals(best) || differ(best, other, measure, Variants.confidence(run))))
                 .filter(best -> standsApart(run, best, measure))
                 .filter(best -> terms == null || !terms.measure().equals(measure.name()) || winsItsRanking(run, best))
                 .mapToInt(run.variants()::indexOf)
@@ -67,6 +70,13 @@ public final class Stars {
                     case HIGHER -> ours.low() > theirs.high();
                     case NEITHER -> false;
                 };
+    }
+
+    /** Intervals alone would let a count win that happens to be the same in a few trials. */
+    private static boolean differ(VariantRecord one, VariantRecord other, Measure measure, double confidence) {
+        return Comparison.of(List.of(one, other), measure.name(), confidence)
+                .filter(both -> both.pairs().getFirst().finding() == Comparison.Finding.BETTER)
+                .isPresent();
     }
 
     /** A reference may be better than the best, but a star beside a reference with the same value would mislead. */

@@ -8,6 +8,7 @@ import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.Traits;
 import dev.drydock.record.TrialRecord;
+import dev.drydock.stats.Resolution;
 import dev.drydock.stats.Summaries;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -45,11 +46,14 @@ final class SampleTally {
         /** Positions among all trials of those without a value. */
         private final LongColumn missing = new LongColumn(blocks);
 
+        private double sum;
+
         Samples(Measure measure) {
             this.measure = measure;
         }
 
         void add(double value) {
+            sum += value;
             values.add(Double.doubleToLongBits(value));
         }
 
@@ -114,6 +118,7 @@ final class SampleTally {
                         all.values.as(Double::longBitsToDouble),
                         positions(all.censored),
                         most(all.measure),
+                        Resolution.of(all.measure, durationNanos, this::mean),
                         confidence));
     }
 
@@ -124,6 +129,10 @@ final class SampleTally {
 
     private static List<Integer> positions(LongColumn column) {
         return column.as(position -> (int) position);
+    }
+
+    private double mean(String name) {
+        return samples.containsKey(name) ? samples.get(name).sum / trials : 0;
     }
 
     private double most(Measure measure) {

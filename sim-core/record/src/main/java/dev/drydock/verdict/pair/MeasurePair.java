@@ -4,6 +4,7 @@ import dev.drydock.record.Estimate;
 import dev.drydock.record.Measure;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.stats.MeanDifference;
+import dev.drydock.stats.Resolution;
 import dev.drydock.verdict.Margin;
 import dev.drydock.verdict.Overload;
 import dev.drydock.verdict.Variants;
@@ -105,10 +106,7 @@ public final class MeasurePair {
         trials = Math.min(left.length, right.length);
         difference = trials < 2
                 ? Optional.empty()
-                : Optional.of(
-                        paired
-                                ? MeanDifference.paired(measure, left, right)
-                                : MeanDifference.unpaired(measure, left, right));
+                : Optional.of(MeanDifference.of(measure, left, right, paired, Resolution.of(measure, this.a, this.b)));
     }
 
     /** Returns the values of the trials in which both runs have one. */
