@@ -112,6 +112,7 @@ final class OperationReplay {
             condition.served(operation.invokedNanos(), now);
         }
         if (operation.outcome() == Outcome.OK) {
+            condition.reached(now, now);
             setbacks.add(OperationCause.ANSWER, setbacks.answered(now));
         } else {
             setbacks.giveUp(now);

@@ -55,7 +55,7 @@ final class ServiceOutcome {
             stats.watchOutages();
         }
         steps().forEach(this::replay);
-        calls.wasted(window.warmupNanos(), Math.round(growth(this::isServer, CounterReading.WASTED)));
+        calls.wasted(Math.round(growth(this::isServer, CounterReading.WASTED)));
     }
 
     /** The counters of a paused server stand still, and it notices closed connections only afterwards. */
@@ -96,6 +96,7 @@ final class ServiceOutcome {
                 stats.began(now);
                 if (request.endedNanos() == Long.MAX_VALUE) {
                     stats.unanswered(now, Served.PATIENCE_NANOS);
+                    calls.unanswered(now, request.attempts());
                 }
             }
             case Step.END -> {

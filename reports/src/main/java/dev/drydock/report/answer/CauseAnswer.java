@@ -35,7 +35,9 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
     /** Returns the cause, and then details, such as the variant in which it is rarer. */
     List<String> sentences() {
         Finding.Explanation why = finding.explanation().orElseThrow();
-        return (why instanceof Blame blame ? clauses(blame) : clauses((Delay) why))
+        return (why instanceof Blame blame
+                        ? clauses(blame)
+                        : Stream.concat(clauses((Delay) why), outageParts((Delay) why)))
                 .map(Words::sentence)
                 .toList();
     }
@@ -130,8 +132,11 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
     private Stream<String> clauses(Delay delay) {
         Cause cause = delay.part().cause();
         String share = delay.share() > 0.5 ? "most" : Math.round(100 * delay.share()) + " %";
-        String spent =
-                after.isPresent() ? share + " of it was spent " : who(delay) + " spent " + share + " of their time ";
+        String spent = after.isPresent()
+                ? share + " of it was spent "
+                : delay.time().ofOutage()
+                        ? share + " of the " + delay.outage().measure().phrase() + " was spent "
+                        : who(delay) + " spent " + share + " of their time ";
         return Stream.concat(
                 Stream.of((followsItsVariants() ? "" : where)
                         + spent
@@ -143,6 +148,15 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
                         .map(other -> against(delay.variant(), other.variant()) + "the time for " + cause.title()
                                 + " falls from " + Quantities.time(delay.nanos()) + " to "
                                 + (other.nanos() == 0 ? "0" : Quantities.time(other.nanos()))));
+    }
+
+    private static Stream<String> outageParts(Delay delay) {
+        List<String> parts = delay.time().parts().stream()
+                .map(part -> part.cause().title() + " " + Quantities.time(part.slowestNanos()))
+                .toList();
+        return delay.time().ofOutage() && parts.size() > 1
+                ? Stream.of("parts of the outage: " + String.join(", ", parts))
+                : Stream.empty();
     }
 
     private String who(Delay delay) {

@@ -70,7 +70,7 @@ final class CurveAnswer {
         both.ifPresent(clauses::add);
         for (Curve curve : both.isPresent() ? List.<Curve>of() : flatLast(described)) {
             String with = curve.variants().size() == run.variants().size() ? "" : "with " + name(curve) + ", ";
-            clauses.add(with + (clauses.isEmpty() ? "the " + measure.phrase() : "it") + " "
+            clauses.add(with + (clauses.isEmpty() ? "the " + MeasureWords.subject(run, measure) : "it") + " "
                     + course(curve, clauses.isEmpty()));
         }
         List<String> details = new ArrayList<>();
@@ -120,7 +120,8 @@ final class CurveAnswer {
         }
         Move move = moves.getFirst();
         return Optional.of("from " + axis.name() + " = " + move.from() + " to " + move.to() + ", the "
-                + measure.phrase() + (move.rises() ? " rose " : " fell ") + String.join(", and ", ranges));
+                + MeasureWords.subject(run, measure) + (move.rises() ? " rose " : " fell ")
+                + String.join(", and ", ranges));
     }
 
     /** Puts the curves that do not change, or far less than another, behind the rest. */

@@ -292,7 +292,10 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
                 ? CurveAnswer.of(run, measure).orElseGet(() -> new SweepAnswer(run, measure).statement())
                 : new Statement(
                         MeasureWords.clause(value.variant(), value.summary(), isFirst(value)),
-                        MeasureWords.worst(value.summary()).stream().toList(),
+                        MeasureWords.worst(value.summary())
+                                .filter(any -> !isFirst(value) || !MeasureWords.isExtreme(measure))
+                                .stream()
+                                .toList(),
                         List.of());
     }
 

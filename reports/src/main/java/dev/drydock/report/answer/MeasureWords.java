@@ -4,12 +4,14 @@ import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
+import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.Bottlenecks;
+import dev.drydock.verdict.PooledPercentile;
 import dev.drydock.verdict.Variants;
 import java.util.List;
 import java.util.Optional;
@@ -43,13 +45,19 @@ final class MeasureWords {
             return Words.owned(measure, measure.traits().ifOne()) + " in " + ones + " of "
                     + CountText.grouped(summary.samples().size(), "trial");
         }
-        return mean(variant, summary, first);
+        boolean withWorst = first
+                && isExtreme(measure)
+                && summary.min() < summary.max()
+                && measure.better() != Measure.Better.NEITHER
+                && !summary.hasLowerBounds();
+        return mean(variant, summary, first)
+                + (withWorst ? " and " + Quantities.format(worstValue(summary), measure.unit()) + " at worst" : "");
     }
 
     /** Returns words such as {@code 3.9 s in the worst of 20 trials}; empty if that is near the mean. */
     static Optional<String> worst(MeasureSummary summary) {
         Measure measure = summary.measure();
-        double worst = measure.better() == Measure.Better.HIGHER ? summary.min() : summary.max();
+        double worst = worstValue(summary);
         boolean far =
                 Math.abs(worst - summary.mean().value()) > FAR * summary.mean().value()
                         && measure.better() != Measure.Better.NEITHER
@@ -58,6 +66,24 @@ final class MeasureWords {
         return Optional.of(Quantities.format(worst, measure.unit()) + " in the worst of "
                         + CountText.grouped(summary.samples().size(), "trial"))
                 .filter(any -> far);
+    }
+
+    private static double worstValue(MeasureSummary summary) {
+        return summary.measure().better() == Measure.Better.HIGHER ? summary.min() : summary.max();
+    }
+
+    /** Returns true for a period, or a trial's largest or smallest value. The mean of these would be taken for something that happened. */
+    static boolean isExtreme(Measure measure) {
+        return measure.is(Traits.Kind.PERIOD) || measure.name().matches(".*[.](max|min|longest|lag)");
+    }
+
+    /** Names a measure whose values in several variants follow. */
+    static String subject(RunRecord run, Measure measure) {
+        boolean varies = run.variants().stream()
+                .flatMap(variant -> Variants.summary(variant, measure.name()).stream())
+                .anyMatch(summary -> summary.min() < summary.max());
+        return measure.phrase()
+                + (varies && isExtreme(measure) && !measure.name().endsWith(".mean") ? ", on average," : "");
     }
 
     /** States the mean as a number, even if it is 0. */
@@ -79,7 +105,10 @@ final class MeasureWords {
         String value = interval && summary.min() < summary.max()
                 ? Quantities.value(summary.mean(), measure.unit())
                 : value(summary);
+        boolean isMean =
+                summary.min() < summary.max() && (isExtreme(measure) || PooledPercentile.isPercentile(measure));
         return stated(measure, value)
+                + (isMean ? " on average" : "")
                 + (interval ? Words.interval(summary.mean(), measure.unit()) : "")
                 + (values < variant.trialsDone()
                         ? ", in the " + values + " of " + variant.trialsDone() + " trials that had a value"

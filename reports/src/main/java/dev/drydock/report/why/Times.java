@@ -32,6 +32,7 @@ record Times(Population of, String measure, List<Cause> parts) {
         run.variants().stream()
                 .flatMap(variant -> variant.times().stream())
                 .filter(time -> !(time.of().owner().isEmpty() && time.measure().startsWith(PlaceMeasures.FROM)))
+                .filter(time -> !time.ofOutage())
                 .forEach(time -> all.computeIfAbsent(List.of(time.of(), time.measure()), key -> new ArrayList<>())
                         .add(time));
         return all.values().stream()

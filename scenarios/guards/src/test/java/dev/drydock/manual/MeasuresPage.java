@@ -27,7 +27,8 @@ final class MeasuresPage {
                 definitions and, with `--plugin`, [your own](java.md#a-measure-of-your-own).""");
         page.paragraph("""
                 A measure covers the time from the end of the warm-up to the end of the load, unless its definition says
-                otherwise. Times are stored in nanoseconds, and shares as numbers from 0 to 1. [Reading results](results.md)
+                otherwise. An event at exactly one of these two instants may fall on either side.
+                Times are stored in nanoseconds, and shares as numbers from 0 to 1. [Reading results](results.md)
                 explains confidence intervals, and what happens when a trial has no value.""");
         page.paragraph("""
                 Measures marked † exist once for each service or workload. Put its name in front, as in `db.sojourn.p99`; for

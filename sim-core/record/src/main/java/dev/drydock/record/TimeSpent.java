@@ -116,6 +116,11 @@ public record TimeSpent(Population of, String measure, List<Part> parts, Example
         }
     }
 
+    /** Returns true if it splits the longest outage instead, from the group's first trouble in it on. All bands are the same then. */
+    public boolean ofOutage() {
+        return measure.equals(Measures.OUTAGE) || measure.endsWith(Measures.OUTAGE_REQUESTS);
+    }
+
     /** Returns the place of the clients whose time it is; empty if it is that of all places. */
     public Optional<String> place() {
         return PlaceMeasures.placeOf(measure + ".mean");

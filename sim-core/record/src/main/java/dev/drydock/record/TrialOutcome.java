@@ -12,8 +12,8 @@ import org.HdrHistogram.Histogram;
  * @param latencies latencies of the operations that succeeded after the warm-up, in nanoseconds from the intended
  *     start, by kind of operation ({@code read}, {@code write}, {@code cas})
  * @param counts what protocols and policies counted between the end of the warm-up and the end of the load, by name
- * @param withUnanswered the least values that measures would have if the requests that were never answered counted;
- *     empty if there are none
+ * @param withUnanswered the least values that measures would have if the requests that were never answered counted,
+ *     and under names such as {@code sojourn.count} the number of requests with the lost ones; empty if none was lost
  */
 public record TrialOutcome(
         TrialRecord record,

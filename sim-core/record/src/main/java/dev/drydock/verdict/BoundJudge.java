@@ -33,6 +33,9 @@ public record BoundJudge(List<Bound> bounds, Observed observed) {
     /** With fewer requests than this expected beyond a percentile, 1 of 20 samples has none at all. */
     private static final double FEW_BEYOND = 3;
 
+    /** A mean of exactly 1 % must not exceed 1 % by the rounding of its sum. */
+    private static final double SUM_ERROR = 1e-12;
+
     /** Returns what each rule says about a bound, in each service; the ruling that decides comes first. */
     public List<Ruling> rulings(Bound bound) {
         List<Bound> covered = observed.covered(bound).stream()
@@ -103,9 +106,18 @@ public record BoundJudge(List<Bound> bounds, Observed observed) {
         return new Ruling(
                 bound,
                 found.hasLowerBounds() ? Cause.NOT_OVER : Cause.VALUE,
-                settled ? status(bound.isMetBy(mean)) : Status.UNDECIDED,
+                settled && !isLostInRounding(bound, found) ? status(bound.isMetBy(mean)) : Status.UNDECIDED,
                 Optional.of(found),
                 bound.value());
+    }
+
+    /** Returns true if the rounding of histograms would decide, and not the chance of the trials, which has its own warning. */
+    private static boolean isLostInRounding(Bound bound, MeasureSummary found) {
+        double above = found.mean().value() - bound.value();
+        double rounding = PooledPercentile.rounding(found);
+        return above > 0
+                && above <= rounding
+                && found.mean().value() - found.mean().low() <= rounding;
     }
 
     /** Returns a ruling if a bound on errors holds only because some requests had not ended yet. */
@@ -168,7 +180,8 @@ public record BoundJudge(List<Bound> bounds, Observed observed) {
     }
 
     private static Ruling atMost(Bound bound, Cause cause, MeasureSummary share, double allowed) {
-        return new Ruling(bound, cause, status(share.mean().value() <= allowed), Optional.of(share), allowed);
+        return new Ruling(
+                bound, cause, status(share.mean().value() <= allowed * (1 + SUM_ERROR)), Optional.of(share), allowed);
     }
 
     private static boolean exceeds(double value, Bound bound) {

@@ -13,6 +13,7 @@ import dev.drydock.record.course.QueueMeasures;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The part of the requests' time that explains a latency, in the variant in which that is highest.
@@ -29,7 +30,7 @@ public record Delay(
     /** From this share of the time on, a wait says more than the work itself, which the user has set. */
     private static final double LONG_WAIT = 0.25;
 
-    /** The time of the slowest operations explains an outage if the shorter is at least this share of the longer. */
+    /** A part of an outage explains it from this share on. Otherwise the time of the slowest requests says more. */
     private static final double OF_OUTAGE = 0.25;
 
     /** A variant's latency is clearly lower if it is at most this share of the other's. */
@@ -51,7 +52,10 @@ public record Delay(
 
     /** Returns what explains a latency, an outage, a backlog or the longest pause; empty for other measures. */
     public static Optional<Delay> of(Measure measure, List<VariantRecord> variants) {
-        return largest(measure, variants)
+        return largest(measure, variants, variant -> partsOfOutage(measure, variant))
+                .filter(delay -> delay.share() >= OF_OUTAGE
+                        && !delay.part.cause().name().equals(OperationCause.FIRST_ANSWER.id()))
+                .or(() -> largest(measure, variants, variant -> time(measure, variant)))
                 .filter(delay -> !isOwn(delay.part))
                 // This part is all the time that could not be split, which explains nothing.
                 .filter(delay -> !delay.part.cause().name().equals(OperationCause.ANSWER.id()))
@@ -88,7 +92,12 @@ public record Delay(
 
     /** Returns the share of their time that this is. */
     public double share() {
-        return nanos() / time.nanos(band());
+        return nanos() / (time.ofOutage() ? outage().mean().value() : time.nanos(band()));
+    }
+
+    /** Returns the outage that its time is a part of. */
+    public MeasureSummary outage() {
+        return Variants.summary(variant, time.measure()).orElseThrow();
     }
 
     /** The time of a request is not that of a backlog or of a wait, although it says where those come from. */
@@ -96,7 +105,7 @@ public record Delay(
     public boolean explains(Measure other) {
         return other.equals(measure)
                 && (isOutage(measure)
-                        ? Math.min(time.nanos(band()) / mean(), mean() / time.nanos(band())) >= OF_OUTAGE
+                        ? time.measure().equals(measure.name())
                         : measure.is(Traits.Kind.LATENCY)
                                 && band() == TimeSpent.Band.of(measure)
                                 && (measure.name().startsWith(time.measure() + ".")
@@ -109,9 +118,10 @@ public record Delay(
         return summary(variant, measure).mean().value();
     }
 
-    private static Optional<Delay> largest(Measure measure, List<VariantRecord> variants) {
+    private static Optional<Delay> largest(
+            Measure measure, List<VariantRecord> variants, Function<VariantRecord, Optional<TimeSpent>> times) {
         List<VariantRecord> timed = variants.stream()
-                .filter(variant -> time(measure, variant).isPresent()
+                .filter(variant -> times.apply(variant).isPresent()
                         && Variants.summary(variant, measure.name())
                                 .filter(found -> found.max() > 0 || variants.size() > 1)
                                 .isPresent())
@@ -130,14 +140,15 @@ public record Delay(
                 .filter(variant -> !severalSteady || !Overload.affects(measure, variant))
                 .max(byLatency)
                 .orElseThrow();
-        TimeSpent time = time(measure, worst).orElseThrow();
+        TimeSpent time = times.apply(worst).orElseThrow();
         boolean standsOut = variants.size() == 1
                 || Overload.isAnywhere(worst)
                 || timed.stream().anyMatch(other -> seemsLower(summary(other, measure), summary(worst, measure)));
         return timed.stream()
                 .filter(other -> isClearlyLower(summary(other, measure), summary(worst, measure)))
                 .min(Variants.byCure(worst, time.largest().cause()).thenComparing(byLatency))
-                .flatMap(best -> against(measure, worst, time, best))
+                .flatMap(best ->
+                        against(measure, worst, time, best, times.apply(best).orElseThrow()))
                 // These are worth naming even if the sweep makes no difference to them.
                 .or(() -> alone(measure, worst, time)
                         .filter(delay -> standsOut
@@ -148,6 +159,13 @@ public record Delay(
     /** The load and the capacity alone would make a called service look too small, if it is a fault that holds it up. */
     boolean explainsOverload() {
         return Overload.isAnywhere(variant) && part.cause().is(CauseTrait.CALLEE_FAULT);
+    }
+
+    private static Optional<TimeSpent> partsOfOutage(Measure measure, VariantRecord variant) {
+        String name = OF_OUTAGES.contains(measure.name()) ? Measures.OUTAGE : measure.name();
+        return variant.times().stream()
+                .filter(time -> time.ofOutage() && time.measure().equals(name))
+                .findFirst();
     }
 
     /** Returns the time of the requests that a measure is about: {@code db.wait.p99} is a part of {@code db.sojourn}. */
@@ -166,7 +184,8 @@ public record Delay(
                 .orElse("all");
         String name = measure.traits().ownable() ? measure.sibling(Measures.SOJOURN) : all;
         return variant.times().stream()
-                .filter(time -> time.measure().length() > measure.owner().length())
+                .filter(time -> !time.ofOutage()
+                        && time.measure().length() > measure.owner().length())
                 .filter(time -> time.measure().equals(name) || measure.name().startsWith(time.measure() + "."))
                 // The time of one kind of operation says more than that of all.
                 .max(Comparator.comparing(time -> !time.measure().equals(name)));
@@ -188,7 +207,7 @@ public record Delay(
     private static Optional<Delay> alone(Measure measure, VariantRecord variant, TimeSpent time) {
         return time.parts().stream()
                 .map(part -> new Delay(measure, variant, time, part, Optional.empty()))
-                .filter(delay -> delay.nanos() > 0 && isSplit(time, variant))
+                .filter(delay -> delay.nanos() > 0 && (time.ofOutage() || isSplit(time, variant)))
                 .max(Comparator.comparing((Delay delay) ->
                                 delay.part.cause().is(CauseTrait.AFTERMATH) && delay.share() >= LONG_WAIT / 2)
                         .thenComparing(delay -> !delay.part.cause().is(CauseTrait.WORK) && delay.share() >= LONG_WAIT)
@@ -202,8 +221,8 @@ public record Delay(
                         && other.parts().size() > 1);
     }
 
-    private static Optional<Delay> against(Measure measure, VariantRecord worst, TimeSpent time, VariantRecord best) {
-        TimeSpent less = time(measure, best).orElseThrow();
+    private static Optional<Delay> against(
+            Measure measure, VariantRecord worst, TimeSpent time, VariantRecord best, TimeSpent less) {
         TimeSpent.Band band = time.band(measure);
         double difference = time.nanos(band) - less.nanos(band);
         return time.parts().stream()

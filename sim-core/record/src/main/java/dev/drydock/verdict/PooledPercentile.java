@@ -50,9 +50,10 @@ public record PooledPercentile(MeasureSummary summary, double nanos, long reques
                 .map(all -> {
                     long nanos =
                             all.getValueAtPercentile(Measures.percentileOf(name.substring(name.lastIndexOf('.') + 1)));
+                    // It cannot exceed the largest of the trials' own, which may be exact.
                     return new PooledPercentile(
                             summary,
-                            (double) nanos,
+                            Math.min((double) nanos, summary.max()),
                             all.getTotalCount(),
                             nanos > MATERIAL * all.getValueAtPercentile(50));
                 });
@@ -60,9 +61,29 @@ public record PooledPercentile(MeasureSummary summary, double nanos, long reques
 
     /** Returns the histograms of the requests that a latency is about. */
     static List<Histogram> histograms(Measure latency, Map<String, Histogram> latencies) {
-        String kind = latency.name().substring(0, latency.name().lastIndexOf('.'));
+        String kind = kind(latency);
         return (kind.equals("all") ? OPERATIONS : List.of(kind))
                 .stream().filter(latencies::containsKey).map(latencies::get).toList();
+    }
+
+    /** Returns the name of a latency without its figure. */
+    static String kind(Measure latency) {
+        return latency.name().substring(0, latency.name().lastIndexOf('.'));
+    }
+
+    /** Returns by how much histograms may have rounded the mean of a measure up. A percentile is rounded only if it is the top of a bucket. */
+    static double rounding(MeasureSummary summary) {
+        if (!isPercentile(summary.measure())) {
+            return 0;
+        }
+        Histogram scale = new Histogram(3);
+        return summary.samples().stream()
+                .mapToLong(Double::longValue)
+                .mapToDouble(nanos -> nanos == scale.highestEquivalentValue(nanos)
+                        ? (double) (nanos - scale.lowestEquivalentValue(nanos))
+                        : 0)
+                .average()
+                .orElse(0);
     }
 
     private static Optional<Histogram> together(List<Histogram> parts) {

@@ -18,6 +18,9 @@ final class Counted {
 
     private static final double OF_DOUBLES = 1e-9;
 
+    /** Shares of a core are rounded to whole nanoseconds. */
+    private static final double OF_NANOS = 2;
+
     final long warmup;
     final long end;
 
@@ -72,9 +75,9 @@ final class Counted {
         List<Long> sorted = times.stream().sorted().toList();
         for (String figure : sorted.isEmpty() ? List.<String>of() : List.of(figures)) {
             if (figure.equals("mean")) {
-                put(name + ".mean", sorted.stream().mapToDouble(time -> time).sum() / sorted.size());
+                within(name + ".mean", sorted.stream().mapToDouble(time -> time).sum() / sorted.size(), OF_NANOS);
             } else if (figure.equals("max")) {
-                put(name + ".max", sorted.getLast());
+                within(name + ".max", sorted.getLast(), OF_NANOS);
             } else {
                 long perMille = Long.parseLong((figure + "0").substring(1, 4));
                 double exact = sorted.get((int) Math.ceilDiv(perMille * sorted.size(), 1000) - 1);

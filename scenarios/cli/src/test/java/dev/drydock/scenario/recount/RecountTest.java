@@ -94,7 +94,9 @@ class RecountTest {
     private Optional<String> difference(Recount recount, String text, long seed) throws Refused {
         try {
             TrialSpec spec = new ScenarioLoader(PROTOCOLS)
-                    .load(new ScenarioText("recount.yaml", "scenario: Counted twice\n" + text), List.of())
+                    .load(
+                            new ScenarioText("recount.yaml", "scenario: Counted twice\n" + text.stripLeading()),
+                            List.of())
                     .variants()
                     .getFirst()
                     .scenario()

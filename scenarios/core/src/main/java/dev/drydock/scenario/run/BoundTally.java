@@ -7,7 +7,6 @@ import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.scenario.Expect;
 import dev.drydock.scenario.Variant;
-import dev.drydock.stats.Summaries;
 import dev.drydock.verdict.Bound;
 import dev.drydock.verdict.BoundJudge;
 import dev.drydock.verdict.LateShare;
@@ -30,6 +29,7 @@ final class BoundTally implements Observed {
     private final Map<String, Histogram> latencies;
     private final SampleTally withUnanswered;
     private final Map<Bound, LongColumn> late = new LinkedHashMap<>();
+    private final Map<Bound, LongColumn> among = new LinkedHashMap<>();
 
     /** The summaries that were asked for since the last trial. The rules of a bound ask for the same ones. */
     private final Map<String, Optional<MeasureSummary>> summaries = new TreeMap<>();
@@ -72,13 +72,18 @@ final class BoundTally implements Observed {
             Stream.of(record.measures(), record.censored(), trial.withUnanswered())
                     .filter(each -> each.containsKey(name))
                     .forEach(each -> values.merge(name, each.get(name), Math::max));
-            LateShare.of(bound, bounds, record.measures(), trial.latencies())
-                    .ifPresent(share -> late.computeIfAbsent(bound, any -> new LongColumn(blocks))
-                            .add(Double.doubleToLongBits(share)));
+            LateShare.of(bound, bounds, record.measures(), trial.latencies()).ifPresent(share -> {
+                append(late, bound, share);
+                append(among, bound, LateShare.among(bound, bounds, trial));
+            });
         }
         withUnanswered.add(values, Map.of());
         summaries.clear();
         trials++;
+    }
+
+    private void append(Map<Bound, LongColumn> columns, Bound bound, double value) {
+        columns.computeIfAbsent(bound, any -> new LongColumn(blocks)).add(Double.doubleToLongBits(value));
     }
 
     /** Returns the judge of the trials so far. */
@@ -109,7 +114,10 @@ final class BoundTally implements Observed {
     @Override
     public Optional<MeasureSummary> late(Bound bound) {
         return Optional.ofNullable(late.get(bound))
-                .map(shares -> Summaries.summarise(LateShare.MEASURE, shares.as(Double::longBitsToDouble), confidence));
+                .map(shares -> LateShare.pooled(
+                        shares.as(Double::longBitsToDouble),
+                        among.get(bound).as(Double::longBitsToDouble),
+                        confidence));
     }
 
     @Override

@@ -83,7 +83,11 @@ record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
         }
         MeasureSummary samples = ruling.samples().get();
         return switch (ruling.cause()) {
-            case VALUE -> seen(samples) + doubt(ruling);
+            case VALUE ->
+                seen(samples)
+                        + (ruling.status() == Status.UNDECIDED
+                                ? "; percentiles are rounded by up to 0.1 %, so move the bound that far"
+                                : doubt(ruling));
             case UNANSWERED ->
                 (bound.measure().unit() == Unit.NANOSECONDS ? "more than " : "")
                         + Quantities.format(

@@ -40,7 +40,7 @@ final class CauseTally {
     }
 
     List<TimeSpent> times() {
-        return times.values().stream().map(Times::mean).toList();
+        return times.values().stream().map(each -> each.mean(trials)).toList();
     }
 
     private static final class Counts {
@@ -116,11 +116,13 @@ final class CauseTally {
             return sum.with(sum.cause(), band -> sum.nanos(band) + more.nanos(band));
         }
 
-        TimeSpent mean() {
+        /** An outage that the group does not explain adds 0 to every part. */
+        TimeSpent mean(int all) {
+            int among = first.ofOutage() ? all : trials;
             List<TimeSpent.Part> parts = new ArrayList<>();
             for (TimeSpent.Part sum : sums.values()) {
                 Cause merged = causes.get(sum.cause().name()).merged();
-                parts.add(sum.with(merged, band -> sum.nanos(band) / trials));
+                parts.add(sum.with(merged, band -> sum.nanos(band) / among));
             }
             String largest = examples.keySet().stream()
                     .max(Comparator.comparingDouble(name -> sums.get(name).slowestNanos()))

@@ -271,9 +271,13 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, S
             });
         }
         boolean needed = compares || (ofGuests != null && ofGuests.needsQuiet());
+        boolean down = store.causes.condition().trouble(end) != null;
         quiet.begin(spec.workload().orElseThrow().quietNanos().orElse(needed ? QuietEnding.USUAL_NANOS : 0));
         if (quiet.lasts()) {
             measureLeaders();
+            if (down) {
+                store.recorder.operations.markDownAtEnd();
+            }
         }
     }
 
@@ -396,6 +400,9 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, S
         }
         if (store.clients != null && !isOver()) {
             store.recorder.operations.record(store.clients.begun(), store.clients.outstanding(), recording);
+            if (store.recorder.answers != null) {
+                store.recorder.answers.record(recording);
+            }
             store.causes.record(store.recorder.operations, recording);
             String retention = spec.group().protocol().provider().retentionKey();
             store.groups.forEach(group -> group.recorder.laggards.record(retention, recording));

@@ -34,6 +34,11 @@ public interface Part {
         return false;
     }
 
+    /** Returns the time after which the trial runs no event for this part, although it {@link #isBusy}. */
+    default long horizon() {
+        return Long.MAX_VALUE;
+    }
+
     /** Returns how much longer the prelude must last once all parts are at work, to give this part's timers a random phase. */
     default long lingerNanos() {
         return 0;

@@ -121,7 +121,8 @@ public final class TrialRun {
                 nextStage();
             }
         }
-        return isBusy() && simulation.step();
+        long horizon = horizon();
+        return horizon == Long.MAX_VALUE ? simulation.step() : horizon >= 0 && simulation.stepUntil(horizon);
     }
 
     /** Processes one event of the prelude. Returns false once no part is starting. */
@@ -231,13 +232,13 @@ public final class TrialRun {
         return measure.untilLeader() && parts.stream().anyMatch(Part::isOver);
     }
 
-    private boolean isBusy() {
+    /** Returns until when some part needs the trial to go on; -1 if none does. */
+    private long horizon() {
+        long horizon = -1;
         for (Part part : parts) {
-            if (part.isBusy()) {
-                return true;
-            }
+            horizon = part.isBusy() ? Math.max(horizon, part.horizon()) : horizon;
         }
-        return false;
+        return horizon;
     }
 
     /**

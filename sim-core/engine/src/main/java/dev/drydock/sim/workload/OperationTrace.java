@@ -87,6 +87,7 @@ final class OperationTrace {
         AttemptTrace attempt = earlier != null && earlier.node == at.node() && earlier.handled < 0 ? earlier : current;
         if (attempt.node == at.node() && attempt.handled < 0) {
             attempt.handle(at, diagnosis, now);
+            condition.asked(at.node(), now);
         }
     }
 
@@ -102,6 +103,7 @@ final class OperationTrace {
             trouble = condition.trouble(now);
         } else if (attempt.waitsAt(passedOn ? attempt.node : at.node())) {
             attempt.answer(at, diagnosis, now);
+            condition.reached(attempt.handled, now);
             if (writes && setbacks == null) {
                 condition.served(attempt.handled, now);
             }

@@ -70,6 +70,16 @@ public enum GroupKind implements CauseKind {
             "operations during a transfer to a lagging node|transfer to a lagging node",
             "the target of a leadership transfer had to catch up first|waiting for the target of a leadership transfer to catch up",
             "operator"),
+    FINDING(
+            "finding-leader",
+            "operations before the leader was found|finding the leader",
+            "clients had not found the leader yet|waiting for clients to try again and find the leader",
+            "workload.timeout: {timeout}"),
+    FIRST_ANSWER(
+            "first-answer",
+            "operations behind the backlog|backlog and first answer",
+            "the backlog of an outage came first|on the backlog and the first answer",
+            ""),
     AVOIDED(
             "node-avoided",
             "operations that avoided the nearest node|avoiding the nearest node",

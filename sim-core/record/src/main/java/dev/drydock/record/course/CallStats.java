@@ -30,21 +30,30 @@ public final class CallStats {
 
     /** Records the end of a request with its time of arrival and number of attempts. */
     public void ended(long arrived, int sent, Ended ended) {
+        if (count(arrived, sent)) {
+            rejected += ended == Ended.REJECTED ? 1 : 0;
+            timedOut += ended == Ended.TIMED_OUT ? 1 : 0;
+        }
+    }
+
+    /** Records a request that never ended. */
+    public void unanswered(long arrived, int sent) {
+        count(arrived, sent);
+    }
+
+    private boolean count(long arrived, int sent) {
         if (arrived < warmup || arrived >= end) {
-            return;
+            return false;
         }
         requests++;
         attempts += sent;
         extra += Math.max(0, sent - 1);
-        rejected += ended == Ended.REJECTED ? 1 : 0;
-        timedOut += ended == Ended.TIMED_OUT ? 1 : 0;
+        return true;
     }
 
-    /** Records the time that a core spent on an attempt whose answer was no longer needed. */
-    public void wasted(long now, long spentNanos) {
-        if (now >= warmup && now < end) {
-            wasted += spentNanos;
-        }
+    /** Adds measured time that a core spent on an attempt whose answer was no longer needed. */
+    public void wasted(long spentNanos) {
+        wasted += spentNanos;
     }
 
     /**
@@ -78,13 +87,13 @@ public final class CallStats {
             measures.put(prefix + Measures.TIMED_OUT, timedOut / all);
         }
         if (busy > 0) {
-            // Work that started before the end of the warm-up may end after it.
+            // Live servers report wasted work only when it ends.
             measures.put(prefix + Measures.WASTED_WORK, Math.min(1, wasted / busy));
         }
         measures.put(prefix + Measures.BREAKER_OPENINGS, (double) openings);
     }
 
-    /** Returns the number of measured requests that have ended. */
+    /** Returns the number of measured requests. */
     public long requests() {
         return requests;
     }
@@ -98,7 +107,10 @@ public final class CallStats {
     public static List<Measure> measures() {
         return Measure.group(
                 "Calls",
-                Measure.count(Measures.ATTEMPTS, "Attempts per request", "Mean number of attempts per request.")
+                Measure.count(
+                                Measures.ATTEMPTS,
+                                "Attempts per request",
+                                "Mean number of attempts per request, with those that found no server. In the measures of calls, each part of a fanOut is a request.")
                         .phrased("number of attempts per request")
                         .tolerating(0.1),
                 Measure.count(
@@ -122,7 +134,7 @@ public final class CallStats {
                                 Measures.WASTED_WORK,
                                 "Wasted work",
                                 "Share of the servers' working time spent on attempts whose answers were no longer "
-                                        + "needed.")
+                                        + "needed, finished or not.")
                         .phrased("share of wasted work")
                         .ranked(220),
                 Measure.count(

@@ -66,6 +66,9 @@ public final class GroupCondition implements Connectivity {
         final long from;
         long until = NEVER;
 
+        /** When a request first reached a node that could answer it afterwards. */
+        long found = NEVER;
+
         Period(OperationCause cause, long from) {
             this.cause = cause;
             this.from = from;
@@ -217,6 +220,41 @@ public final class GroupCondition implements Connectivity {
             periods.removeLast();
             open = null;
         }
+    }
+
+    /** Records that a node has got a request. */
+    public void asked(int node, long now) {
+        if (isSought(now) && (leads(node) || !hasLeaders())) {
+            reached(now, now);
+        }
+    }
+
+    /** Records that a request which can be answered has been with the group since this time. */
+    public void reached(long since, long now) {
+        if (isSought(now)) {
+            periods.getLast().found = Math.max(since, periods.getLast().until);
+        }
+    }
+
+    private boolean isSought(long now) {
+        return !periods.isEmpty() && periods.getLast().found == NEVER && trouble(now) == null;
+    }
+
+    /** Returns an outage's time by the number of its cause, from the first trouble in it on: the troubles, and what follows each. */
+    long[] split(Outage outage) {
+        long[] nanos = new long[OperationCause.ALL.length];
+        long next = outage.from() + outage.nanos();
+        spend(outage.from(), next, nanos);
+        for (int i = periods.size() - 1; i >= 0 && periods.get(i).until > outage.from(); i--) {
+            Period period = periods.get(i);
+            if (period.until < next) {
+                long found = Math.min(period.found, next);
+                nanos[OperationCause.FINDING.number()] += found - period.until;
+                nanos[OperationCause.FIRST_ANSWER.number()] += next - found;
+            }
+            next = Math.min(next, period.from);
+        }
+        return nanos;
     }
 
     /** Returns what keeps the group from answering now; null if nothing does. */

@@ -44,6 +44,9 @@ public enum OperationCause {
     BATCH_DELAY(GroupKind.BATCH_DELAY),
     REPLICATION(GroupKind.REPLICATION),
     CLIENT_NETWORK(GroupKind.CLIENT_NETWORK),
+    /** Only a part of an outage, as is the next. */
+    FINDING(GroupKind.FINDING),
+    FIRST_ANSWER(GroupKind.FIRST_ANSWER),
     /** Time inside guests that the simulator does not control, which includes its own wait for their output. */
     UNCONTROLLED(GroupKind.UNCONTROLLED),
     /** Only in live runs, as are those that follow. */

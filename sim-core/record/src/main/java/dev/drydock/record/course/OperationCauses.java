@@ -8,18 +8,22 @@ import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.Population;
+import dev.drydock.record.TimeSpent;
 import dev.drydock.record.cause.CommonKind;
 import dev.drydock.record.cause.Term;
 import dev.drydock.record.cause.TermText;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /** Why the operations of a trial were lost or retried, and where their time went. {@link Setbacks} supplies each one. */
 public final class OperationCauses {
-    private static final Population OPERATIONS = new Population("", "operation");
+    static final Population OPERATIONS = new Population("", "operation");
 
     private final List<GroupCondition> conditions;
     private final OperationRules rules;
@@ -182,6 +186,7 @@ public final class OperationCauses {
         IntFunction<Cause> parts = part ->
                 known.computeIfAbsent(part, any -> Cause.of(CommonKind.AS_TIME.of(ofTimes.located(part, term(part)))));
         times.record(OPERATIONS, "all", parts, recording);
+        recording.splitOutagesBy(outage -> split(outage, parts));
         if (timesByKind.size() > 1) {
             timesByKind.forEach((kind, split) -> split.record(population(kind), kind, parts, recording));
         }
@@ -190,6 +195,19 @@ public final class OperationCauses {
                 split.record(population(kind), PlaceMeasures.name(place, kind), parts, recording);
             }
         }));
+    }
+
+    /** Splits an outage by the shard that explains most of it. */
+    private List<TimeSpent.Part> split(Outage outage, IntFunction<Cause> causes) {
+        long[] nanos = conditions.stream()
+                .map(each -> each.split(outage))
+                .max(Comparator.comparingLong(
+                        each -> Arrays.stream(each).sum() - each[OperationCause.FIRST_ANSWER.number()]))
+                .orElseThrow();
+        return IntStream.range(0, nanos.length)
+                .filter(cause -> nanos[cause] > 0)
+                .mapToObj(cause -> TimeSpent.Part.of(causes.apply(cause), band -> (double) nanos[cause]))
+                .toList();
     }
 
     private static Population population(String kind) {

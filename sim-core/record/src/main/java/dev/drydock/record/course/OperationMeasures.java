@@ -84,11 +84,12 @@ public final class OperationMeasures {
                                 Measures.OUTAGE,
                                 "Longest outage",
                                 "Longest time from a moment at which an operation was waiting until the next answer to"
-                                        + " any, or to the end of the load. With shards, that of the worst one.")
+                                        + " any, or to the end of the load. With shards, that of the worst one, less a last pause in which none of its operations waited.")
                         .ranked(290)
                         .answering(50)
                         .tolerating(0.25)
-                        .with(traits -> traits.ifUnended("an outage lasted to the end, for %s or more")),
+                        .with(traits ->
+                                traits.ifUnended("the longest outage was %s or more, and one lasted to the end")),
                 Measure.period(
                                 Measures.UNAVAILABILITY,
                                 "Unavailability",

@@ -45,6 +45,7 @@ public final class OperationStats {
     private long lastSuccess = -1;
     private long lastInLoad = -1;
     private long longestGap;
+    private Outage outage = Outage.NONE;
     private final List<Long> disturbances = new ArrayList<>();
     private long recovered;
     private long recoveries;
@@ -186,6 +187,9 @@ public final class OperationStats {
         recording.add(
                 new Accounting("the group", offered - beforeWarmup, ok, refused, failed - refused, unknown + inFlight));
         series.refused().ifPresent(recording::add);
+        recording.outage(OperationCauses.OPERATIONS, Measures.OUTAGE, outage);
+        recording.requests("all", ok, failed - refused + unknown);
+        kinds.forEach(kind -> recording.requests(kind.name, kind.latencies.size(), kind.lost));
         if (unknown > 0) {
             List<QuickHistogram> all = new ArrayList<>();
             for (Kind kind : kinds) {
@@ -203,6 +207,11 @@ public final class OperationStats {
     /** Notes that the group is at work at time 0, so that an outage can begin before its first answer. */
     public void markRunning() {
         waiting.markRunning();
+    }
+
+    /** Notes that the group cannot answer at the end of the load, and will only because all faults are ended then. */
+    public void markDownAtEnd() {
+        waiting.markDownAtEnd();
     }
 
     /** Records the start of a fault. */
@@ -248,9 +257,11 @@ public final class OperationStats {
         measures.put(Measures.RETRIES, (double) retries);
         measures.put(Measures.UNAVAILABILITY, (double) Math.max(longestGap, until - Math.min(until, gapFrom())));
         measures.put(Measures.OPERATIONS_REFUSED, (double) refused);
-        if (ok + failed + unknown > 0) {
-            measures.put(
-                    Measures.OUTAGE, (double) waiting.longest(warmup, until).nanos());
+        outage = waiting.longest(warmup, until);
+        if (ended() > 0 || outage.nanos() > 0) {
+            measures.put(Measures.OUTAGE, (double) outage.nanos());
+        }
+        if (ended() > 0) {
             measures.put(Measures.LOST_OPERATIONS, (failed - refused + unknown) / (double) (ok + failed + unknown));
         }
         for (Kind kind : kinds) {
@@ -303,12 +314,10 @@ public final class OperationStats {
         if (!disturbances.isEmpty()) {
             times.put(Measures.RECOVERY, measures.get(Measures.RECOVERY));
         }
-        if (measures.containsKey(Measures.OUTAGE)
-                && waiting.longest(warmup, until).open()) {
+        if (outage.open()) {
             times.put(Measures.OUTAGE, measures.get(Measures.OUTAGE));
         }
-        boolean stuck = !disturbances.isEmpty() || lastSuccess < 0;
-        if (stuck && until - Math.min(until, gapFrom()) >= longestGap) {
+        if (outage.open() || lastSuccess < 0 || !disturbances.isEmpty()) {
             times.put(Measures.UNAVAILABILITY, measures.get(Measures.UNAVAILABILITY));
         }
     }

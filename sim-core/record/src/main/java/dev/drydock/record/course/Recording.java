@@ -3,6 +3,7 @@ package dev.drydock.record.course;
 import dev.drydock.record.Bottleneck;
 import dev.drydock.record.CauseCount;
 import dev.drydock.record.Exchange;
+import dev.drydock.record.Population;
 import dev.drydock.record.RunningCheck;
 import dev.drydock.record.TimeSpent;
 import dev.drydock.record.Track;
@@ -13,9 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Collects from the parts of a finished trial their tracks, and what became of their requests. */
 public final class Recording {
+    /** Follows the name of a latency in {@link #withUnanswered}, for the number of its requests with the lost ones. */
+    public static final String COUNT = ".count";
+
     private final List<Track> tracks = new ArrayList<>();
     private final List<Bottleneck> bottlenecks = new ArrayList<>();
     private final List<Accounting> accounts = new ArrayList<>();
@@ -23,6 +28,8 @@ public final class Recording {
     private final Map<List<Object>, CauseCount> causes = new LinkedHashMap<>();
     private final Map<List<Object>, CauseMerger> mergers = new LinkedHashMap<>();
     private final List<TimeSpent> times = new ArrayList<>();
+    private final Map<String, Map.Entry<Population, Outage>> outages = new LinkedHashMap<>();
+    private Function<Outage, List<TimeSpent.Part>> outageParts = any -> List.of();
     private RunningCheck check;
     private long omitted;
     private List<Exchange> exchanges = List.of();
@@ -78,9 +85,35 @@ public final class Recording {
                 .toList();
     }
 
-    /** Returns where the time went, in the order in which it was added. */
+    /** Sets the longest outage that a measure is about. */
+    void outage(Population of, String measure, Outage longest) {
+        outages.put(measure, Map.entry(of, longest));
+    }
+
+    /** Sets what splits an outage along its own time. */
+    void splitOutagesBy(Function<Outage, List<TimeSpent.Part>> parts) {
+        outageParts = parts;
+    }
+
+    /** Sets how many requests a latency such as {@code db.sojourn} covers, and how many it leaves out. */
+    void requests(String latency, long successes, long lost) {
+        if (lost > 0) {
+            withUnanswered.put(latency + COUNT, (double) (successes + lost));
+        }
+    }
+
+    /** Returns where the time of requests went, in the order in which it was added, and then that of outages. */
     public List<TimeSpent> times() {
-        return times;
+        List<TimeSpent> all = new ArrayList<>(times);
+        outages.forEach((measure, each) -> {
+            Outage outage = each.getValue();
+            List<TimeSpent.Part> parts = outageParts.apply(outage);
+            if (!parts.isEmpty()) {
+                all.add(new TimeSpent(
+                        each.getKey(), measure, parts, new TimeSpent.Example(0, outage.from(), outage.nanos())));
+            }
+        });
+        return all;
     }
 
     /** Returns the services and queues that could not keep up. */

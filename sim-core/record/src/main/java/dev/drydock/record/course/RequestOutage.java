@@ -1,13 +1,12 @@
 package dev.drydock.record.course;
 
-/** The longest time from a moment at which a request was waiting until the next success of any. Failures do not end it. */
+/** Follows the longest {@link Outage} in constant memory. */
 final class RequestOutage {
-    private static final long NONE = Long.MAX_VALUE;
 
     private final long warmup;
     private final long end;
-    private long since = NONE;
-    private long longest;
+    private long since = Outage.NEVER;
+    private Outage longest = Outage.NONE;
 
     RequestOutage(long warmup, long end) {
         this.warmup = warmup;
@@ -19,23 +18,12 @@ final class RequestOutage {
     }
 
     void succeeded(long now, boolean othersWait) {
-        if (now <= end) {
-            longest = Math.max(longest, until(now));
-            since = othersWait ? now : NONE;
-        }
+        longest = longest.with(Math.max(since, warmup), now, end);
+        since = othersWait ? now : Outage.NEVER;
     }
 
-    /** Returns its length within the measured time. */
-    long nanos() {
-        return Math.max(longest, until(end));
-    }
-
-    /** Returns true if it had not ended with the load. */
-    boolean isOpen() {
-        return until(end) > longest;
-    }
-
-    private long until(long now) {
-        return now - Math.max(since, warmup);
+    /** Returns the result, once no more answers come. */
+    Outage longest() {
+        return longest.with(Math.max(since, warmup), Outage.NEVER, end);
     }
 }

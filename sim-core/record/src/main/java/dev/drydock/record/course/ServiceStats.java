@@ -5,6 +5,7 @@ import dev.drydock.record.FaultBand;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measure.Better;
 import dev.drydock.record.Measures;
+import dev.drydock.record.Population;
 import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.Track;
 import dev.drydock.record.Traits;
@@ -101,8 +102,9 @@ public final class ServiceStats {
 
     /** Adds the longest outage, if it had not ended with the load. */
     public void censored(String prefix, Map<String, Double> times) {
-        if (outage != null && measured() > 0 && outage.isOpen()) {
-            times.put(prefix + Measures.OUTAGE_REQUESTS, (double) outage.nanos());
+        if (outage != null && outage.longest().open()) {
+            times.put(
+                    prefix + Measures.OUTAGE_REQUESTS, (double) outage.longest().nanos());
         }
     }
 
@@ -129,6 +131,7 @@ public final class ServiceStats {
 
     private void succeeded(long now, long arrived, long waited) {
         untalliedOk++;
+        okLast += arrived >= lastPart && arrived < end ? 1 : 0;
         if (outage != null) {
             outage.succeeded(now, begun > over);
         }
@@ -207,7 +210,6 @@ public final class ServiceStats {
         }
         if (changed >= lastPart && changed < end) {
             offeredLast += arrivals;
-            okLast += untalliedOk;
         }
         backlog.arrived(changed, arrivals);
         tallied = begun;
@@ -285,10 +287,11 @@ public final class ServiceStats {
             measures.put(prefix + Measures.UNFINISHED, (measured - failed - ok) / (double) measured);
             measures.put(prefix + Measures.LOST, (measured - ok) / (double) measured);
             measures.put(prefix + Measures.OVERLOADED, backlogGrows(true) ? 1.0 : 0.0);
-            if (outage != null) {
-                measures.put(prefix + Measures.OUTAGE_REQUESTS, (double) outage.nanos());
-                measureRecovery(prefix, measures);
-            }
+        }
+        if (outage != null && (measured > 0 || outage.longest().nanos() > 0)) {
+            measures.put(
+                    prefix + Measures.OUTAGE_REQUESTS, (double) outage.longest().nanos());
+            measureRecovery(prefix, measures);
         }
         measures.put(prefix + Measures.IN_SYSTEM, (areaAtEnd - areaAtWarmup) / (end - warmup));
         if (ok > 0) {
@@ -371,6 +374,10 @@ public final class ServiceStats {
         Histogram sojourn = sojourn();
         long ok = sojourn.getTotalCount();
         recording.add(new Accounting(service, offered - (begun - measured), ok, 0, failed, unanswered.count()));
+        Measures.SERVICE_TIMES.forEach(time -> recording.requests(prefix + time, ok, measured - ok));
+        if (outage != null) {
+            recording.outage(new Population(service, "request"), prefix + Measures.OUTAGE_REQUESTS, outage.longest());
+        }
         List<Double> rounded = inFlight.means().stream()
                 .map(mean -> Math.round(mean * 1e3) / 1e3)
                 .toList();
@@ -423,7 +430,8 @@ public final class ServiceStats {
                         .ranked(76)
                         .answering(5)
                         .tolerating(0.25)
-                        .with(traits -> traits.ifUnended("an outage for users lasted to the end, for %s or more")),
+                        .with(traits -> traits.ifUnended(
+                                "the longest outage for users was %s or more, and one lasted to the end")),
                 Measure.count(Measures.IN_SYSTEM, "Requests in progress", "Mean number of requests under way.")
                         .phrased("number of requests in progress")
                         .tolerating(0.25),
@@ -439,9 +447,8 @@ public final class ServiceStats {
                 Measure.indicator(
                                 Measures.RECOVERED,
                                 "Recovered at the end",
-                                "1 if, in the last tenth of the load, successful answers were at least 90% of the"
-                                        + " arrivals, and simulated closed-loop clients lost at most 10% of their time to failed"
-                                        + " requests; otherwise 0.")
+                                "1 if at least 90% of the requests that arrived in the last tenth of the load succeeded, however slowly, and"
+                                        + " simulated closed-loop clients lost at most 10% of that time to requests that did not; otherwise 0.")
                         .preferring(Better.HIGHER)
                         .phrased("share of trials that recovered")
                         .ranked(230)
@@ -461,7 +468,7 @@ public final class ServiceStats {
                                 Measures.WAIT,
                                 Measures.SERVICE_FIGURES,
                                 "Waiting time at servers",
-                                "waiting time of successful requests in servers' queues.",
+                                "waiting time of successful requests in servers' queues, without attempts that were given up.",
                                 Measures.LOST))
                 .flatMap(List::stream)
                 .map(each -> switch (each.name()) {

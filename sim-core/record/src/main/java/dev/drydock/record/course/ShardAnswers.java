@@ -19,11 +19,7 @@ public final class ShardAnswers {
     private final Window window;
     private final boolean countsFirstWait;
     private final Shard[] shards;
-    private long longest;
-    private boolean open;
-
-    /** The shard of the longest outage, until it answers again. */
-    private Shard silent;
+    private Outage ended = Outage.NONE;
 
     private long answers;
 
@@ -40,14 +36,15 @@ public final class ShardAnswers {
         long lastEnd;
 
         /** Since when operations have gone without an answer. */
-        long since = NEVER;
+        long since = Outage.NEVER;
 
-        /** The last pause in that time in which no operation was waiting. */
+        /** The last pause in which no operation was waiting, after one was given up. */
         long idle;
     }
 
     /** @param running true if the shards are at work at time 0, so that an outage can begin before their first answer */
     public ShardAnswers(int count, Window window, boolean running) {
+
         this.window = window;
         this.countsFirstWait = running || window.warmupNanos() > 0;
         this.shards = new Shard[count];
@@ -57,9 +54,8 @@ public final class ShardAnswers {
     /** Records the start of an operation. */
     public void invoked(int index, long now) {
         Shard shard = shards[index];
-        if (shard.since == NEVER) {
-            shard.since = now;
-        } else if (shard.waiting == 0) {
+        shard.since = Math.min(shard.since, now);
+        if (shard.waiting == 0 && shard.losses > 0) {
             shard.idle = now - shard.lastEnd;
         }
         shard.waiting++;
@@ -74,32 +70,40 @@ public final class ShardAnswers {
             (operation.action() instanceof Action.Read ? shard.reads : shard.writes)
                     .add(operation.intendedNanos(), now, operation.outcome());
         }
-        if (!answered || countsFirstWait || shard.lastAnswer != NEVER) {
+        if (answered && (countsFirstWait || shard.lastAnswer != NEVER)) {
             // A shard with few operations may have recovered long before the next one came.
-            outage(shard, answered ? now - shard.idle : now);
+            ended = with(ended, shard, now - shard.idle);
         }
         shard.waiting--;
         shard.lastEnd = now;
         shard.idle = 0;
         if (answered) {
-            silent = shard.equals(silent) ? null : silent;
+
             answers++;
             passingLosses += shard.losses;
             shard.losses = 0;
             shard.lastAnswer = now;
-            shard.since = shard.waiting > 0 ? now : NEVER;
+            shard.since = shard.waiting > 0 ? now : Outage.NEVER;
         } else {
             shard.losses++;
         }
     }
 
-    private void outage(Shard shard, long until) {
-        long nanos = Math.min(until, window.endNanos()) - Math.max(shard.since, window.warmupNanos());
-        if (nanos > longest) {
-            longest = nanos;
-            silent = shard;
-            open = until > window.endNanos();
+    private Outage with(Outage others, Shard shard, long answer) {
+        return others.with(Math.max(shard.since, window.warmupNanos()), answer, window.endNanos());
+    }
+
+    private Outage longest() {
+        Outage longest = ended;
+        for (Shard shard : shards) {
+            longest = with(longest, shard, Outage.NEVER);
         }
+        return longest;
+    }
+
+    /** Replaces the outage that is to be explained by that of the worst shard. */
+    public void record(Recording recording) {
+        recording.outage(OperationCauses.OPERATIONS, Measures.OUTAGE, longest());
     }
 
     /** Returns when a shard last answered; -1 if it never has. */
@@ -127,15 +131,16 @@ public final class ShardAnswers {
 
     /** Makes the outage that of the worst shard, and removes the times that the answer of any shard would end. */
     public void measure(Map<String, Double> measures) {
-        measures.computeIfPresent(Measures.OUTAGE, (name, ofAll) -> (double) longest);
+        measures.computeIfPresent(
+                Measures.OUTAGE, (name, ofAll) -> (double) longest().nanos());
         measures.remove(Measures.UNAVAILABILITY);
         measures.remove(Measures.RECOVERY);
     }
 
     /** Adds the outage if it had not ended with the load. */
     public void censored(Map<String, Double> measures, Map<String, Double> times) {
-        if ((open || silent != null) && measures.containsKey(Measures.OUTAGE)) {
-            times.put(Measures.OUTAGE, (double) longest);
+        if (longest().open() && measures.containsKey(Measures.OUTAGE)) {
+            times.put(Measures.OUTAGE, (double) longest().nanos());
         }
     }
 }

@@ -17,10 +17,11 @@ final class Waiting {
     private int size;
     private int summarizeAt = MANY;
     private boolean running;
+    private boolean downAtEnd;
 
     // The summary. Times of answers are -1 if it has none.
     private EarlyWaits early;
-    private Outage earlyOutage = new Outage(0, false);
+    private Outage earlyOutage = Outage.NONE;
     private long firstEarlyAnswer = -1;
     private long lastEarlyAnswer = -1;
 
@@ -29,14 +30,6 @@ final class Waiting {
 
     /** Number of summarized operations that began after the last answer. */
     private long earlyStalled;
-
-    /**
-     * The longest period from a moment at which an operation was waiting until the next answer to any. It does not end
-     * when clients give up.
-     *
-     * @param open true if it had not ended with the load
-     */
-    record Outage(long nanos, boolean open) {}
 
     /** Records the end of an operation; operations must be added in order of their ends. */
     void add(long start, long end, boolean isAnswered) {
@@ -95,6 +88,11 @@ final class Waiting {
         running = true;
     }
 
+    /** Notes that answers after the load end no outage. */
+    void markDownAtEnd() {
+        downAtEnd = true;
+    }
+
     /** Returns true if the time before the first answer counts, which it does not if it is that of a cold start. */
     boolean countsFirstWait(long from) {
         return running || from > 0;
@@ -109,9 +107,11 @@ final class Waiting {
     private Outage longest(long from, long until, int count) {
         long first = firstEarlyAnswer >= 0 || answered.isEmpty() ? firstEarlyAnswer : ends[answered.nextSetBit(0)];
         long since = !countsFirstWait(from) && first >= 0 && first < until ? first : from;
-        Outage longest = new Outage(0, false);
+        Outage longest = earlyOutage;
+        long lastBegins = until;
+        long lastAnswer = until;
         long earliest = Long.MAX_VALUE;
-        long nextAnswer = Long.MAX_VALUE;
+        long nextAnswer = Outage.NEVER;
         boolean counts = count > size;
         for (int i = size - 1; i >= 0; i--) {
             nextAnswer = answered.get(i) ? ends[i] : nextAnswer;
@@ -119,11 +119,15 @@ final class Waiting {
             earliest = Math.min(earliest, i == 0 ? Math.min(starts[i], earlyUnanswered) : starts[i]);
             if (counts && (i == 0 || answered.get(i - 1))) {
                 long begins = Math.max(Math.max(earliest, since), i == 0 ? lastEarlyAnswer : ends[i - 1]);
-                long nanos = Math.min(nextAnswer, until) - begins;
-                longest = nanos > longest.nanos() ? new Outage(nanos, nextAnswer > until) : longest;
+                if (nextAnswer <= until) {
+                    longest = longest.with(begins, nextAnswer, until);
+                } else if (begins < until) {
+                    lastBegins = begins;
+                    lastAnswer = nextAnswer;
+                }
             }
         }
-        return earlyOutage.nanos() > longest.nanos() ? earlyOutage : longest;
+        return longest.with(lastBegins, downAtEnd ? Outage.NEVER : lastAnswer, until);
     }
 
     /** Returns the mean number of operations that were waiting between two times. */

@@ -193,10 +193,7 @@ final class BalancedService extends Service implements ServerPool.Users {
     @Override
     void markWarmup() {
         super.markWarmup();
-        CallStats calls = balancers.callStats();
-        if (calls != null) {
-            calls.markWarmup(servers.busyArea(), balancers.breakerOpenings());
-        }
+        balancers.markWarmup();
         balancerMeter.markWarmup();
         balancers.keyMoves().markWarmup();
     }
@@ -204,16 +201,18 @@ final class BalancedService extends Service implements ServerPool.Users {
     @Override
     void markEnd() {
         super.markEnd();
-        CallStats calls = balancers.callStats();
-        if (calls != null) {
-            calls.markEnd(servers.busyArea(), balancers.breakerOpenings());
-        }
+        balancers.markEnd();
         balancerMeter.markEnd();
         if (lists != null) {
             lists.markEnd(simulation.now());
         }
         balancers.keyMoves().markEnd();
         balancers.endpoints().ifPresent(endpoints -> endpoints.stats().markEnd(simulation.now()));
+    }
+
+    @Override
+    void close(long now) {
+        balancers.close();
     }
 
     @Override

@@ -292,10 +292,6 @@ final class QueuedService extends Service implements InProgress {
                         || parts.ledger().stats().hasPause()
                         || !servers.all().stream().allMatch(SimServer::isInService))
                 && stats.begun() * spec.work().mean() < capacity * simulation.now();
-        if (stats.over() < stats.begun()) {
-            // Without an event there, the trial would go on until the next timeout, however far away.
-            simulation.timer(() -> {}).arm(simulation.now());
-        }
     }
 
     /** Returns the time for which consumers have been running, all together. */

@@ -202,7 +202,7 @@ public final class Services implements Part, EndState {
     /** Returns true while requests are in progress, for at most as long again as the load lasted, and for any delays. */
     @Override
     public boolean isBusy() {
-        return underWay() > 0 && simulation.now() < horizon();
+        return underWay() > 0 && simulation.now() <= horizon();
     }
 
     /** Returns the number of requests in progress, without messages that are meant to stay in their queue. */
@@ -218,7 +218,7 @@ public final class Services implements Part, EndState {
     @Override
     public void measure(Map<String, Double> measures) {
         if (steady == null) {
-            // If the trial ended earlier, it had no event left that could have answered them.
+
             long until = Math.max(horizon(), simulation.now());
             queues().forEach(queue -> queue.over(until));
             services.forEach(service -> service.close(simulation.now()));
@@ -269,7 +269,8 @@ public final class Services implements Part, EndState {
     }
 
     /** Returns until when requests may still be answered. */
-    private long horizon() {
+    @Override
+    public long horizon() {
         long duration = spec.measure().durationNanos();
         long lastDue = duration;
         for (int i = 0; i < delaying.size(); i++) {

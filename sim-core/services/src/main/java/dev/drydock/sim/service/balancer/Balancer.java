@@ -425,8 +425,8 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
 
     @Override
     public void abandoned(Job job) {
-        if (all.callStats != null) {
-            all.callStats.wasted(simulation.now(), job.spent);
+        if (all.wasted != null) {
+            all.wasted.add(job);
         }
         job.load = null;
         jobs.close(job);

@@ -47,6 +47,9 @@ public final class Balancers implements RequestTarget {
     final ServiceStats stats;
     /** What callers and servers did to requests; null if there is nothing to report. */
     final CallStats callStats;
+
+    /** Null whenever {@link #callStats} is. */
+    final WastedWork wasted;
     /** Null if all attempts of a request have the same work. */
     final AttemptWork attemptWork;
     /** Null if requests need not go to different servers. */
@@ -84,6 +87,7 @@ public final class Balancers implements RequestTarget {
         this.stats = spec.fanOut().isPresent() ? null : stats;
         boolean reported = spec.withdraws() || spec.servers().admission().isPresent();
         this.callStats = reported ? new CallStats(window) : null;
+        this.wasted = reported ? new WastedWork(servers, callStats) : null;
         this.attemptWork = spec.drawsAttempts() ? new AttemptWork(spec.work()) : null;
         this.distinct = spec.fanOut()
                 .filter(fanOut -> fanOut.spread() == FanOutSpec.Spread.DISTINCT)
@@ -189,6 +193,33 @@ public final class Balancers implements RequestTarget {
         return callStats;
     }
 
+    /** Marks the end of the warm-up. */
+    public void markWarmup() {
+        if (callStats != null) {
+            callStats.markWarmup(servers.busyArea(), breakerOpenings());
+            wasted.markWarmup();
+        }
+    }
+
+    /** Marks the end of the load. */
+    public void markEnd() {
+        if (callStats != null) {
+            callStats.markEnd(servers.busyArea(), breakerOpenings());
+            wasted.markEnd();
+        }
+    }
+
+    /** Counts the requests and the work that have not ended when the trial has. */
+    public void close() {
+        if (callStats != null) {
+            requests.all().filter(request -> request.inProgress).forEach(request -> {
+                callStats.unanswered(request.arrived, request.attempts());
+                diagnosis.countRepetitions(request);
+            });
+            wasted.close();
+        }
+    }
+
     /** Returns what sends related requests to different servers; null if they may go to the same one. */
     public DistinctServers distinct() {
         return distinct;
@@ -231,7 +262,7 @@ public final class Balancers implements RequestTarget {
     }
 
     /** Returns how often circuit breakers have opened. */
-    public long breakerOpenings() {
+    private long breakerOpenings() {
         return all().stream().mapToLong(Dispatcher::breakerOpenings).sum();
     }
 }

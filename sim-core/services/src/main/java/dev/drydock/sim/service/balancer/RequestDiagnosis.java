@@ -220,11 +220,15 @@ public final class RequestDiagnosis implements Inquiry {
         }
     }
 
+    void countRepetitions(SimRequest request) {
+        if (request.setbacks() != null) {
+            causes.repeated(request.arrived, now(), request.setbacks().repetitions);
+        }
+    }
+
     private void endedHard(SimRequest request, Ended ended, long now) {
         RequestSetbacks setbacks = request.setbacks();
-        if (setbacks != null) {
-            causes.repeated(request.arrived, now, setbacks.repetitions);
-        }
+        countRepetitions(request);
         if (ended == Ended.OK) {
             return;
         }

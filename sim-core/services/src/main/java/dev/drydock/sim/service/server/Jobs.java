@@ -42,6 +42,7 @@ public final class Jobs extends Rows<Job> {
     /** Frees the row of a job. */
     public void close(Job job) {
         job.generation++;
+        job.spent = 0;
         close(job.row);
     }
 

@@ -210,12 +210,9 @@ public abstract class SimServer extends Entity {
     }
 
     private boolean wasCancelled(Job job) {
-        if (all.hasCaller) {
-            job.spent = 0;
-            if (job.stopped) {
-                turnAway(job, Ended.CANCELLED);
-                return true;
-            }
+        if (all.hasCaller && job.stopped) {
+            turnAway(job, Ended.CANCELLED);
+            return true;
         }
         return false;
     }
@@ -280,6 +277,11 @@ public abstract class SimServer extends Entity {
     /** Returns how long a job that has arrived has waited for a core so far. */
     public long waited(Job job) {
         return job.state == Job.AWAY ? job.waited : simulation.now() - job.arrived - spentOn(job);
+    }
+
+    /** Returns how long a job at the server has had a core so far. */
+    public final long spentSoFar(Job job) {
+        return simulation.now() - job.arrived - waited(job);
     }
 
     /** Registers a job at the server. */
