@@ -49,6 +49,16 @@ class EveryRegistryTest {
     }
 
     @Test
+    void aLeaderThatReplaysItsLogExpiresNoLeaseAgain() {
+        Registry registry = Registry.of("ttl: 3s, heartbeat: 1s")
+                .with("nodes={ group: { protocol: multi-paxos, count: 1 } }")
+                .serverFaults("{ at: 5s, crash: s1 }")
+                .nodeFaults("{ at: 10s, crash: n1, for: 100ms }");
+
+        assertThat(registry.trials(1).getFirst().measures()).containsEntry("discovery.expired", 1.0);
+    }
+
+    @Test
     void aListIsStaleForAsLongAsItHasAFrozenServer() {
         Map<String, Double> measures = Registry.of("etcd: {}")
                 .serverFaults("{ at: 5s, pause: s3 }")

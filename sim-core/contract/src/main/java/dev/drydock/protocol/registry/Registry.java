@@ -29,7 +29,7 @@ public final class Registry implements StateMachine {
         void renewed(String service, String server);
 
         /** Called when a lease ended because it was not renewed. */
-        void expired(String service, String server);
+        void expired(String service, String server, long heartbeat);
 
         /** Called when the set of a service's listed servers changed. */
         void changed(String service);
@@ -82,7 +82,7 @@ public final class Registry implements StateMachine {
     private boolean expire(RegistryCommand.Expire expire) {
         boolean expired = of(expire.service()).remove(expire.server(), expire.heartbeat());
         if (expired) {
-            listener.expired(expire.service(), expire.server());
+            listener.expired(expire.service(), expire.server(), expire.heartbeat());
         }
         return expired;
     }

@@ -103,7 +103,7 @@ class RegistryTest {
             }
 
             @Override
-            public void expired(String service, String server) {
+            public void expired(String service, String server, long heartbeat) {
                 heard.add("expired " + server);
             }
 

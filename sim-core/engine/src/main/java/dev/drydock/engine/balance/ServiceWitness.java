@@ -83,6 +83,21 @@ public interface ServiceWitness {
     /** A balancer has answered a request. */
     void over(long now, int service, int request, Ended how);
 
+    /** What a balancer does apart from attempts. */
+    enum Errand {
+        /** It sends a probe, which may be lost. */
+        PROBE,
+        /** As a gRPC client, it gets the addresses of the servers. */
+        LOOKUP,
+        /** The registry does not serve its query or watch. */
+        FAILED_LOOKUP,
+        /** It cannot open a connection. */
+        FAILED_CONNECT
+    }
+
+    /** A balancer has done something apart from attempts. */
+    default void errand(long now, int service, Errand what) {}
+
     /** Returns the witness of the messages of a service whose servers pull from a broker; null for none. */
     default QueueWitness queue(int service) {
         return null;

@@ -40,6 +40,12 @@ public final class ConnectionStats {
     private long sent;
     private double ages;
 
+    /** Number of waits that began before the end of the load, and have not ended. */
+    private long unfinished;
+
+    /** How long those that have ended went on after the load. */
+    private double lateNanos;
+
     /**
      * Creates statistics for this part of the trial.
      *
@@ -88,9 +94,21 @@ public final class ConnectionStats {
         return unknown.mean();
     }
 
-    /** Changes the number of attempts that wait for a connection. */
-    public void waiting(int more, long now) {
-        waiting.add(more, now);
+    /** Records that an attempt begins to wait for a connection. One of the warm-up counts unless its wait ends there. */
+    public void waits(long now) {
+        waiting.add(1, now);
+        attempts += now < warmup ? 1 : 0;
+        unfinished += now < end ? 1 : 0;
+    }
+
+    /** Records that an attempt no longer waits, whether or not it has a connection. */
+    public void waited(long since, long now) {
+        waiting.add(-1, now);
+        attempts -= since < warmup && now <= warmup ? 1 : 0;
+        if (since < end) {
+            unfinished--;
+            lateNanos += Math.max(0, now - end);
+        }
     }
 
     /** Records an attempt that needs a connection. */
@@ -121,11 +139,21 @@ public final class ConnectionStats {
             }
         }
         if (attempts > 0) {
-            // By Little's law, so that attempts that never get a connection count as well.
-            measures.put(prefix + WAIT, waiting.measured() / attempts);
+            measures.put(prefix + WAIT, meanWait());
         }
         if (sent > 0) {
             measures.put(prefix + AGE, ages / sent);
+        }
+    }
+
+    private double meanWait() {
+        return (waiting.measured() + lateNanos) / attempts;
+    }
+
+    /** Adds the wait as a lower bound if an attempt still waits. */
+    public void censored(String prefix, Map<String, Double> times) {
+        if (unfinished > 0) {
+            times.put(prefix + WAIT, meanWait());
         }
     }
 
@@ -143,7 +171,8 @@ public final class ConnectionStats {
                 Measure.count(
                                 UNCONNECTED,
                                 "Servers without connections",
-                                "Mean number of servers that could answer, but to which no balancer had a connection.")
+                                "Mean number of servers that could answer, if only with errors, and were not"
+                                        + " draining, but to which no balancer had a connection.")
                         .phrased("number of servers without connections")
                         .ranked(141),
                 Measure.count(OPEN, "Open connections", "Mean number of open connections of all balancers.")
@@ -162,7 +191,8 @@ public final class ConnectionStats {
                 Measure.count(
                                 Event.BROKEN.measure,
                                 "Broken connections",
-                                "Number of connections that a crash reset, that the keepalive or TCP gave up, or that a server closed under a request.")
+                                "Number of connections that a crash reset, that the keepalive or TCP gave up, or"
+                                        + " that a server closed under a request.")
                         .phrased("number of broken connections"),
                 Measure.count(
                                 Event.LOOKUP.measure,
@@ -174,7 +204,8 @@ public final class ConnectionStats {
                                 WAIT,
                                 "Wait for a connection",
                                 "Mean time that an attempt waited for a connection to open or become free; part of the"
-                                        + " latency.")
+                                        + " latency. A wait is followed beyond the load; one that never ends counts until"
+                                        + " the end of the load, and makes this a lower bound.")
                         .ranked(144),
                 Measure.period(AGE, "Age of connections", "Mean age of the connection on which an attempt was sent.")
                         .preferring(Measure.Better.NEITHER));

@@ -76,7 +76,7 @@ public final class ListStats {
         long since;
         long changed;
         long lastWrong;
-        /** Integral of {@link #wrong} over time. */
+        /** Integral of {@link #wrong} over the measured time. */
         double area;
 
         Server(int number) {
@@ -89,10 +89,10 @@ public final class ListStats {
         /** Number of pairs of a balancer and a server about which its list makes this mistake. */
         final Gauge wrong = new Gauge(window);
 
+        final Periods spans = new Periods(window);
+
         int periods;
         double periodNanos;
-        long longest;
-        boolean unfinished;
         long lost;
     }
 
@@ -155,12 +155,19 @@ public final class ListStats {
 
     private void change(Server server, int listings, long now) {
         if (listings < 0 && server.state == State.ANSWERS && now > 0) {
-            removals += now >= window.warmupNanos() ? 1 : 0;
-            close(server, now);
-            server.mistake = Mistake.LIVING_REMOVED;
+            removals += isMeasured(now) ? 1 : 0;
+            // A wait goes on until all balancers list the server.
+            if (server.wrong == 0 || server.mistake != Mistake.NEW_UNLISTED) {
+                close(server, now);
+                server.mistake = Mistake.LIVING_REMOVED;
+            }
         }
         server.listedBy += listings;
         judge(server, now);
+    }
+
+    private boolean isMeasured(long now) {
+        return now >= window.warmupNanos() && now < window.endNanos();
     }
 
     private void judge(Server server, long now) {
@@ -175,8 +182,8 @@ public final class ListStats {
     }
 
     private void wrong(Server server, int balancers, long now) {
-        if (server.wrong > 0) {
-            server.area += (double) server.wrong * (now - server.changed);
+        if (server.wrong > 0 && now > server.changed) {
+            server.area += (double) server.wrong * Math.max(0, now - Math.max(server.changed, window.warmupNanos()));
             server.lastWrong = now;
         }
         tally(server.mistake).wrong.add(balancers - server.wrong, now);
@@ -184,20 +191,19 @@ public final class ListStats {
         server.changed = now;
     }
 
-    /** Ends a server's period, which counts in full if any of it was after the warm-up. */
+    /** Ends a server's period, which counts from the end of the warm-up. */
     private void close(Server server, long now) {
+        boolean open = over && server.wrong > 0;
         wrong(server, 0, now);
-        if (server.deregistered && server.lastWrong - server.since < PROMPT_NANOS) {
-            server.area = 0;
-        }
-        if (server.area > 0 && shown.size() < MOST_SHOWN) {
+        boolean counts = server.lastWrong - server.since >= (server.deregistered && !open ? PROMPT_NANOS : 1);
+        if (counts && shown.size() < MOST_SHOWN) {
             shown.add(new Period(server.number, server.mistake, server.since, server.lastWrong));
         }
-        if (server.area > 0 && server.lastWrong > window.warmupNanos()) {
+        if (counts && server.area > 0) {
             Tally tally = tally(server.mistake);
             tally.periods++;
             tally.periodNanos += server.area / lists.length;
-            tally.longest = Math.max(tally.longest, server.lastWrong - server.since);
+            tally.spans.add(server.since, open ? Long.MAX_VALUE : server.lastWrong);
         }
         server.area = 0;
         server.since = now;
@@ -215,7 +221,7 @@ public final class ListStats {
      */
     public Mistake misleads(int server, long now) {
         Mistake mistake = server < 0 ? missing() : servers.get(server).state == State.DEAD ? Mistake.DEAD_LISTED : null;
-        if (mistake == null || over || now < window.warmupNanos()) {
+        if (mistake == null || !isMeasured(now)) {
             return null;
         }
         tally(mistake).lost++;
@@ -237,12 +243,9 @@ public final class ListStats {
 
     /** Marks the end of the load. */
     public void markEnd(long now) {
-        for (Server server : servers) {
-            tally(server.mistake).unfinished |= server.wrong > 0;
-            close(server, now);
-        }
-        tallies.values().forEach(tally -> tally.wrong.add(0, now));
         over = true;
+        servers.forEach(server -> close(server, now));
+        tallies.values().forEach(tally -> tally.wrong.add(0, now));
     }
 
     /** Adds the measures, after {@link #markEnd}. A time is left out if no server gave occasion for it. */
@@ -260,7 +263,7 @@ public final class ListStats {
     /** Adds the times that are only lower bounds, because a list was still wrong at the end. */
     public void censored(String prefix, Map<String, Double> times) {
         Arrays.stream(Mistake.values())
-                .filter(mistake -> tally(mistake).unfinished)
+                .filter(mistake -> tally(mistake).spans.isOpen())
                 .forEach(mistake -> times(mistake, prefix, times));
     }
 
@@ -268,7 +271,7 @@ public final class ListStats {
         Tally tally = tally(mistake);
         if (mistake != Mistake.LIVING_REMOVED && tally.periods > 0) {
             times.put(prefix + mistake.measure, tally.periodNanos / tally.periods);
-            times.put(prefix + mistake.measure + LONGEST, (double) tally.longest);
+            times.put(prefix + mistake.measure + LONGEST, (double) tally.spans.longest());
         }
     }
 
@@ -307,7 +310,9 @@ public final class ListStats {
                                 Mistake.DEAD_LISTED.measure,
                                 "Dead server listed",
                                 "Time for which balancers listed a server that was down, frozen or failed every"
-                                        + " request: mean over these faults and the balancers.")
+                                        + " request: mean over these faults and the balancers. Pauses for garbage collection"
+                                        + " do not count, nor does a container that deregisters and is dropped within 100 ms"
+                                        + " of its end.")
                         .phrased("time for which a dead server was listed")
                         .stated("a dead server was listed for %s")
                         .ranked(191)
@@ -335,14 +340,16 @@ public final class ListStats {
                 Measure.count(
                                 Mistake.LIVING_REMOVED.measure,
                                 "Living servers removed",
-                                "Number of times that a balancer's list lost a server that could answer: mean over the"
+                                "Number of times that a balancer's list lost a server that could answer and was not draining: mean over the"
                                         + " balancers.")
                         .phrased("number of living servers removed")
                         .tolerating(0.25),
                 Measure.count(
                                 Mistake.DEAD_LISTED.lost,
                                 "Requests lost to dead servers",
-                                "Number of requests that were sent to a dead server and did not succeed.")
+                                "Number of requests that were sent to a dead server, or gave up waiting for a"
+                                        + " connection to one, and failed or got no answer. A request is lost only to the"
+                                        + " first mistake of a list that it meets.")
                         .phrased("number of requests lost to dead servers")
                         .ranked(193)
                         .tolerating(0.25),

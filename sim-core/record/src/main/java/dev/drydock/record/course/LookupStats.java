@@ -30,13 +30,14 @@ public final class LookupStats {
         asked += isMeasured(now) ? 1 : 0;
     }
 
-    /** Records that a periodic look-up that began at this time has failed, or that a watch did so then. */
-    public void failed(Term cause, long nanos) {
-        if (isMeasured(nanos)) {
+    /** Records that a look-up has failed now, and when it began; for a watch, that is now too. */
+    public void failed(Term cause, long since, long now) {
+        if (isMeasured(now)) {
+            asked += isMeasured(since) ? 0 : 1;
             if (!causes.contains(cause)) {
                 causes.add(cause);
             }
-            counter.count(causes.indexOf(cause), nanos);
+            counter.count(causes.indexOf(cause), Math.max(since, window.warmupNanos()));
             failed++;
         }
     }
@@ -61,7 +62,8 @@ public final class LookupStats {
                         FAILED,
                         "Failed look-ups",
                         "Number of DNS queries, blocking queries and watches of balancers that Consul, etcd or ZooKeeper"
-                                + " did not serve. A balancer then keeps its list.")
+                                + " did not serve, counted when they fail, except in the first second while all"
+                                + " nodes have a quorum. A balancer then keeps its list.")
                 .phrased("number of failed look-ups")
                 .ranked(194);
     }

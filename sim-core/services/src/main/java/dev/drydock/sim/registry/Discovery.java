@@ -19,6 +19,9 @@ public interface Discovery {
          */
         void listed(int[] servers);
 
+        /** Called when a look-up has failed. */
+        default void unserved() {}
+
         /** Returns where a registry reports the balancer's look-ups; empty if they are not measured. */
         default Optional<LookupStats> lookups() {
             return Optional.empty();

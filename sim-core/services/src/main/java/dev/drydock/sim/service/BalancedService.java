@@ -57,6 +57,9 @@ final class BalancedService extends Service implements ServerPool.Users {
     /** Null if its servers are in no registry. */
     private final ListStats lists;
 
+    /** Null if the servers are in no registry. */
+    private final MeteredDiscovery metered;
+
     /** Null unless its servers are containers in a registry. */
     private final Registrations registrations;
 
@@ -79,7 +82,7 @@ final class BalancedService extends Service implements ServerPool.Users {
         this.pool = spec.servers().containers().isPresent()
                 ? new ServerPool(simulation, spec.servers().servers().getFirst(), servers, this)
                 : null;
-        MeteredDiscovery metered = directory == null ? null : new MeteredDiscovery(simulation, spec, window, directory);
+        this.metered = directory == null ? null : new MeteredDiscovery(simulation, spec, window, directory);
         this.registrations = metered == null || pool == null ? null : new Registrations(spec.name(), metered);
         this.discovery = metered == null ? new KnownServers(servers.count()) : pool == null ? metered : registrations;
         this.lists = metered == null ? null : metered.lists();
@@ -167,6 +170,9 @@ final class BalancedService extends Service implements ServerPool.Users {
                         policy.provider().summary()));
         servers.watch(witness, number);
         balancers.watch(witness, number);
+        if (metered != null) {
+            metered.watch(witness, number);
+        }
     }
 
     @Override
@@ -346,6 +352,7 @@ final class BalancedService extends Service implements ServerPool.Users {
         if (lists != null) {
             lists.censored(prefix, times);
         }
+        balancers.endpoints().ifPresent(each -> each.stats().censored(prefix, times));
     }
 
     @Override

@@ -86,6 +86,10 @@ public final class Connection {
         notifyWatch();
     }
 
+    long now() {
+        return ensemble.now();
+    }
+
     Optional<Term> cause(LookupFailure failure) {
         return failure.cause(ensemble, member, !acceptedByNode);
     }

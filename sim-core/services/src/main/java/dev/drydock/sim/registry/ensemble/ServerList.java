@@ -60,7 +60,10 @@ public final class ServerList {
      * @param since when a periodic look-up began; now for a watch
      */
     public void failed(LookupFailure failure, Connection over, long since) {
-        lookups.ifPresent(stats -> over.cause(failure).ifPresent(cause -> stats.failed(cause, since)));
+        over.cause(failure).ifPresent(cause -> {
+            subscriber.unserved();
+            lookups.ifPresent(stats -> stats.failed(cause, since, over.now()));
+        });
     }
 
     void show(Listing listing) {

@@ -27,8 +27,10 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** The registry of one group with all its users: a copy and a lessor at each node, the servers, and the balancers. */
@@ -62,7 +64,9 @@ public final class LeaseDirectory implements Directory, Network.Receiver, Forwar
         private final BitSet atStart = new BitSet();
 
         private int addedAtStart;
-        private long expired;
+
+        /** The server and the last heartbeat of each lease that has expired. */
+        private final Set<String> expired = new TreeSet<>();
 
         Membership(RegisteredService service) {
             this.service = service;
@@ -266,7 +270,7 @@ public final class LeaseDirectory implements Directory, Network.Receiver, Forwar
 
     @Override
     public long expired(String service) {
-        return byName.get(service).expired;
+        return byName.get(service).expired.size();
     }
 
     long ttlNanos(String service) {
@@ -302,10 +306,11 @@ public final class LeaseDirectory implements Directory, Network.Receiver, Forwar
         }
     }
 
-    /** Called when the group has expired a lease. */
-    void expired(String service, String server) {
-        byName.get(service).expired++;
-        remark.accept("the registry takes " + service + "/" + server + " off its list: its lease has run out");
+    /** Called whenever a node applies the expiry of a lease, which it does again after a restart. */
+    void expired(String service, String server, long heartbeat) {
+        if (byName.get(service).expired.add(server + "/" + heartbeat)) {
+            remark.accept("the registry takes " + service + "/" + server + " off its list: its lease has run out");
+        }
     }
 
     private static String name(int server) {

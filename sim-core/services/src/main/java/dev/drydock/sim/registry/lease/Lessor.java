@@ -73,11 +73,11 @@ final class Lessor extends Entity implements Registry.Listener {
     }
 
     @Override
-    public void expired(String service, String server) {
+    public void expired(String service, String server, long heartbeat) {
         if (leads) {
             deadlines.remove(new Lease(service, server));
-            directory.expired(service, server);
         }
+        directory.expired(service, server, heartbeat);
     }
 
     @Override

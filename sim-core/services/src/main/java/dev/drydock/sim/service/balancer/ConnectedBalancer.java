@@ -2,6 +2,7 @@ package dev.drydock.sim.service.balancer;
 
 import dev.drydock.engine.balance.Roster;
 import dev.drydock.engine.balance.ServiceWitness.Connecting;
+import dev.drydock.engine.balance.ServiceWitness.Errand;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.protocol.balance.Policy;
 import dev.drydock.protocol.balance.Request;
@@ -128,6 +129,13 @@ final class ConnectedBalancer extends Balancer {
         }
 
         @Override
+        public void errand(Errand what) {
+            if (watched != null) {
+                watched.errand(what);
+            }
+        }
+
+        @Override
         public Distribution latency(int server) {
             return distances().to(server);
         }
@@ -141,6 +149,7 @@ final class ConnectedBalancer extends Balancer {
             if (trace != null) {
                 trace.sent(job);
             }
+            distances().sent(job.server());
             report(job, Connecting.CROSSED, null);
             job.blame = all.causes.of(Failure.CLOSED_IDLE).number();
             job.spent = 0;

@@ -17,10 +17,11 @@ public final class KeyMoves {
     /** A hash table with linear probing. Keys are already hashes. */
     private long[] keys = new long[1 << 10];
 
-    /** Last server of each key, from 1; 0 if there is no key. */
+    /** Last server of each key, from 1 and negative until the key is measured; 0 if there is no key. */
     private int[] servers = new int[keys.length];
 
     private int count;
+    private int measuredKeys;
     private long moves;
     private boolean running;
 
@@ -36,10 +37,11 @@ public final class KeyMoves {
             if (servers[place] == 0) {
                 keys[place] = key;
                 count++;
-            } else if (running && servers[place] != server + 1) {
+            } else if (running && Math.abs(servers[place]) != server + 1) {
                 moves++;
             }
-            servers[place] = server + 1;
+            measuredKeys += running && servers[place] <= 0 ? 1 : 0;
+            servers[place] = running ? server + 1 : -server - 1;
             if (2 * count > keys.length) {
                 grow();
             }
@@ -78,8 +80,8 @@ public final class KeyMoves {
     }
 
     public void measure(String prefix, Map<String, Double> measures) {
-        if (count > 0) {
-            measures.put(prefix + Measures.KEYS_MOVED, moves / (double) count);
+        if (measuredKeys > 0) {
+            measures.put(prefix + Measures.KEYS_MOVED, moves / (double) measuredKeys);
         }
     }
 
@@ -90,7 +92,8 @@ public final class KeyMoves {
                 Measure.count(
                                 Measures.KEYS_MOVED,
                                 "Moves per key",
-                                "Number of times that a key was sent to another server than before, per key.")
+                                "Number of times that a key was sent to another server than before, per key that"
+                                        + " was sent. Retries and hedges do not count.")
                         .phrased("number of moves per key")
                         .ranked(150));
     }

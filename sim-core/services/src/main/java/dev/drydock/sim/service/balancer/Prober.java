@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.balancer;
 
+import dev.drydock.engine.balance.ServiceWitness.Errand;
 import dev.drydock.protocol.balance.Load;
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.Simulation;
@@ -32,6 +33,9 @@ final class Prober extends Entity {
 
     /** Sends a probe. Its answer always arrives in a separate event, even if it takes no time. */
     void send(int server) {
+        if (balancer.watched != null) {
+            balancer.watched.errand(Errand.PROBE);
+        }
         if (spec.loss() == 0 || !random.nextBoolean(spec.loss())) {
             simulation.schedule(this, delay(server), ASK, server);
         }

@@ -90,6 +90,10 @@ final class WatchedChoices implements Context {
         witness.connecting(now(), service, job.row, what, job.server(), why);
     }
 
+    void errand(ServiceWitness.Errand what) {
+        witness.errand(now(), service, what);
+    }
+
     void ended(Job job, Ended how) {
         witness.ended(now(), service, job.row, how);
     }

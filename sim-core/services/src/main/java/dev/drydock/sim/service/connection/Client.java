@@ -2,6 +2,7 @@ package dev.drydock.sim.service.connection;
 
 import dev.drydock.engine.Timer;
 import dev.drydock.engine.balance.Roster;
+import dev.drydock.engine.balance.ServiceWitness.Errand;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.protocol.balance.Policy;
 import dev.drydock.protocol.balance.Request;
@@ -63,6 +64,9 @@ public abstract sealed class Client permits SharedPool, PoolPerServer {
 
         /** Replaces the reason for the current choice, if a person watches. */
         void explain(String why);
+
+        /** Tells a witness, if there is one. */
+        void errand(Errand what);
 
         /** Returns the one-way delay to a server; null for none. */
         Distribution latency(int server);

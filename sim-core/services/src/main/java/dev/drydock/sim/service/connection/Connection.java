@@ -45,7 +45,7 @@ final class Connection {
     private long expires;
     /** Null unless its server is silent. */
     private Silence silence;
-    /** Why it broke. */
+    /** Why it broke; null if it has not. */
     private End end;
 
     private enum State {
@@ -104,6 +104,7 @@ final class Connection {
         due = begun + Rules.limited(nanos);
         deadline = begun + in.connectTimeout();
         silence = null;
+        end = null;
         timer.arm(Math.min(nanos, deadline - begun));
     }
 
@@ -248,7 +249,7 @@ final class Connection {
         if (roundTrip == 0 || simulation.now() + roundTrip - heard <= rules.serverIdleTimeout) {
             return true;
         }
-        endpoints.stats().count(ConnectionStats.Event.BROKEN, simulation.now());
+        broke(End.RETIRED);
         drain(End.RETIRED);
         return false;
     }
@@ -329,12 +330,18 @@ final class Connection {
         pool.client.closed(this, how);
     }
 
+    private void broke(End reason) {
+        if (end == null) {
+            endpoints.stats().count(ConnectionStats.Event.BROKEN, simulation.now());
+        }
+        end = reason;
+    }
+
     private void breakOff(End reason) {
-        endpoints.stats().count(ConnectionStats.Event.BROKEN, simulation.now());
+        broke(reason);
         if (state == State.OPEN) {
             leave(reason);
         }
-        end = reason;
         state = State.BROKEN;
         close(Ended.FAILED);
         if (isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.drydock.sim.service.connection;
 
 import dev.drydock.engine.Timer;
+import dev.drydock.engine.balance.ServiceWitness.Errand;
 import dev.drydock.record.course.ConnectionStats;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.service.spec.ConnectionSpec;
@@ -81,6 +82,7 @@ final class NameCache {
         backoff.reset();
         lookedUp = simulation.now();
         client.endpoints.stats().count(ConnectionStats.Event.LOOKUP, lookedUp);
+        client.owner.errand(Errand.LOOKUP);
         boolean anyNew = false;
         for (int i = latest.length - 1; i >= 0 && !anyNew; i--) {
             anyNew = !client.roster.lists(latest[i]);

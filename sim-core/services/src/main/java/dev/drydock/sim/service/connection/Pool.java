@@ -1,6 +1,7 @@
 package dev.drydock.sim.service.connection;
 
 import dev.drydock.engine.Timer;
+import dev.drydock.engine.balance.ServiceWitness.Errand;
 import dev.drydock.protocol.balance.Policy;
 import dev.drydock.record.course.ConnectionStats;
 import dev.drydock.sim.service.server.Job;
@@ -120,7 +121,7 @@ final class Pool {
         waiting.addLast(exchange);
         waitingCount++;
         unserved = unserved == null ? exchange : unserved;
-        endpoints.stats().waiting(1, client.simulation.now());
+        endpoints.stats().waits(client.simulation.now());
         client.owner.waits(exchange.job);
         if (size < rules.size) {
             wake();
@@ -139,7 +140,7 @@ final class Pool {
         waiting.remove(exchange);
         waitingCount--;
         exchange.pool = null;
-        endpoints.stats().waiting(-1, client.simulation.now());
+        endpoints.stats().waited(exchange.job.sentAt(), client.simulation.now());
         if (retired) {
             wake();
         }
@@ -298,6 +299,7 @@ final class Pool {
     void failed(int at, Exchange cause) {
         long now = client.simulation.now();
         endpoints.stats().count(ConnectionStats.Event.FAILED, now);
+        client.owner.errand(Errand.FAILED_CONNECT);
         wake();
         if (client.failed(this, at)) {
             return;

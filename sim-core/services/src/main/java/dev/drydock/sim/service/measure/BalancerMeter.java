@@ -135,20 +135,21 @@ public final class BalancerMeter {
                 Measure.count(
                                 Measures.EJECTIONS,
                                 "Ejections",
-                                "Number of times that a balancer ejected a server as unhealthy.")
+                                "Number of times that a balancer ejected a server as an outlier. Failed active checks do not count.")
                         .phrased("number of ejections")
                         .preferring(Better.NEITHER)
                         .ranked(180),
                 Measure.share(
                                 Measures.PANIC,
                                 "Panic mode",
-                                "Share of time in which balancers ignored health because too few servers were healthy.")
+                                "Share of time in which balancers ignored health because too few servers were healthy: mean over the balancers.")
                         .phrased("share of time in panic mode")
                         .ranked(190),
                 Measure.share(
                                 Measures.STALE,
                                 "Stale server list",
-                                "Share of time in which a balancer's list differed from the servers that could answer.")
+                                "Share of time in which the list that discovery offered a balancer differed from"
+                                        + " the servers that could answer and were not draining: mean over the balancers.")
                         .phrased("share of time with a stale server list")
                         .ranked(200),
                 Measure.count(
@@ -166,14 +167,14 @@ public final class BalancerMeter {
                 Measure.share(
                                 Measures.CROSSED,
                                 "Cross-zone attempts",
-                                "Share of attempts that went to a server in another zone than the balancer's.")
+                                "Share of the attempts sent to servers that went to another zone than the balancer's.")
                         .phrased("share of cross-zone attempts")
                         .ranked(160)
                         .tolerating(0.05),
                 Measure.time(
                                 Measures.CROSSING,
                                 "Cross-zone delay",
-                                "Round-trip time that crossing zones added, mean over all attempts.")
+                                "Time that crossing zones added to the ways of attempts and their answers, per attempt sent to a server.")
                         .ranked(170));
     }
 }

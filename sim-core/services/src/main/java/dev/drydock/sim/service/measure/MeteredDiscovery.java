@@ -1,5 +1,6 @@
 package dev.drydock.sim.service.measure;
 
+import dev.drydock.engine.balance.ServiceWitness;
 import dev.drydock.engine.server.Condition;
 import dev.drydock.record.course.ListStats;
 import dev.drydock.record.course.LookupStats;
@@ -21,6 +22,7 @@ public final class MeteredDiscovery implements Discovery {
     private final Directory directory;
     private final Staleness staleness;
     private final ListStats lists;
+    private Runnable unserved = () -> {};
 
     /** Creates the meter of a service that the directory lists. */
     public MeteredDiscovery(Simulation simulation, ServiceSpec spec, Window window, Directory directory) {
@@ -59,6 +61,11 @@ public final class MeteredDiscovery implements Discovery {
     public void subscribe(String service, int balancer, Subscriber subscriber) {
         directory.subscribe(service, balancer, new Subscriber() {
             @Override
+            public void unserved() {
+                unserved.run();
+            }
+
+            @Override
             public Optional<LookupStats> lookups() {
                 return Optional.of(lists.lookups());
             }
@@ -70,6 +77,11 @@ public final class MeteredDiscovery implements Discovery {
                 subscriber.listed(servers);
             }
         });
+    }
+
+    /** Reports failed look-ups to a witness, which knows the service by this number. */
+    public void watch(ServiceWitness witness, int service) {
+        unserved = () -> witness.errand(simulation.now(), service, ServiceWitness.Errand.FAILED_LOOKUP);
     }
 
     /** Returns true if a server has neither gone down nor left so far. */
