@@ -272,6 +272,7 @@ public final class ControlGroup {
             starvedNanos += pace > 0 ? span * (1 - pace) : 0;
             throttledNanos += throttled ? span : 0;
             if (bandwidth != null) {
+                throttledPeriods += throttled && now >= bandwidth.periodEnd() ? 1 : 0;
                 bandwidth.charge(cores, settled, now);
             }
             settled = now;
@@ -299,7 +300,6 @@ public final class ControlGroup {
             }
             deliver(timers.first());
         } else {
-            throttledPeriods += throttled ? 1 : 0;
             throttled = !throttled;
             wantsChanged();
         }
