@@ -38,6 +38,8 @@ final class SlowController {
     }
 
     private static Optional<Double> longest(UpdateVerdict verdict, String measure) {
-        return verdict.summary(verdict.workloads().getFirst(), measure).map(MeasureSummary::max);
+        return verdict.summary(verdict.workloads().getFirst(), measure)
+                .map(MeasureSummary::max)
+                .filter(nanos -> nanos > 0);
     }
 }

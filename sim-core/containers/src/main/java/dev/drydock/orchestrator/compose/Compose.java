@@ -88,6 +88,7 @@ public final class Compose extends Entity implements Orchestrator, MachineObserv
             }
         }
         byNumber.forEach(ComposeService::publish);
+        course.wantedChanged();
     }
 
     /**

@@ -99,17 +99,6 @@ final class ChangeProgress {
                 .count();
     }
 
-    /** Returns how long ago an update of the workload was requested that has not started yet, or a negative number. */
-    long waiting(String workload, long now) {
-        for (Asked each : asked) {
-            if (each.change().updated().filter(workload::equals).isPresent()
-                    && course.since(workload, each.atNanos()) == RolloutStatus.NONE) {
-                return now - each.atNanos();
-            }
-        }
-        return -1;
-    }
-
     /** Judges the unfinished changes of a workload at the end of the load. */
     List<Ending> endings(String workload, WorkloadEnding left) {
         List<Ending> endings = new ArrayList<>();

@@ -95,7 +95,17 @@ final class CpuMeter implements ControlGroupObserver {
         this.spec = spec;
         for (WorkloadSpec each : spec.workloads()) {
             workloads.put(each.name(), new WorkloadCpu(each.name(), spec.mainContainers(each), window));
+            if (spec.revisions(each).stream()
+                    .flatMap(List::stream)
+                    .anyMatch(container -> container.behaviour().cpuMillis() > 0)) {
+                expect(each.name());
+            }
         }
+    }
+
+    /** Notes that a workload can compute, so that it is measured even in a trial where it never gets that far. */
+    void expect(String workload) {
+        workload(workload).computes = true;
     }
 
     /** The orchestrator of a plug-in may give its containers names of its own. */
@@ -172,9 +182,9 @@ final class CpuMeter implements ControlGroupObserver {
         ended = true;
     }
 
-    /** Adds the measures of the machines, and of the workloads whose containers have control groups. */
+    /** Adds the measures of the machines, and of the workloads that can compute. */
     void measure(Map<String, Double> measures) {
-        if (containers > 0 && measuredNanos > 0) {
+        if (measuredNanos > 0 && workloads.values().stream().anyMatch(each -> each.computes)) {
             workloads.forEach((name, each) -> each.measure(DeploymentRun.prefix(name), measuredNanos, measures));
             machines.measure(measuredNanos, measures);
         }

@@ -32,7 +32,7 @@ final class DeploymentCourse implements Course, MachineObserver {
     private final Simulation simulation;
     private final Machines machines;
     private final ProbeMeter probes;
-    private final ControllerWaits waits = new ControllerWaits();
+    private final ControllerWaits waits;
     /** Null if decisions are not recorded. */
     private final Consumer<Decision> decisions;
 
@@ -49,18 +49,24 @@ final class DeploymentCourse implements Course, MachineObserver {
     private final SortedMap<String, ScalingMeter> scalings = new TreeMap<>();
 
     private Consumer<String> killed = workload -> {};
+    private Runnable wantedChanged = () -> {};
 
     /** The updates of one workload. */
     private static final class Rollouts {
+        private final UpdateMeter meter = new UpdateMeter();
         private long since = -1;
-        private long longest = -1;
-        private int failed;
         private RolloutStatus status = RolloutStatus.NONE;
         private long changed = -1;
     }
 
     DeploymentCourse(
-            Simulation simulation, Machines machines, Window window, ProbeMeter probes, Consumer<Decision> decisions) {
+            Simulation simulation,
+            Machines machines,
+            Window window,
+            ProbeMeter probes,
+            ControllerWaits waits,
+            Consumer<Decision> decisions) {
+        this.waits = waits;
         this.window = window;
         this.probes = probes;
         this.simulation = simulation;
@@ -97,12 +103,26 @@ final class DeploymentCourse implements Course, MachineObserver {
     }
 
     @Override
-    public void backedOff(String workload, long nanos) {
-        waits.backedOff(workload, nanos);
+    public void backsOff(String workload) {
+        waits.backsOff(workload);
     }
 
-    ControllerWaits waits() {
-        return waits;
+    @Override
+    public void backedOff(String workload, long nanos, boolean delayedPod) {
+        waits.backedOff(workload, nanos, delayedPod);
+    }
+
+    @Override
+    public void wantedChanged() {
+        wantedChanged.run();
+    }
+
+    void onWantedChanged(Runnable listener) {
+        wantedChanged = listener;
+    }
+
+    Window window() {
+        return window;
     }
 
     /** Returns what the autoscaler of a workload has done, if it has one. */
@@ -144,16 +164,11 @@ final class DeploymentCourse implements Course, MachineObserver {
     @Override
     public void rollout(String workload, RolloutStatus status) {
         Rollouts all = rollouts(workload);
+        all.meter.reported(status, simulation.now());
         if (status == all.status) {
             return;
         }
         record(Kind.REMARK, workload, words(status));
-        // The first deployment can exceed its deadline too, but it is no update.
-        if (status == RolloutStatus.PAUSED
-                || status == RolloutStatus.ROLLBACK_STARTED
-                || (status == RolloutStatus.DEADLINE_EXCEEDED && all.status != RolloutStatus.NONE)) {
-            all.failed++;
-        }
         if (status == RolloutStatus.UPDATING && all.since < 0) {
             all.since = simulation.now();
         }
@@ -165,12 +180,11 @@ final class DeploymentCourse implements Course, MachineObserver {
     }
 
     private void end(String workload, Rollouts all, RolloutStatus status) {
-        all.longest = Math.max(all.longest, simulation.now() - all.since);
         bands.add(updateBand(workload, ending(status), all.since));
         all.since = -1;
     }
 
-    private static boolean isOver(RolloutStatus status) {
+    static boolean isOver(RolloutStatus status) {
         return switch (status) {
             case COMPLETED, PAUSED, ROLLBACK_COMPLETED, ROLLBACK_PAUSED -> true;
             case NONE, UPDATING, ROLLBACK_STARTED, DEADLINE_EXCEEDED -> false;
@@ -254,7 +268,6 @@ final class DeploymentCourse implements Course, MachineObserver {
 
     /** Keeps only the latest remark about each workload and machine, at the end of a prelude. */
     void keepLastRemarks() {
-        waits.clear();
         Map<String, TimelineEvent> last = new LinkedHashMap<>();
         timeline.forEach(event -> last.put(event.node(), event));
         timeline.clear();
@@ -279,15 +292,8 @@ final class DeploymentCourse implements Course, MachineObserver {
         return all;
     }
 
-    /** Returns the duration of the workload's longest finished update, or a negative number. */
-    long longestRollout(String workload) {
-        return rollouts(workload).longest;
-    }
-
-    /** Returns how long the workload's current update has lasted, or a negative number. */
-    long openRollout(String workload) {
-        long since = rollouts(workload).since;
-        return since < 0 ? -1 : simulation.now() - since;
+    UpdateMeter updates(String workload) {
+        return rollouts(workload).meter;
     }
 
     /** Returns the status of the workload's update if it changed at or after this time, else {@code NONE}. */
@@ -303,9 +309,5 @@ final class DeploymentCourse implements Course, MachineObserver {
                 .map(TimelineEvent::text)
                 .findFirst()
                 .orElse("");
-    }
-
-    int failedRollouts(String workload) {
-        return rollouts(workload).failed;
     }
 }

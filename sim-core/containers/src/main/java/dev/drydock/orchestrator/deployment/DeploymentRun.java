@@ -58,6 +58,7 @@ public final class DeploymentRun extends Entity implements Part, EndState, Conta
     private final DeploymentCourse course;
     private final ProbeMeter probes;
     private final CpuMeter cpu;
+    private final ControllerWaits controllers;
     private final MachineFaults faults;
     private final Orchestrator orchestrator;
     private final List<ReplicaMeter> meters = new ArrayList<>();
@@ -81,6 +82,7 @@ public final class DeploymentRun extends Entity implements Part, EndState, Conta
     private List<Ending> endings = List.of();
     private List<String> missing = List.of();
     private final SortedMap<String, Double> censored = new TreeMap<>();
+    private final SortedMap<String, Double> measuredAtEnd = new TreeMap<>();
 
     /**
      * Creates a deployment that has not started.
@@ -98,7 +100,8 @@ public final class DeploymentRun extends Entity implements Part, EndState, Conta
         cpu = new CpuMeter(own, machines, spec);
         engine.observeProcesses(cpu);
         probes = new ProbeMeter(simulation, spec.measure().window());
-        course = new DeploymentCourse(simulation, machines, spec.measure().window(), probes, decisions);
+        controllers = new ControllerWaits(own, spec);
+        course = new DeploymentCourse(simulation, machines, spec.measure().window(), probes, controllers, decisions);
         machines.observe(course);
         world = new World(own, machines, engine, course);
         faults = new MachineFaults(
@@ -109,7 +112,8 @@ public final class DeploymentRun extends Entity implements Part, EndState, Conta
         serving.forEach(engine::observeProcesses);
         orchestrator = spec.orchestrator().create(world, spec.workloads());
         for (WorkloadSpec workload : spec.workloads()) {
-            ReplicaMeter meter = new ReplicaMeter(own, serving.get(meters.size()), orchestrator, workload.name());
+            ReplicaMeter meter =
+                    new ReplicaMeter(own, serving.get(meters.size()), orchestrator, workload.name(), course.window());
             machines.observe(meter);
             meters.add(meter);
             List<RouteListener> listeners = new ArrayList<>(List.of(meter));
@@ -127,6 +131,7 @@ public final class DeploymentRun extends Entity implements Part, EndState, Conta
         engine.observeProcesses(watch);
         machines.observe(watch);
         course.onKill(watch::killed);
+        course.onWantedChanged(() -> meters.forEach(ReplicaMeter::wantedChanged));
         engine.observeProcesses(this);
     }
 
@@ -178,6 +183,7 @@ public final class DeploymentRun extends Entity implements Part, EndState, Conta
         }
         serving = new Serving(world, engine, orchestrator, spec, services, group, bindings);
         serving.start(routes);
+        serving.computing().forEach(cpu::expect);
         if (!checked.isEmpty()) {
             checked.forEach(probes::watch);
             checks = new ContainerChecks(
@@ -203,6 +209,7 @@ public final class DeploymentRun extends Entity implements Part, EndState, Conta
             orchestrator.startAtOnce();
         } else {
             orchestrator.start();
+            update();
             scheduleChangesAndFaults();
         }
     }
@@ -264,6 +271,7 @@ public final class DeploymentRun extends Entity implements Part, EndState, Conta
     private void ask(Change change) {
         locations.beforeChange();
         watch.asked(change);
+        change.updated().ifPresent(workload -> course.updates(workload).asked(simulation.now()));
         orchestrator.change(change);
     }
 
@@ -317,10 +325,9 @@ public final class DeploymentRun extends Entity implements Part, EndState, Conta
         for (int i = 0; i < meters.size(); i++) {
             String workload = spec.workloads().get(i).name();
             meters.get(i).censored(prefix(workload), simulation.now(), censored);
-            long open = Math.max(course.openRollout(workload), changes.waiting(workload, simulation.now()));
-            if (open >= 0) {
-                censored.put(
-                        prefix(workload) + Measures.ROLLOUT, (double) Math.max(open, course.longestRollout(workload)));
+            controllers.markEnd(workload, measuredAtEnd, censored);
+            if (updates(workload)) {
+                course.updates(workload).markEnd(prefix(workload), simulation.now(), measuredAtEnd, censored);
             }
         }
         if (serving != null && serving.placed() != null) {
@@ -389,6 +396,7 @@ public final class DeploymentRun extends Entity implements Part, EndState, Conta
     /** Adds all measures, prefixed with the names of their workloads. */
     @Override
     public void measure(Map<String, Double> measures) {
+        measures.putAll(measuredAtEnd);
         upgrades.measure(measures);
         cpu.measure(measures);
         for (int i = 0; i < meters.size(); i++) {
@@ -396,13 +404,6 @@ public final class DeploymentRun extends Entity implements Part, EndState, Conta
             String prefix = prefix(workload);
             meters.get(i).measure(prefix, measures);
             probes.measure(workload, prefix, measures);
-            course.waits().measure(workload, prefix, measures);
-            if (course.longestRollout(workload) >= 0) {
-                measures.put(prefix + Measures.ROLLOUT, (double) course.longestRollout(workload));
-            }
-            if (updates(workload)) {
-                measures.put(prefix + Measures.ROLLOUTS_FAILED, (double) course.failedRollouts(workload));
-            }
         }
     }
 
@@ -458,25 +459,11 @@ public final class DeploymentRun extends Entity implements Part, EndState, Conta
 
     /** Declares what this measures. */
     public static List<Measure> measures() {
-        List<Measure> updates = Measure.group(
-                "Replicas",
-                Measure.period(
-                                Measures.ROLLOUT,
-                                "Longest update",
-                                "Time from the request for an update until it ended, successfully or not; the longest.")
-                        .phrased("time of the longest update")
-                        .stated("an update took %s")
-                        .with(traits -> traits.ifUnended("an update did not end within %s")),
-                Measure.count(
-                                Measures.ROLLOUTS_FAILED,
-                                "Failed updates",
-                                "Number of updates that were paused, were rolled back or exceeded their deadline.")
-                        .phrased("number of failed updates"));
         Stream<Measure> owned = Stream.of(
                         MachineUpgrades.measures(),
                         ReplicaMeter.measures(),
                         ProbeMeter.measures(),
-                        updates,
+                        UpdateMeter.measures(),
                         ControllerWaits.measures(),
                         WorkloadCpu.measures())
                 .flatMap(List::stream)

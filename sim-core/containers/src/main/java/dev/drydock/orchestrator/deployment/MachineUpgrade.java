@@ -2,6 +2,7 @@ package dev.drydock.orchestrator.deployment;
 
 import dev.drydock.engine.Life.Hold;
 import dev.drydock.protocol.text.TimeText;
+import dev.drydock.record.course.Periods;
 import dev.drydock.sim.Entity;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.machine.Machines;
@@ -34,13 +35,13 @@ final class MachineUpgrade extends Entity {
     private final DeploymentCourse course;
     private final IntUnaryOperator left;
     private final RandomStream random;
+    private final Periods held;
     private final SortedMap<Integer, Step> steps = new TreeMap<>();
     private final SortedMap<Integer, Obstacle> obstacles = new TreeMap<>();
     private int begun;
     private int done;
     private long since = -1;
     private long lasted = -1;
-    private long held;
 
     private enum Step {
         DRAINING("being drained"),
@@ -74,6 +75,7 @@ final class MachineUpgrade extends Entity {
         this.operator = operator;
         this.course = course;
         this.left = left;
+        this.held = new Periods(course.window());
         this.random = simulation.stream("deployment/upgrades");
     }
 
@@ -133,7 +135,12 @@ final class MachineUpgrade extends Entity {
     }
 
     private void hold(int machine, Obstacle found) {
-        held += SECOND;
+        long nextLook = simulation.now() + SECOND;
+        if (nextLook < course.window().endNanos()) {
+            held.add(simulation.now(), nextLook);
+        } else {
+            held.addOpen(simulation.now());
+        }
         if (!found.equals(obstacles.put(machine, found))) {
             course.machine(machine, "its drain is held up: " + found.reason());
         }
@@ -154,8 +161,8 @@ final class MachineUpgrade extends Entity {
         return lasted >= 0;
     }
 
-    /** Returns the total time for which drains of machines were blocked. */
-    long held() {
+    /** Returns the periods in which drains of machines were blocked. */
+    Periods held() {
         return held;
     }
 

@@ -11,6 +11,7 @@ final class MachineUpgrades {
     private final List<MachineUpgrade> all;
     private final Map<String, Double> measures = new TreeMap<>();
     private boolean open;
+    private boolean blocked;
 
     MachineUpgrades(List<MachineUpgrade> all) {
         this.all = List.copyOf(all);
@@ -25,11 +26,10 @@ final class MachineUpgrades {
         long longest = -1;
         long held = 0;
         for (MachineUpgrade each : all) {
-            if (each.lasted() > longest) {
-                longest = each.lasted();
-                open = !each.isOver();
-            }
-            held += each.held();
+            longest = Math.max(longest, each.lasted());
+            open |= each.lasted() >= 0 && !each.isOver();
+            held += each.held().total();
+            blocked |= each.held().isOpen();
         }
         if (longest >= 0) {
             measures.put(Measures.UPGRADE, (double) longest);
@@ -37,10 +37,13 @@ final class MachineUpgrades {
         }
     }
 
-    /** Adds the duration of an upgrade that was unfinished at the end of the load. */
+    /** Adds the times that were still growing at the end of the load. */
     void censored(Map<String, Double> times) {
         if (open) {
             times.put(Measures.UPGRADE, measures.get(Measures.UPGRADE));
+        }
+        if (blocked) {
+            times.put(Measures.UPGRADE_HELD, measures.get(Measures.UPGRADE_HELD));
         }
     }
 
@@ -64,7 +67,7 @@ final class MachineUpgrades {
                 Measure.period(
                                 Measures.UPGRADE,
                                 "Machine upgrade",
-                                "Time from the request to upgrade machines until all of them were in use again.")
+                                "Time from the request to upgrade machines until all of them were in use again; the longest, including the warm-up.")
                         .phrased("time of the machine upgrade")
                         .stated("the upgrade of all machines took %s")
                         .with(traits -> traits.ifUnended("the upgrade did not end within %s"))
@@ -73,7 +76,7 @@ final class MachineUpgrades {
                                 Measures.UPGRADE_HELD,
                                 "Blocked drains",
                                 "Total time for which drains of machines to upgrade were blocked, for example by "
-                                        + "disruption budgets.")
+                                        + "disruption budgets; checked once a second, and summed over machines.")
                         .phrased("time for which drains were blocked")
                         .ranked(20));
     }

@@ -65,7 +65,7 @@ final class ProbeMeter {
         return tallies.containsKey(workload);
     }
 
-    /** Notes a check of a workload; without any, it has no measures. */
+    /** Notes a check of a workload; without any, it has no tracks. */
     void checked(String workload) {
         if (watches(workload)) {
             tallies.get(workload).checked = true;
@@ -79,6 +79,9 @@ final class ProbeMeter {
             return;
         }
         tally.checked = true;
+        if (simulation.inPrelude()) {
+            return;
+        }
         if (now >= window.warmupNanos()) {
             tally.events.put(event, tally.of(event) + 1);
         }
@@ -98,7 +101,7 @@ final class ProbeMeter {
     /** Adds the measures of a workload, with this prefix before their names. */
     void measure(String workload, String prefix, Map<String, Double> measures) {
         Tally tally = tallies.get(workload);
-        if (tally != null && tally.checked) {
+        if (tally != null) {
             measures.put(prefix + FAILED, tally.of(ProbeEvent.FAILED));
             measures.put(prefix + UNREADY, tally.of(ProbeEvent.UNREADY));
             measures.put(prefix + RESTARTS, tally.of(ProbeEvent.KILLED));
@@ -145,13 +148,13 @@ final class ProbeMeter {
                                 UNREADY,
                                 "Made unready by probes",
                                 "Number of times that failed probes made a ready container unready, or health checks made"
-                                        + " one unhealthy.")
+                                        + " one unhealthy, in the same workloads as probes.failed.")
                         .phrased("number of times that probes made a container unready"),
                 Measure.count(
                                 RESTARTS,
                                 "Restarts by probes",
                                 "Number of containers that were stopped because they failed a liveness probe, a startup"
-                                        + " probe or a health check.")
+                                        + " probe or a health check, in the same workloads as probes.failed.")
                         .phrased("number of restarts by probes"));
     }
 }

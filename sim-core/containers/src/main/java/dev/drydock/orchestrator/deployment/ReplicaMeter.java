@@ -5,6 +5,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.Measure.Better;
 import dev.drydock.record.Measures;
 import dev.drydock.record.ReplicaPoint;
+import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.container.Container;
 import dev.drydock.sim.machine.MachineObserver;
@@ -31,30 +32,33 @@ final class ReplicaMeter implements RouteListener, MachineObserver {
     private final ServingReplicas replicas;
     private final Orchestrator orchestrator;
     private final String workload;
+    private final Window window;
     private final List<ReplicaPoint> points = new ArrayList<>();
     private int wanted;
     private int serving;
-    private long changed;
+
     /** How long after the start of the containers all wanted replicas first served; -1 until then. */
     private long complete = -1;
 
-    private double least = 1;
-    private double shareArea;
-    private double replicaArea;
-    private long degraded;
-    private long degradedSince = -1;
-    private long degradedLongest;
+    private ServingTally tally;
+    private boolean wasDown;
     private int most;
     private int mostWanted;
-    private boolean degradedAtEnd;
     private boolean closed;
 
-    ReplicaMeter(Simulation simulation, ServingReplicas replicas, Orchestrator orchestrator, String workload) {
+    ReplicaMeter(
+            Simulation simulation,
+            ServingReplicas replicas,
+            Orchestrator orchestrator,
+            String workload,
+            Window window) {
         this.simulation = simulation.main();
         this.ofContainers = simulation;
         this.replicas = replicas;
         this.orchestrator = orchestrator;
         this.workload = workload;
+        this.window = window;
+        this.tally = new ServingTally(window, 0);
     }
 
     @Override
@@ -94,7 +98,7 @@ final class ReplicaMeter implements RouteListener, MachineObserver {
     }
 
     ReplicaCounts counts() {
-        return new ReplicaCounts(workload, wanted, serving, most, complete >= 0, least == 0);
+        return new ReplicaCounts(workload, wanted, serving, most, complete >= 0, wasDown);
     }
 
     String workload() {
@@ -106,50 +110,30 @@ final class ReplicaMeter implements RouteListener, MachineObserver {
         return replicas.onMachines();
     }
 
+    void wantedChanged() {
+        if (orchestrator.needed(workload) != wanted) {
+            update();
+        }
+    }
+
     /** Updates the counts, unless the load has ended. */
     void update() {
         if (closed) {
             return;
         }
-        int wantedNow = orchestrator.needed(workload);
-        accumulate();
-        wanted = wantedNow;
+        tally.add(wanted, serving, simulation.now());
+        wanted = orchestrator.needed(workload);
         serving = replicas.count();
         most = Math.max(most, serving);
         mostWanted = Math.max(mostWanted, wanted);
         if (complete < 0 && serving >= wanted && wanted > 0) {
             complete = ofContainers.now();
+            if (simulation.now() < window.endNanos()) {
+                tally = new ServingTally(window, simulation.now());
+            }
         }
-        if (complete >= 0 && !simulation.inPrelude()) {
-            least = Math.min(least, share());
-            degraded();
-        }
+        wasDown |= complete >= 0 && !simulation.inPrelude() && serving == 0 && wanted > 0;
         record();
-    }
-
-    private void accumulate() {
-        long span = simulation.now() - changed;
-        if (complete >= 0) {
-            shareArea += share() * span;
-            replicaArea += (double) serving * span;
-        }
-        changed = simulation.now();
-    }
-
-    private void degraded() {
-        boolean is = serving < wanted;
-        if (is && degradedSince < 0) {
-            degradedSince = simulation.now();
-        } else if (!is && degradedSince >= 0) {
-            long span = simulation.now() - degradedSince;
-            degraded += span;
-            degradedLongest = Math.max(degradedLongest, span);
-            degradedSince = -1;
-        }
-    }
-
-    private double share() {
-        return wanted == 0 ? 1 : Math.min(1, (double) serving / wanted);
     }
 
     private void record() {
@@ -175,30 +159,16 @@ final class ReplicaMeter implements RouteListener, MachineObserver {
     void markEnd() {
         update();
         closed = true;
-        if (degradedSince >= 0) {
-            long span = simulation.now() - degradedSince;
-            degraded += span;
-            degradedAtEnd = span >= degradedLongest;
-            degradedLongest = Math.max(degradedLongest, span);
-        }
     }
 
     /** Adds the measures, or nothing if the workload never had a wanted replica. */
     void measure(String prefix, Map<String, Double> measures) {
-        if (complete < 0 && mostWanted == 0) {
-            return;
+        if (complete >= 0) {
+            measures.put(prefix + Measures.DEPLOYED, (double) complete);
         }
-        if (complete < 0) {
-            measures.put(prefix + Measures.SERVING_LEAST, 0.0);
-            return;
+        if (mostWanted > 0) {
+            tally.measure(prefix, measures);
         }
-        long span = Math.max(1, changed - Math.max(0, complete - earlier()));
-        measures.put(prefix + Measures.DEPLOYED, (double) complete);
-        measures.put(prefix + Measures.SERVING_LEAST, least);
-        measures.put(prefix + Measures.SERVING_MEAN, Math.min(1, shareArea / span));
-        measures.put(prefix + Measures.REPLICAS, replicaArea / span);
-        measures.put(prefix + Measures.DEGRADED, (double) degraded);
-        measures.put(prefix + Measures.DEGRADED_LONGEST, (double) degradedLongest);
     }
 
     /**
@@ -206,12 +176,10 @@ final class ReplicaMeter implements RouteListener, MachineObserver {
      * wanted.
      */
     void censored(String prefix, long end, Map<String, Double> times) {
-        if (isStarting()) {
+        if (complete < 0 && mostWanted > 0) {
             times.put(prefix + Measures.DEPLOYED, (double) (end + earlier()));
         }
-        if (degradedAtEnd) {
-            times.put(prefix + Measures.DEGRADED_LONGEST, (double) degradedLongest);
-        }
+        tally.censored(prefix, times);
     }
 
     /** Reports that the workload never had all wanted replicas serving; empty if it had, or wanted none. */
@@ -238,30 +206,30 @@ final class ReplicaMeter implements RouteListener, MachineObserver {
                 Measure.share(
                                 Measures.SERVING_LEAST,
                                 "Serving, minimum",
-                                "Smallest share of the wanted replicas that served, once all had served; a replica"
+                                "Smallest share of the wanted replicas that served, once all had served (throughout if they never did); a replica"
                                         + " serves if its orchestrator routes to it and it can answer, whether or not a registry lists it or clients are connected to it.")
                         .preferring(Better.HIGHER)
                         .phrased("lowest share of serving replicas"),
                 Measure.share(
                                 Measures.SERVING_MEAN,
                                 "Serving, mean",
-                                "Mean share of the wanted replicas that served, once all had served.")
+                                "Mean share of the wanted replicas that served, in the same time as serving.min; 100 % while none is wanted.")
                         .preferring(Better.HIGHER)
                         .phrased("mean share of serving replicas"),
                 Measure.period(
                                 Measures.DEGRADED,
                                 "Degraded, total",
-                                "Total time with fewer replicas serving than wanted, once all had served.")
+                                "Total time with fewer replicas serving than wanted, in the same time as serving.min.")
                         .phrased("total time with missing replicas"),
                 Measure.period(
                                 Measures.DEGRADED_LONGEST,
                                 "Degraded, longest",
-                                "Longest period with fewer replicas serving than wanted, once all had served.")
+                                "Longest period with fewer replicas serving than wanted, in the same time as serving.min.")
                         .phrased("longest time with missing replicas"),
                 Measure.count(
                                 Measures.REPLICAS,
                                 "Replicas",
-                                "Mean number of replicas that served, once all wanted ones had served.")
+                                "Mean number of replicas that served, in the same time as serving.min.")
                         .phrased("mean number of serving replicas")
                         .preferring(Better.NEITHER));
     }

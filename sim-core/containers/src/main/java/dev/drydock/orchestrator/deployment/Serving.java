@@ -104,6 +104,10 @@ final class Serving extends Entity {
         }
     }
 
+    Set<String> computing() {
+        return computing;
+    }
+
     /** Returns the nodes of the group that runs in containers; null if there is none. */
     PlacedNodes placed() {
         return placed;

@@ -27,6 +27,9 @@ final class WorkloadCpu {
     /** By the name of the container. */
     private final Map<String, Counters> containers = new LinkedHashMap<>();
 
+    /** True if any of its containers can use processor time. */
+    boolean computes;
+
     private int replicas;
     private long changed;
     /** The integral of the number of replicas with a process over the measured time. */
@@ -93,6 +96,7 @@ final class WorkloadCpu {
     }
 
     Counters counters(ContainerSpec container) {
+        computes = true;
         return containers.computeIfAbsent(container.name(), Counters::new);
     }
 
@@ -115,7 +119,7 @@ final class WorkloadCpu {
 
     /** Adds the measures, unless none of its containers could compute, or no replica ran in the measured time. */
     void measure(String prefix, long spanNanos, Map<String, Double> measures) {
-        if (containers.isEmpty() || replicaNanos == 0) {
+        if (!computes || replicaNanos == 0) {
             return;
         }
         double used = containers.values().stream()
@@ -160,19 +164,21 @@ final class WorkloadCpu {
                                 Measures.THROTTLED,
                                 "Throttled periods",
                                 "Share of the periods of a CPU limit in which a replica used up its quota, among those in"
-                                        + " which it was active; 0 without a limit.")
+                                        + " which it was active or had been in the one before, as in Linux; 0 without a limit."
+                                        + " Of several containers, the worst counts.")
                         .tolerating(0.1)
                         .phrased("share of throttled periods"),
                 Measure.time(
                                 Measures.THROTTLED_TIME,
                                 "Throttled time",
-                                "Total time for which a replica was stopped by its CPU limit, as a mean over replicas.")
+                                "Total time for which replicas were stopped by their CPU limit, divided by the mean number that ran."
+                                        + " Of several containers, the worst counts.")
                         .phrased("throttled time per replica"),
                 Measure.time(
                                 Measures.CPU_WAIT,
                                 "Waiting for a core",
-                                "Total time that a replica lost because its machine had too few cores, as a mean over"
-                                        + " replicas; a second at half speed counts as half a second.")
+                                "Like throttled.time, for the time lost because a machine had too few cores;"
+                                        + " a second at half speed counts as half a second.")
                         .phrased("time per replica spent waiting for a core"));
     }
 }

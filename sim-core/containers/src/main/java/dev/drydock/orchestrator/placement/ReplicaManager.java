@@ -225,6 +225,7 @@ final class ReplicaManager extends Entity implements FailureDetector.Listener {
     private void open(int machine) {
         fleet.open(machine, presence.has(machine) && !drained[machine]);
         policy.changed(machine);
+        world.course().wantedChanged();
         placeSoon();
     }
 

@@ -125,6 +125,7 @@ final class ClusterState {
 
     void changed(SwarmService service) {
         events.add(watcher -> watcher.changed(service));
+        course.wantedChanged();
     }
 
     void status(SwarmService service, RolloutStatus now) {
@@ -145,6 +146,7 @@ final class ClusterState {
 
     void changed(SwarmNode node) {
         events.add(watcher -> watcher.changed(node));
+        course.wantedChanged();
     }
 
     /** Creates a task and returns it. */

@@ -18,8 +18,18 @@ public interface Course {
     /** Requests for the pods of a workload wait this much longer for their controller's rate limit. */
     default void rateLimited(String workload, long nanos) {}
 
-    /** A controller has created a pod that was refused before, after backing off for this time. */
-    default void backedOff(String workload, long nanos) {}
+    /** A controller starts to back off, because a pod was refused. */
+    default void backsOff(String workload) {}
+
+    /**
+     * A back-off has ended after this time.
+     *
+     * @param delayedPod true if it ran its full length, and the pod was then created
+     */
+    default void backedOff(String workload, long nanos, boolean delayedPod) {}
+
+    /** The wanted number of replicas of some workload may have changed. Without this call, measures notice it at their next poll. */
+    default void wantedChanged() {}
 
     /** An autoscaler has added this number of replicas, or removed some if it is negative. */
     default void autoscaled(String workload, int replicas, Cause why) {}

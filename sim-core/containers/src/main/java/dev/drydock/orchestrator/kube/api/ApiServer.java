@@ -130,6 +130,7 @@ public final class ApiServer extends Entity {
     public void scale(Workload workload, int to) {
         if (workload.replicas() != to) {
             workload.replicas = to;
+            world.course().wantedChanged();
             announce(workload);
         }
     }
@@ -182,18 +183,21 @@ public final class ApiServer extends Entity {
     public void cordon(int machine, boolean cordoned) {
         nodes.get(machine).cordoned = cordoned;
         simulation.schedule(this, options.hopNanos(), NODE, machine);
+        world.course().wantedChanged();
     }
 
     /** Sets whether a node is ready. */
     public void ready(int machine, boolean ready) {
         nodes.get(machine).ready = ready;
         simulation.schedule(this, options.hopNanos(), NODE, machine);
+        world.course().wantedChanged();
     }
 
     /** Sets whether the pods of a node are being evicted. */
     public void evicting(int machine, boolean evicting) {
         nodes.get(machine).evicting = evicting;
         simulation.schedule(this, options.hopNanos(), NODE, machine);
+        world.course().wantedChanged();
     }
 
     /** Returns the pods of a workload that are not removed, the oldest first. */

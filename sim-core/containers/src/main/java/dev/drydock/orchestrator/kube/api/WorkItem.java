@@ -17,6 +17,8 @@ public final class WorkItem {
     boolean dirty;
     /** End of the last round if it failed, otherwise -1. */
     long failedNanos = -1;
+    /** True from then until a pod is admitted or another round ends. */
+    boolean stalled;
 
     private long delayNanos = FIRST_RETRY_NANOS;
     private long dueNanos = -1;

@@ -149,9 +149,7 @@ public abstract class WorkloadController extends ClusterPart implements ApiWatch
     protected final boolean admits(Workload workload, WorkItem item, PodTemplate template) {
         Optional<String> refusal = api.refusal(workload, template);
         if (refusal.isEmpty()) {
-            if (item.failedNanos >= 0 && !item.backsOff(api.now())) {
-                course.backedOff(workload.name(), api.now() - item.failedNanos);
-            }
+            endBackOff(workload, item, !item.backsOff(api.now()));
             return true;
         }
         if (!refusal.get().equals(workload.refusal)) {
@@ -172,9 +170,21 @@ public abstract class WorkloadController extends ClusterPart implements ApiWatch
             workload.refusal = "";
             workload.refusedItem = null;
         }
+        endBackOff(workload, item, false);
+        if (item.refused) {
+            item.stalled = true;
+            course.backsOff(workload.name());
+        }
         long delay = item.end(api.now());
         if (delay > 0) {
             enqueueAfter(workload, delay);
+        }
+    }
+
+    private void endBackOff(Workload workload, WorkItem item, boolean delayedPod) {
+        if (item.stalled) {
+            item.stalled = false;
+            course.backedOff(workload.name(), api.now() - item.failedNanos, delayedPod);
         }
     }
 
