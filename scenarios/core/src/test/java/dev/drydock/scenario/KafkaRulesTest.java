@@ -120,7 +120,10 @@ class KafkaRulesTest {
                 .record();
 
         assertThat(trial.measures().get("rebalances") == 0).isEqualTo(keep);
-        assertThat(seconds(trial, "pause.max")).isBetween(keep ? 0.1 : 40, keep ? 10.0 : 2 * 48);
+        assertThat(seconds(trial, "pause.max")).isBetween(keep ? 0.1 : 35, keep ? 10.0 : 40);
+        assertThat(trial.censored().containsKey("pause.max"))
+                .as("the pause outlasts the load")
+                .isEqualTo(!keep);
     }
 
     @Test

@@ -211,7 +211,8 @@ class QueuesTest {
                 "kafka: { partitions: 2 }, publish: { poisson: 50/s }, consumers: { count: 2, faults: [ { at: 10s, blackHole: s2 } ] }");
 
         assertThat(trial.simulatedNanos()).isEqualTo(120_000_000_000L);
-        assertThat(trial.censored().get("pause.max") / SECOND).isCloseTo(110, within(0.5));
+        assertThat(trial.censored().get("pause.max") / SECOND).isCloseTo(50, within(0.5));
+        assertThat(trial.censored().get("pause.total") / SECOND).isCloseTo(25, within(0.5));
     }
 
     @Test

@@ -6,7 +6,7 @@ import dev.drydock.record.Traits;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Declares what {@link QueueStats} measures. Counts include the time after the load, in which the queue drains. */
+/** Declares what {@link QueueStats} measures. */
 public final class QueueMeasures {
     public static final String LENGTH_MEAN = "length.mean";
     public static final String LENGTH_MAX = "length.max";
@@ -28,6 +28,8 @@ public final class QueueMeasures {
     public static final String REBALANCES = "rebalances";
     public static final String PAUSE_MAX = "pause.max";
     public static final String PAUSE_TOTAL = "pause.total";
+
+    private static final String UNTIL_DRAINED = " Includes the time after the load.";
 
     private QueueMeasures() {}
 
@@ -51,7 +53,7 @@ public final class QueueMeasures {
                 Measure.count(
                                 LENGTH_MEAN,
                                 "Queue length, mean",
-                                "Mean number of messages that wait at the broker: ready in RabbitMQ, not yet handled in Kafka.")
+                                "Mean number of messages that wait at the broker: ready in RabbitMQ, due and not yet taken by a handler in Kafka.")
                         .preferring(Measure.Better.NEITHER)
                         .phrased("mean length of the queue"),
                 Measure.count(LENGTH_MAX, "Queue length, max", "Max number of messages that waited at the broker.")
@@ -61,7 +63,7 @@ public final class QueueMeasures {
                 Measure.time(
                                 AGE,
                                 "Oldest message",
-                                "Max age that a message reached before it was done or given up, or when the trial ended.")
+                                "Max time from a message's arrival until it was done or given up, in any queue, at any time after the warm-up. A lower bound if any message is left when the trial ends.")
                         .phrased("age of the oldest message")
                         .ranked(123),
                 Measure.count(
@@ -89,83 +91,92 @@ public final class QueueMeasures {
                 Measure.period(
                                 CATCH_UP,
                                 "Time to catch up",
-                                "Time from the max backlog, prefetched messages included, until it was nearly gone; if there are faults, outages, containers or a backlog.")
+                                "Time from the max backlog, prefetched messages included, until at most 1% of it and 5 messages per busy consumer were left; if there are faults, outages, containers or a backlog.")
                         .with(traits -> traits.ifUnended("the consumers did not catch up within %s"))
                         .ranked(128),
                 Measure.count(
                                 REDELIVERED,
                                 "Redeliveries",
-                                "Number of deliveries of messages that had been delivered before.")
+                                "Number of deliveries of messages that had been delivered since they last entered the queue."
+                                        + UNTIL_DRAINED)
                         .phrased("number of redeliveries")
                         .ranked(124)
                         .with(traits -> traits.ifZero("no message was redelivered")),
                 Measure.count(
                                 DUPLICATES,
                                 "Duplicates",
-                                "Number of times a message was handled successfully although it had been before.")
+                                "Number of times a message was handled successfully although it had been before."
+                                        + UNTIL_DRAINED)
                         .phrased("number of duplicates")
                         .ranked(125)
                         .with(traits -> traits.ifZero("no message was handled twice")),
                 Measure.count(
                                 DEAD_LETTERS,
                                 "Dead letters",
-                                "Number of messages that expired, overflowed, were rejected, or reached a limit of deliveries or attempts; each counts once, whatever becomes of it.")
+                                "Number of messages that expired, overflowed, were rejected, or reached a limit of deliveries or attempts; each counts once, whatever becomes of it."
+                                        + UNTIL_DRAINED)
                         .phrased("number of dead letters")
                         .ranked(126)
                         .with(traits -> traits.ifZero("no message became a dead letter")),
                 Measure.count(
                                 HANDLED_LATER,
                                 "Handled later",
-                                "Number of messages that were handled after they had left the queue, as dead letters or for a retry.")
+                                "Number of arrivals that were handled after they had left the queue, as dead letters or for a retry."
+                                        + UNTIL_DRAINED)
                         .preferring(Measure.Better.NEITHER)
                         .phrased("number of messages that were handled later")
                         .ranked(126),
                 Measure.count(
                                 DELAYED_RETRIES,
                                 "Delayed retries",
-                                "Number of times a consumer passed one of the queue's messages to another queue for a further attempt.")
+                                "Number of times a consumer passed one of the queue's arrivals to another queue for a further attempt."
+                                        + UNTIL_DRAINED)
                         .phrased("number of delayed retries")
                         .ranked(126)
                         .with(traits -> traits.ifZero("no retry was delayed")),
                 Measure.count(
                                 REORDERED,
                                 "Out of order",
-                                "Number of Kafka's messages that were handled in a retry topic after a later message with the same key.")
+                                "Number of Kafka's new messages that were handled later, and meanwhile overtaken by one with the same key."
+                                        + UNTIL_DRAINED)
                         .phrased("number of messages that were handled out of the order of their key")
                         .with(traits -> traits.ifZero("every key kept its order")),
                 Measure.count(
                                 FORWARDED,
                                 "From other queues",
-                                "Number of messages of a queue that gets all from other queues, whose own times and losses include them.")
+                                "Number of arrivals at a queue that gets all from other queues, whose own times and losses include them.")
                         .preferring(Measure.Better.NEITHER)
                         .phrased("number of messages from other queues"),
                 Measure.count(
                                 REFUSED,
                                 "Refused messages",
-                                "Number of messages that the broker did not confirm, because the queue was full or the broker down.")
+                                "Number of times the broker did not confirm a message, because the queue was full or the broker down."
+                                        + UNTIL_DRAINED)
                         .phrased("number of refused messages")
                         .with(traits -> traits.ifZero("the broker confirmed every message")),
                 Measure.count(
                                 LOSSES,
                                 "Confirmed but lost",
-                                "Number of confirmed messages that vanished: neither handled nor dead letters.")
+                                "Number of confirmed messages that vanished: neither handled nor dead letters."
+                                        + UNTIL_DRAINED)
                         .phrased("number of confirmed messages that were lost")
                         .with(traits -> traits.ifZero("no confirmed message vanished")),
                 Measure.count(
                                 REBALANCES,
                                 "Rebalances",
-                                "Number of times Kafka's consumer group began to change its assignment.")
+                                "Number of times Kafka's consumer group began to change its assignment."
+                                        + UNTIL_DRAINED)
                         .phrased("number of rebalances"),
                 Measure.time(
                                 PAUSE_MAX,
                                 "Partition paused, longest",
-                                "Longest time in which a partition had no consumer, or one that was dead, frozen or hung.")
+                                "Longest time in which a partition had no consumer, or one that was dead, frozen or hung. A lower bound if any partition is paused when the load ends.")
                         .phrased("longest pause of a partition")
                         .ranked(127),
                 Measure.time(
                                 PAUSE_TOTAL,
                                 "Partition paused, total",
-                                "Total time during the load in which a partition had no working consumer; the mean over partitions.")
+                                "Total time in which a partition had no working consumer; the mean over partitions. A lower bound if any is paused when the load ends.")
                         .phrased("total pause of a partition"));
     }
 }

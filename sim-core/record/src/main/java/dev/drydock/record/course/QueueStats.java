@@ -5,15 +5,11 @@ import dev.drydock.record.Track;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
 /** What a queue measures besides the times and outcomes of its messages, which are in {@link ServiceStats}. */
 public final class QueueStats {
-    /** Number of waiting messages for each busy consumer that still counts as having caught up. */
-    private static final int USUAL_BACKLOG = 5;
-
     private final Window window;
     /** 0 for a queue without partitions. */
     private final int partitions;
@@ -22,26 +18,20 @@ public final class QueueStats {
     private final Gauge held;
     private final Gauge paused;
     private final Gauge busy;
+    private final Gauge running;
     private final Ages ages;
     private final Map<Event, Tallies> events = new EnumMap<>(Event.class);
-    /** The time from which a peak of the backlog counts. */
-    private long followedFrom;
-    /** When the consumers were last up to date. */
-    private long behindSince;
+    private final Periods pauses;
+    /** By partition: its latest pause, which is not yet among the {@link #pauses}. */
+    private final long[] pausedFrom;
 
-    private long peak;
-    private long peakAt;
-    /** With a larger backlog, the consumers are neither up to date nor have they caught up. */
-    private long low = 1;
-    /** Negative until the backlog has gone after its peak. */
-    private long catchUp;
-
-    private long longestPause;
+    private final long[] pausedUntil;
+    private CatchUpTime catchUp;
     private boolean limited;
     private boolean repeatedLate;
     private boolean over;
-    /** The measures whose value is a time that had not ended with the trial. */
-    private final Set<String> unended = new TreeSet<>();
+    /** Whether a message had not ended with the trial. */
+    private boolean leftovers;
 
     /** What is counted. */
     public enum Event {
@@ -65,60 +55,57 @@ public final class QueueStats {
     public QueueStats(Window window, int partitions) {
         this.window = window;
         this.partitions = partitions;
-        this.followedFrom = window.warmupNanos();
+        this.catchUp = new CatchUpTime(window.warmupNanos(), window.endNanos());
+        this.pauses = new Periods(window);
+        this.pausedFrom = new long[partitions];
+        this.pausedUntil = new long[partitions];
         this.length = new Gauge(window);
         this.held = new Gauge(window);
         this.paused = new Gauge(window);
         this.busy = new Gauge(window);
+        this.running = new Gauge(window);
         this.ages = new Ages(window);
         Stream.of(Event.values()).forEach(event -> events.put(event, new Tallies(window)));
     }
 
     /** Notes that the trial begins with a backlog, whose time to catch up includes the warm-up. */
     public void beginsBehind() {
-        followedFrom = 0;
+        catchUp = new CatchUpTime(0, window.endNanos());
     }
 
     /** Changes the number of messages that wait for a delivery. */
     public void length(int more, long now) {
-        length.add(more, now);
         followBacklog(now);
+        length.add(more, now);
     }
 
     /** Changes the number of consumers that have a message in their handler. */
     public void busy(int more, long now) {
-        busy.add(more, now);
         followBacklog(now);
+        busy.add(more, now);
     }
 
-    /** The backlog includes what RabbitMQ has sent ahead. With many consumers or with latency, it is never quite 0. */
+    /** Changes the number of consumers that have started, and have neither closed nor died. */
+    public void running(int more, long now) {
+        running.add(more, now);
+    }
+
     private void followBacklog(long now) {
-        long backlog = partitions > 0 ? length.value() : held.value() - busy.value();
-        if (backlog > peak || backlog <= low) {
-            noteExtreme(backlog, now);
-        }
+        catchUp.lasted(backlog(), busy.value(), now);
     }
 
-    private void noteExtreme(long backlog, long now) {
-        if (now < window.endNanos() && backlog <= 1) {
-            behindSince = now;
-        }
-        if (now >= followedFrom && now < window.endNanos()) {
-            if (backlog > peak) {
-                peak = backlog;
-                low = Math.max(1, peak / 100);
-                peakAt = now;
-                catchUp = -1;
-            } else if (catchUp < 0 && backlog <= Math.min(peak / 100, USUAL_BACKLOG * busy.value())) {
-                catchUp = now - peakAt;
-            }
-        }
+    /** The backlog includes what RabbitMQ has sent ahead. */
+    private long backlog() {
+        return partitions > 0 ? length.value() : held.value() - busy.value();
     }
 
-    /** Returns the time that consumers had a message in their handler, between the warm-up and the end of the load. */
-    public double busyNanos(long now) {
+    /** Returns the share of their time in which running consumers had a message in the handler; empty if none ran. */
+    public OptionalDouble busyShare(long now) {
         busy.add(0, now);
-        return busy.measured();
+        running.add(0, now);
+        return running.measured() > 0
+                ? OptionalDouble.of(Math.min(1, busy.measured() / running.measured()))
+                : OptionalDouble.empty();
     }
 
     /** Returns the time that consumers had a message in their handler, since time 0. */
@@ -138,8 +125,8 @@ public final class QueueStats {
 
     /** Changes the number of messages that the broker holds, delivered or not. */
     public void held(int more, long now) {
-        held.add(more, now);
         followBacklog(now);
+        held.add(more, now);
     }
 
     /** Returns the number of messages that the broker holds: ready and unacknowledged ones, or the lag. */
@@ -170,30 +157,34 @@ public final class QueueStats {
 
     /** Notes a message that is done or given up, or that the trial has left. */
     public void ended(long published, long now) {
-        if (over && now - published >= ages.max()) {
-            unended.add(QueueMeasures.AGE);
-        }
+        leftovers |= over;
         ages.ended(published, now);
     }
 
     /** Notes that a partition has no working consumer from now on. */
-    public void pauseBegins(long now) {
+    public void pauseBegins(int partition, long now) {
         paused.add(1, now);
-    }
-
-    /** Notes that a partition has a consumer again, or that the trial is over. */
-    public void pauseEnds(long since, long now) {
-        paused.add(-1, now);
-        long span = now - Math.max(since, window.warmupNanos());
-        if (over && span > 0 && span >= longestPause) {
-            unended.add(QueueMeasures.PAUSE_MAX);
+        // A consumer that hangs or dies as soon as it has the partition does not end a pause.
+        if (now > pausedUntil[partition]) {
+            pauses.add(pausedFrom[partition], pausedUntil[partition]);
+            pausedFrom[partition] = now;
         }
-        longestPause = Math.max(longestPause, span);
+        pausedUntil[partition] = Long.MAX_VALUE;
     }
 
-    /** Notes that the trial is over: the ages and pauses that are reported from now on are lower bounds. */
+    /** Notes that a partition has a working consumer again. */
+    public void pauseEnds(int partition, long now) {
+        paused.add(-1, now);
+        pausedUntil[partition] = now;
+    }
+
+    /** Notes that the trial is over: the messages that are reported from now on have not ended. */
     public void over(long now) {
+        followBacklog(now);
         List.of(length, held, paused).forEach(gauge -> gauge.add(0, now));
+        for (int partition = 0; !over && partition < partitions; partition++) {
+            pauses.add(pausedFrom[partition], pausedUntil[partition]);
+        }
         over = true;
     }
 
@@ -206,8 +197,8 @@ public final class QueueStats {
         measures.put(prefix + QueueMeasures.LENGTH_MEAN, length.mean());
         measures.put(prefix + QueueMeasures.LENGTH_MAX, (double) length.max());
         measures.put(prefix + QueueMeasures.AGE, (double) ages.max());
-        if (disturbed && catchUp >= 0) {
-            measures.put(prefix + QueueMeasures.CATCH_UP, (double) catchUp);
+        if (disturbed && catchUp.hasEnded()) {
+            measures.put(prefix + QueueMeasures.CATCH_UP, (double) catchUp.nanos(false));
         }
         for (Event event : counted()) {
             measures.put(prefix + event.measure, (double) events.get(event).total());
@@ -217,9 +208,13 @@ public final class QueueStats {
         } else {
             measures.put(prefix + QueueMeasures.LAG_MEAN, held.mean());
             measures.put(prefix + QueueMeasures.LAG_MAX, (double) held.max());
-            measures.put(prefix + QueueMeasures.PAUSE_MAX, (double) longestPause);
-            measures.put(prefix + QueueMeasures.PAUSE_TOTAL, paused.measured() / partitions);
+            putPauses(prefix, measures);
         }
+    }
+
+    private void putPauses(String prefix, Map<String, Double> values) {
+        values.put(prefix + QueueMeasures.PAUSE_MAX, (double) pauses.longest());
+        values.put(prefix + QueueMeasures.PAUSE_TOTAL, paused.measured() / partitions);
     }
 
     private List<Event> counted() {
@@ -234,12 +229,15 @@ public final class QueueStats {
      * @param overloaded true if the backlog has no peak, so that the time counts from when the consumers fell behind
      */
     public void censored(String prefix, boolean disturbed, boolean overloaded, Map<String, Double> times) {
-        if (disturbed && catchUp < 0) {
-            long from = overloaded ? Math.min(peakAt, behindSince) : peakAt;
-            times.put(prefix + QueueMeasures.CATCH_UP, (double) (window.endNanos() - from));
+        if (disturbed && (!catchUp.hasEnded() || (leftovers && backlog() > 0))) {
+            times.put(prefix + QueueMeasures.CATCH_UP, (double) catchUp.nanos(overloaded));
         }
-        unended.forEach(name ->
-                times.put(prefix + name, (double) (name.equals(QueueMeasures.AGE) ? ages.max() : longestPause)));
+        if (leftovers) {
+            times.put(prefix + QueueMeasures.AGE, (double) ages.max());
+        }
+        if (pauses.isOpen()) {
+            putPauses(prefix, times);
+        }
     }
 
     /** Adds the tracks, after {@link #over}. */

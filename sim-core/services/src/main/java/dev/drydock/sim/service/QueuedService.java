@@ -38,6 +38,7 @@ import dev.drydock.sim.trace.Tracing;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.LongStream;
@@ -70,8 +71,6 @@ final class QueuedService extends Service implements InProgress {
     private List<Service> sources = List.of();
     /** Null if dead letters are discarded. */
     private DeadLetters deadLetters;
-    /** The time for which consumers ran between the warm-up and the end of the load, all together. */
-    private double consumerNanos;
     /** Whether the load ended during a fault, with enough consumers left: a backlog that grows then is no overload. */
     private boolean interrupted;
     /** The number of messages that waited for a delivery when the load ended. */
@@ -248,9 +247,7 @@ final class QueuedService extends Service implements InProgress {
     void measure(String prefix, Map<String, Double> measures) {
         if (consumed) {
             super.measure(prefix, measures);
-            if (consumerNanos > 0) {
-                measures.put(prefix + QueueMeasures.BUSY, busy());
-            }
+            busy().ifPresent(share -> measures.put(prefix + QueueMeasures.BUSY, share));
         } else {
             Map<String, Double> all = new TreeMap<>();
             reported().measure(prefix, all);
@@ -267,15 +264,14 @@ final class QueuedService extends Service implements InProgress {
     }
 
     /** Returns the share of their time in which consumers had a message in the handler. */
-    private double busy() {
-        return consumerNanos > 0 ? Math.min(1, parts.ledger().stats().busyNanos(simulation.now()) / consumerNanos) : 0;
+    private OptionalDouble busy() {
+        return parts.ledger().stats().busyShare(simulation.now());
     }
 
     @Override
     void markWarmup() {
         super.markWarmup();
         reported().markWarmup(simulation.now());
-        consumerNanos = -upNanos();
     }
 
     @Override
@@ -283,7 +279,6 @@ final class QueuedService extends Service implements InProgress {
         super.markEnd();
         reported().markEnd(simulation.now());
         waitingAtEnd = parts.ledger().stats().length();
-        consumerNanos += upNanos();
         double capacity = servers.all().stream()
                 .filter(SimServer::isInService)
                 .mapToDouble(server -> server.rate() * server.spec().cores())
@@ -292,13 +287,6 @@ final class QueuedService extends Service implements InProgress {
                         || parts.ledger().stats().hasPause()
                         || !servers.all().stream().allMatch(SimServer::isInService))
                 && stats.begun() * spec.work().mean() < capacity * simulation.now();
-    }
-
-    /** Returns the time for which consumers have been running, all together. */
-    private double upNanos() {
-        return servers.all().stream()
-                .mapToDouble(server -> (double) server.upNanos() * server.spec().cores())
-                .sum();
     }
 
     /** Messages that are never handled stay in the queue, so they count. Dead letters are meant to stay, and delays to be waited out. */
@@ -396,7 +384,7 @@ final class QueuedService extends Service implements InProgress {
     }
 
     private QueueRules rules() {
-        return broker.rules(new QueueRules.Trial(spec, parts.ledger().causes(), busy(), servers.cpuSupply()));
+        return broker.rules(new QueueRules.Trial(spec, parts.ledger().causes(), busy().orElse(0), servers.cpuSupply()));
     }
 
     @Override

@@ -46,9 +46,6 @@ public abstract class Broker implements RequestTarget {
         return List.of();
     }
 
-    /** Ends the measurements that are still running when the trial is over. */
-    protected void ends(long now) {}
-
     /** Counts the messages that are left when the trial is over. Unless this is overridden, all are in one lane. */
     protected void explainRest(MessageCauses causes) {
         Messages messages = parts.ledger().messages();
@@ -95,12 +92,11 @@ public abstract class Broker implements RequestTarget {
     public final void close(long now) {
         parts.ledger().stats().over(now);
         explainRest(parts.ledger().causes());
-        ends(now);
         Messages messages = parts.ledger().messages();
         held().forEach(row -> {
             laws().holds(messages.isSettled(row));
             if (!messages.isSettled(row)) {
-                parts.ledger().stats().ended(messages.published(row), now);
+                parts.ledger().noteAge(messages.published(row), now);
             }
         });
     }

@@ -398,17 +398,25 @@ public abstract class Consumer implements JobSender {
         crashes = false;
     }
 
+    private void turn(Phase next) {
+        ledger.stats()
+                .running(
+                        (next == Phase.OFF ? 0 : 1) - (isOff() ? 0 : 1),
+                        parts.simulation().now());
+        phase = next;
+    }
+
     private void next() {
         if (frozen || row >= 0) {
             return;
         }
         if (phase == Phase.STOPPING) {
-            phase = Phase.OFF;
+            turn(Phase.OFF);
             closes();
             closed.run();
         }
         if (phase == Phase.OFF && wanted) {
-            phase = Phase.ON;
+            turn(Phase.ON);
             starts();
         }
         wake();
@@ -429,7 +437,7 @@ public abstract class Consumer implements JobSender {
             }
         }
         if (phase == Phase.ON && isStopping && !frozen) {
-            phase = Phase.STOPPING;
+            turn(Phase.STOPPING);
             stops();
         }
         if (outcome != null && !failure.isArmed()) {
@@ -463,7 +471,7 @@ public abstract class Consumer implements JobSender {
         } else if (phase != Phase.OFF) {
             dies(server.condition().unreachable());
         }
-        phase = Phase.OFF;
+        turn(Phase.OFF);
         wanted = false;
         if (frozen) {
             // It is never heard again.

@@ -14,7 +14,12 @@ final class Journey {
     final long serial;
 
     final long key;
-    State state = State.OPEN;
+    /** The queues that have counted it as a dead letter. */
+    final List<Journeys> deadIn = new ArrayList<>(0);
+
+    boolean ended;
+    /** Whether a handler has finished a copy of it, perhaps after it was given up. */
+    boolean handled;
     /** Number of its copies that have not ended. A consumer that gives a message up and crashes before its commit makes a second. */
     int copies = 1;
     /** How often it has come back to a queue with consumers. */
@@ -23,12 +28,6 @@ final class Journey {
     MessageCauses failedIn;
 
     Reason failedFor;
-
-    enum State {
-        OPEN,
-        DONE,
-        LOST
-    }
 
     /** The message as one queue measures it: from its first arrival there to its end, wherever that is. */
     static final class Account {
@@ -40,7 +39,6 @@ final class Journey {
         final long seed;
         final TimeParts time = new TimeParts();
         boolean hasLeft;
-        boolean deadLettered;
 
         Account(Journeys queue, long since, long work, long seed) {
             this.queue = queue;
@@ -56,7 +54,7 @@ final class Journey {
     }
 
     boolean isOpen() {
-        return state == State.OPEN;
+        return !ended;
     }
 
     /** Returns its account in a queue; null if it has not been there. */

@@ -7,7 +7,6 @@ import dev.drydock.record.course.ServiceStats;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.service.queue.Journey.Account;
-import dev.drydock.sim.service.queue.Journey.State;
 import dev.drydock.sim.service.queue.Messages.Extra;
 import dev.drydock.sim.service.queue.cause.Exit;
 import dev.drydock.sim.service.queue.cause.Loss;
@@ -137,12 +136,11 @@ public final class Journeys {
 
     /** Counts a dead letter, unless it has been one of this queue before. Its journey is null if it has not moved. */
     void countDeadLetter(Journey journey) {
-        Account account = journey == null ? null : journey.in(this);
-        if (account == null || !account.deadLettered) {
+        if (journey == null || !journey.deadIn.contains(this)) {
             ledger.stats().count(QueueStats.Event.DEAD_LETTER, simulation.now());
-        }
-        if (account != null) {
-            account.deadLettered = true;
+            if (journey != null) {
+                journey.deadIn.add(this);
+            }
         }
     }
 
@@ -164,6 +162,9 @@ public final class Journeys {
      */
     Journey leaves(int row, Passage came, Reason root, boolean rejected) {
         Journey journey = journey(row) == null ? depart(row, came, root != null) : journey(row);
+        for (Account account : journey.accounts) {
+            account.queue.retries += rejected && account.queue.causes.isMeasured(account.since) ? 1 : 0;
+        }
         if (root == null) {
             journey.copies++;
         } else if (journey.isOpen()) {
@@ -171,7 +172,6 @@ public final class Journeys {
             TimeParts stay = causes.stay(row, root, waits[row]);
             for (Account account : journey.accounts) {
                 account.time.add(stay);
-                account.queue.retries += rejected && account.queue.causes.isMeasured(account.since) ? 1 : 0;
             }
             if (rejected) {
                 journey.failedIn = causes;
@@ -189,10 +189,11 @@ public final class Journeys {
         if (open) {
             handovers.journeyBegins();
             if (order != null) {
-                order.leaves(journey.key);
+                order.leaves(journey.key, journey.serial);
             }
         } else {
-            journey.state = messages.is(row, Messages.DONE) ? State.DONE : State.LOST;
+            journey.ended = true;
+            journey.handled = messages.is(row, Messages.DONE);
         }
         return journey;
     }
@@ -204,6 +205,9 @@ public final class Journeys {
      */
     void done(int row, boolean first, long started) {
         Journey journey = journey(row);
+        if (journey != null) {
+            journey.handled = true;
+        }
         if (journey == null && first) {
             end(messages.published(row), started, Ended.OK);
             if (order != null) {
@@ -212,7 +216,7 @@ public final class Journeys {
         } else if (journey != null && journey.isOpen()) {
             Account home = journey.accounts.getFirst();
             if (home.queue.order != null) {
-                boolean late = home.queue.order.done(journey.key, journey.serial);
+                boolean late = !home.queue.order.done(journey.key, journey.serial);
                 home.queue.reordered += late && home.queue.causes.isMeasured(home.since) ? 1 : 0;
                 home.queue.ledger.laws().detoured++;
             }
@@ -221,7 +225,7 @@ public final class Journeys {
                 queue.end(account.since, Math.max(started, account.since), Ended.OK);
                 queue.handledLater += account.hasLeft && queue.causes.isMeasured(account.since) ? 1 : 0;
             }
-            close(journey, State.DONE);
+            close(journey);
         }
     }
 
@@ -244,7 +248,7 @@ public final class Journeys {
                 account.queue.end(account.since, 0, how);
                 account.queue.causes.lost(account.since, causes, loss, root, exit);
             }
-            close(journey, State.LOST);
+            close(journey);
         }
     }
 
@@ -254,12 +258,12 @@ public final class Journeys {
         ledger.laws().found++;
     }
 
-    private void close(Journey journey, State state) {
-        journey.state = state;
+    private void close(Journey journey) {
+        journey.ended = true;
         handovers.journeyEnds();
         KeyOrder ofHome = journey.accounts.getFirst().queue.order;
         if (ofHome != null) {
-            ofHome.ended(journey.key);
+            ofHome.ended(journey.key, journey.serial);
         }
     }
 
@@ -284,7 +288,7 @@ public final class Journeys {
                     account.queue.left(account.since, causes, why, Exit.PLAIN);
                 }
             }
-            close(journey, State.LOST);
+            close(journey);
         }
     }
 

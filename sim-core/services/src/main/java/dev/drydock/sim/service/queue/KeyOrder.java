@@ -2,35 +2,31 @@ package dev.drydock.sim.service.queue;
 
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
-/** Finds messages that are handled after a later one with their key. It knows only the keys that have a message in another queue. */
+/** Finds the messages that a later one with their key overtakes while they are in another queue. */
 final class KeyOrder {
-    private final Map<Long, Key> keys = new TreeMap<>();
+    /** By key: the serial numbers of the messages that are away, and have not been overtaken. */
+    private final Map<Long, TreeSet<Long>> ahead = new TreeMap<>();
 
-    private static final class Key {
-        int away;
-        /** The highest serial number that has been handled. */
-        long latest;
+    void leaves(long key, long serial) {
+        ahead.computeIfAbsent(key, any -> new TreeSet<>()).add(serial);
     }
 
-    void leaves(long key) {
-        keys.computeIfAbsent(key, any -> new Key()).away++;
-    }
-
-    /** Notes a message that is done, and returns true if a later one was done before. */
+    /** Notes a message that is done, and returns true if it was away and has kept its place. */
     boolean done(long key, long serial) {
-        Key known = keys.isEmpty() ? null : keys.get(key);
-        if (known == null) {
-            return false;
+        TreeSet<Long> serials = ahead.isEmpty() ? null : ahead.get(key);
+        while (serials != null && !serials.isEmpty() && serials.first() < serial) {
+            ended(key, serials.first());
         }
-        known.latest = Math.max(known.latest, serial);
-        return serial < known.latest;
+        return serials != null && serials.contains(serial);
     }
 
-    /** Notes that a message that had left has ended. */
-    void ended(long key) {
-        if (--keys.get(key).away == 0) {
-            keys.remove(key);
+    /** Forgets a message that had left. */
+    void ended(long key, long serial) {
+        TreeSet<Long> serials = ahead.get(key);
+        if (serials != null && serials.remove(serial) && serials.isEmpty()) {
+            ahead.remove(key);
         }
     }
 }

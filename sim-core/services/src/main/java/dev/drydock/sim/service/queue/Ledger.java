@@ -293,7 +293,7 @@ public final class Ledger {
         simulation.progressed();
         String but = witness != null && losesAcknowledgement.test(server) ? "its acknowledgement is lost" : "";
         Journey journey = journey(row);
-        if (messages.mark(row, Messages.DONE, true) && (journey == null || journey.state != Journey.State.DONE)) {
+        if (messages.mark(row, Messages.DONE, true) && (journey == null || !journey.handled)) {
             step(row, Step.DONE, server, but);
         } else {
             stats.count(Event.DUPLICATE, simulation.now());
@@ -322,7 +322,7 @@ public final class Ledger {
         laws.deadLetters++;
         Loss loss = how == Ended.TIMED_OUT ? Loss.EXPIRED : how == Ended.REJECTED ? Loss.OVERFLOW : Loss.GIVEN_UP;
         if (deadLetters == null) {
-            stats.count(Event.DEAD_LETTER, simulation.now());
+            countDeadLetter(row, rejected, true);
             step(row, Step.DEAD_LETTERED, -1, why);
             fail(row, loss, how, partition, Exit.PLAIN);
             return;
@@ -344,15 +344,22 @@ public final class Ledger {
         } else {
             fail(row, loss, how, partition, move.exit());
         }
-        if (journeys == null) {
-            stats.count(Event.DEAD_LETTER, simulation.now());
-        } else if (!rejected || deadLetters.owner() == null) {
-            journeys.countDeadLetter(journey(row));
-        } else if (move.exit() != null) {
-            deadLetters.owner().countDeadLetter(journey(row));
-        }
+        countDeadLetter(row, rejected, move.exit() != null);
         if (move.route() != null) {
             move.route().send(passage, messages.serial(row));
+        }
+    }
+
+    private void countDeadLetter(int row, boolean rejected, boolean last) {
+        if (!messages.mark(row, Messages.GIVEN_UP, true)) {
+            return;
+        }
+        if (journeys == null) {
+            stats.count(Event.DEAD_LETTER, simulation.now());
+        } else if (!rejected || deadLetters == null || deadLetters.owner() == null) {
+            journeys.countDeadLetter(journey(row));
+        } else if (last) {
+            deadLetters.owner().countDeadLetter(journey(row));
         }
     }
 
@@ -416,7 +423,7 @@ public final class Ledger {
             long now = simulation.now();
             long published = messages.published(row);
             times.ended(now, published, waited, how);
-            stats.ended(published, now);
+            noteAge(published, now);
             laws.settled++;
             if (partition >= 0) {
                 laws.ended(partition, messages.serial(row));
@@ -426,6 +433,13 @@ public final class Ledger {
             }
         }
         return first;
+    }
+
+    /** Notes the end of a stay, which is that of its message unless {@link Journeys} follows it. */
+    void noteAge(long published, long now) {
+        if (journeys == null) {
+            stats.ended(published, now);
+        }
     }
 
     private void answer(int row, Ended how) {

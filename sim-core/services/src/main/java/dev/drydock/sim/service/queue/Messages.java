@@ -21,6 +21,8 @@ public final class Messages implements MessageRows {
     static final int POISONED = 4;
     /** It does not count towards the length of the queue. */
     static final int OUT = 8;
+    /** It has been given up. In Kafka, that happens again if its offset was not committed. */
+    static final int GIVEN_UP = 16;
 
     /** The time of a first delivery is exact to this many bits. */
     private static final int HELD_BITS = 16;
@@ -38,9 +40,9 @@ public final class Messages implements MessageRows {
     /** In this unit no age is above 1, so that the two highest bits of its float are 0. */
     private static final float AGE_UNIT = 0x1p63f;
 
-    private static final int DELIVERIES_SHIFT = 4;
+    private static final int DELIVERIES_SHIFT = 5;
     private static final int MOST_DELIVERIES = (1 << 12) - 1;
-    private static final int HOLDER = 1 << 16;
+    private static final int HOLDER = 1 << 17;
     private static final int SERIAL_SHIFT = 30;
     private static final int AGE_MASK = ((1 << SERIAL_SHIFT) - 1) & ~MOST_NOTE;
 
@@ -50,7 +52,7 @@ public final class Messages implements MessageRows {
 
     private final int width;
     private long[][] pages = new long[1][];
-    /** By row, from the lowest bit: four flags, 12 bits of deliveries, and the holders. Most steps need nothing else. */
+    /** By row, from the lowest bit: five flags, 12 bits of deliveries, and the holders. Most steps need nothing else. */
     private int[] states = {};
 
     private int rows;

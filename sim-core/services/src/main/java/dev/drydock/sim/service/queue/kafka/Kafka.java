@@ -145,9 +145,4 @@ public final class Kafka extends Broker {
     public QueueRules rules(QueueRules.Trial trial) {
         return new KafkaRules(trial, spec, group.missedStopped, group.restarts, group.expiries);
     }
-
-    @Override
-    protected void ends(long now) {
-        partitions.forEach(partition -> partition.endPause(now));
-    }
 }

@@ -149,15 +149,9 @@ class Partition {
         stall();
         if (paused && pausedSince < 0) {
             pausedSince = now;
-            parts.ledger().stats().pauseBegins(now);
-        } else if (!paused) {
-            endPause(now);
-        }
-    }
-
-    final void endPause(long now) {
-        if (pausedSince >= 0) {
-            parts.ledger().stats().pauseEnds(pausedSince, now);
+            parts.ledger().stats().pauseBegins(number, now);
+        } else if (!paused && pausedSince >= 0) {
+            parts.ledger().stats().pauseEnds(number, now);
             pausedSince = -1;
         }
     }
