@@ -252,8 +252,8 @@ public final class ControlGroup {
         asks = false;
         pace = wantMillis == 0 ? 0 : share;
         cores = pace * threads + (steadyMillis == 0 ? 0 : pace * (steadyMillis / 1000.0));
-        if (bandwidth != null) {
-            quotaDue = throttled ? bandwidth.periodEnd() : bandwidth.runsOut(cores, now);
+        if (bandwidth != null && !throttled) {
+            quotaDue = bandwidth.runsOut(cores, now);
         }
         if (onSpeed != null) {
             onSpeed.run();
@@ -301,6 +301,7 @@ public final class ControlGroup {
             deliver(timers.first());
         } else {
             throttled = !throttled;
+            quotaDue = bandwidth.periodEnd();
             wantsChanged();
         }
     }

@@ -82,6 +82,15 @@ class ProcessorTest {
     }
 
     @Test
+    void aThreadThatComesJustAsAPeriodEndsDoesNotProlongTheStop() {
+        ControlGroup group = limited(new Processor(simulation, 4000), 200);
+        compute(group, 0, 25);
+        compute(group, 100, 5);
+        simulation.run();
+        assertThat(ends).containsExactly(105.0, 105.0);
+    }
+
+    @Test
     void threadsUseTheQuotaUpTogether() {
         ControlGroup group = limited(new Processor(simulation, 8000), 1000);
         for (int thread = 0; thread < 8; thread++) {
