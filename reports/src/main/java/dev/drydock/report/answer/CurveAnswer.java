@@ -70,7 +70,7 @@ final class CurveAnswer {
         both.ifPresent(clauses::add);
         for (Curve curve : both.isPresent() ? List.<Curve>of() : flatLast(described)) {
             String with = curve.variants().size() == run.variants().size() ? "" : "with " + name(curve) + ", ";
-            clauses.add(with + (clauses.isEmpty() ? "the " + MeasureWords.subject(run, measure) : "it") + " "
+            clauses.add(with + (clauses.isEmpty() ? MeasureWords.subject(run, measure) : "it") + " "
                     + course(curve, clauses.isEmpty()));
         }
         List<String> details = new ArrayList<>();
@@ -119,7 +119,7 @@ final class CurveAnswer {
             return Optional.empty();
         }
         Move move = moves.getFirst();
-        return Optional.of("from " + axis.name() + " = " + move.from() + " to " + move.to() + ", the "
+        return Optional.of("from " + axis.name() + " = " + move.from() + " to " + move.to() + ", "
                 + MeasureWords.subject(run, measure) + (move.rises() ? " rose " : " fell ")
                 + String.join(", and ", ranges));
     }

@@ -74,7 +74,8 @@ final class MeasureWords {
 
     /** Returns true for a period, or a trial's largest or smallest value. The mean of these would be taken for something that happened. */
     static boolean isExtreme(Measure measure) {
-        return measure.is(Traits.Kind.PERIOD) || measure.name().matches(".*[.](max|min|longest|lag)");
+        return (measure.unit() == Measure.Unit.NANOSECONDS && !measure.is(Traits.Kind.LATENCY))
+                || measure.name().matches(".*[.](max|min|longest|lag)");
     }
 
     /** Names a measure whose values in several variants follow. */
@@ -82,8 +83,8 @@ final class MeasureWords {
         boolean varies = run.variants().stream()
                 .flatMap(variant -> Variants.summary(variant, measure.name()).stream())
                 .anyMatch(summary -> summary.min() < summary.max());
-        return measure.phrase()
-                + (varies && isExtreme(measure) && !measure.name().endsWith(".mean") ? ", on average," : "");
+        return (varies && isExtreme(measure) && !measure.name().endsWith(".mean") ? "on average, the " : "the ")
+                + measure.phrase();
     }
 
     /** States the mean as a number, even if it is 0. */

@@ -141,7 +141,7 @@ final class SweepAnswer {
     }
 
     private String values(List<Result> results) {
-        String subject = "the " + MeasureWords.subject(run, measure);
+        String subject = MeasureWords.subject(run, measure);
         if (results.size() <= (VariantNames.keys(run).size() == 1 ? MOST_LISTED : 2)) {
             return subject + " was " + Words.listed(stated(results), "and");
         }
