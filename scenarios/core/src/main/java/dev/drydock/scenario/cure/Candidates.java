@@ -168,6 +168,13 @@ public final class Candidates {
         }
     }
 
+    /** Returns the changes that one cause suggests. */
+    List<Candidate> against(Cause cause, String owner) {
+        List<Vote> votes = new ArrayList<>();
+        vote(cause, owner, 1, votes);
+        return votes.stream().map(Vote::candidate).toList();
+    }
+
     private void vote(Cause cause, String owner, double weight, List<Vote> votes) {
         if (!(weight >= NEGLIGIBLE)) {
             return;

@@ -35,8 +35,7 @@ final class Remedies {
     private static final String RENEW = "connections? connections.maxAge down 40s";
     private static final String PING =
             "connections? connections.keepalive={ time: 10s, timeout: 5s }; connections.keepalive.time down";
-    private static final String READY =
-            KUBERNETES + "probes.readiness={ period: 2s }; " + SWARM + "health={ interval: 2s }";
+    private static final String READY = KUBERNETES + "probes.readiness={ period: 2s }; " + SWARM + "health.interval=2s";
     private static final String STARTUP =
             "probes.liveness? probes.startup={ period: 2s, failureThreshold: 150 }; probes.startup.failureThreshold up";
     private static final String SURGE = all(

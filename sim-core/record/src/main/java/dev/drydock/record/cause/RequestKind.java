@@ -306,7 +306,7 @@ public enum RequestKind implements CauseKind {
     BETWEEN_EJECTIONS(", before or between ejections", "health.outliers"),
     NEVER_EJECTED(", without causing an ejection", "health.outliers"),
     LISTED(", listed {until}", ""),
-    RENEWED(", listed because each new leader of {registry} restarts the {key}", "balancer.health"),
+    RENEWED(", listed because each new leader of {registry} restarts the {key}", ""),
     OVERDUE(", listed while {registry} was leaderless or unreachable", "balancer.health"),
 
     // Why no server was chosen.

@@ -82,8 +82,9 @@ final class ServerRules {
             case DEEMED_HEALTHY -> notEjected(blame);
             case REGISTERED -> RequestKind.LISTED.of(blame.expiry.rule());
             case RENEWED ->
-                RequestKind.RENEWED.of(
-                        registry(spec).system(), blame.expiry.rule().key());
+                RequestKind.RENEWED
+                        .of(registry(spec).system(), blame.expiry.rule().key())
+                        .keyed(blame.expiry.rule().key());
             case OVERDUE -> RequestKind.OVERDUE.of(registry(spec).system());
             default -> RequestKind.UNWATCHED.of();
         };
