@@ -16,7 +16,7 @@ public enum NodeResource {
             "cpuSync",
             "Processor for syncs",
             "share of time computing for syncs",
-            "computed for nodes.cpu.perSync, which larger batches would save"),
+            "computed for syncs, each at the mean of nodes.cpu.perSync; larger batches would save this"),
     CARD("card", "Network card", "network card utilisation", "was sending through its network card"),
     LINK("link", "Fullest link", "link utilisation", "kept the fullest of its limited links busy"),
     DISK("disk", "Disk", "disk utilisation", "was writing to its disk"),
@@ -81,7 +81,7 @@ public enum NodeResource {
         all.add(Measure.share(
                         WINDOW_FULL,
                         "Full window",
-                        "Share of the time in which a full window held back writes; 0 if the protocol reports none.")
+                        "Share of the time in which a full window held back writes, from a request that met it, at the leader or, without one, at the node where it did longest; 0 if the protocol reports none.")
                 .phrased("share of time with a full window"));
         return Measure.group("Utilisation", all.toArray(new Measure[0]));
     }
@@ -101,7 +101,8 @@ public enum NodeResource {
         return Measure.share(
                         measure(who),
                         title + ", " + node.replace("the ", ""),
-                        "Share of the time in which " + node + definition + " " + activity + ".")
+                        "Share of the time " + (who.equals(LEADER) || who.equals(FOLLOWER) ? "with a leader " : "")
+                                + "in which " + node + definition + " " + activity + ".")
                 .phrased(phrase + " of " + node);
     }
 }

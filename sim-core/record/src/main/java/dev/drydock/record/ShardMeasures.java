@@ -107,10 +107,16 @@ public final class ShardMeasures {
 
         private List<Measure> spread(int rank) {
             return List.of(
-                    declare(max(), ", busiest machine", "the machine with the highest value in each period")
+                    declare(
+                                    max(),
+                                    ", busiest machine",
+                                    "the running machine with the highest value, as a mean over short periods")
                             .phrased(phrase() + " of the busiest machine")
                             .ranked(this == LOAD ? 0 : rank),
-                    declare(min(), ", idlest machine", "the running machine with the lowest value in each period")
+                    declare(
+                                    min(),
+                                    ", idlest machine",
+                                    "the running machine with the lowest value, as a mean over short periods")
                             .phrased(phrase() + " of the idlest machine")
                             .preferring(Measure.Better.HIGHER),
                     Measure.count(
@@ -132,7 +138,7 @@ public final class ShardMeasures {
                 Measure.count(
                                 LEADERS_MAX_AT_END,
                                 "Leaders at the end, max",
-                                "Most shards that one machine led at the end.")
+                                "Most shards that a running machine led at the end.")
                         .phrased("highest number of leaders on a machine at the end"),
                 Measure.count(
                                 LEADERS_MIN_AT_END,
@@ -148,7 +154,7 @@ public final class ShardMeasures {
                 Measure.share(
                                 LEADERLESS_MAX,
                                 "Keys without a leader, max",
-                                "Largest share of the keys whose shards had no leader at the same time.")
+                                "Largest share of the keys whose shards had no leader with a quorum at the same time.")
                         .phrased("largest share of keys without a leader")
                         .with(traits -> traits.ifZero("every key always had a leader"))
                         .ranked(284),

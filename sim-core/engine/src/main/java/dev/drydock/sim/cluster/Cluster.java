@@ -101,6 +101,8 @@ final class Cluster<S, M extends Message> {
         network = new Network(world, spec.network(), endpoints(resident != null), tracing);
         membership = new Membership(group.members(), protocol.learners(), spec.leastMembers());
         replicas = new Replicas(group.count());
+        replicas.watch(this::isMemberAndUp);
+        membership.beforeChange(replicas::noteLags);
         Surroundings plain = new Surroundings(
                 world, network, group.nodes(), membership, spec.disk(), spec.cpu(), spec.clock(), tracing);
         Surroundings around = resident == null ? plain : plain.replicating(resident::machine);

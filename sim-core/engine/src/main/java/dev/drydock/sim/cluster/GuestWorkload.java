@@ -48,7 +48,10 @@ final class GuestWorkload {
         long commits = cluster.store.clients.commitsOfPolls();
         WorkloadMeasures.measure(
                 (long) begun - commits + (reads == null ? 0 : reads.begun),
-                Math.max(0, (long) succeeded - commits) + (reads == null ? 0 : reads.succeeded),
+                (long) succeeded
+                        - commits
+                        + cluster.store.clients.failedCommitsOfWarmup()
+                        + (reads == null ? 0 : reads.succeeded),
                 messages,
                 measures);
         cluster.store.clients.check().ifPresent(check -> {

@@ -53,8 +53,9 @@ final class MergedMeasures {
 
     void censored(Map<String, Double> times) {
         unended.forEach((name, time) -> {
-            if (single || time.equals(values.get(name))) {
-                times.put(name, time);
+            if (single || values.containsKey(name)) {
+                // Any shard whose period is open may yet become the worst.
+                times.put(name, values.getOrDefault(name, time));
             }
         });
     }

@@ -83,6 +83,9 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
         this.leadership =
                 new Leadership(nodes.size(), measure.window(), around.network().traffic());
         leadership.expectLeaderAmong(spec.group().leaders());
+        if (spec.group().protocol().electsLeader()) {
+            leadership.expectLeaders();
+        }
 
         this.downBands = new int[nodes.size()];
         this.pauseBands = new int[nodes.size()];
@@ -145,7 +148,7 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
                 }
                 leadership.startedEarlier(ofNodes.now() - simulation.now());
                 leadership.changeRole(simulation.now(), node, role, term);
-                accounts.leads(leadership.leader());
+                accounts.leads(leadership.isPresent() ? leadership.leader() : -1);
                 if (watcher != null) {
                     watcher.rolesChanged();
                 }
@@ -210,8 +213,8 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
             }
             default -> throw new IllegalArgumentException("a node does not become " + kind);
         }
-        accounts.leads(leadership.leader());
-        accounts.holds.set(node, null);
+        accounts.leads(leadership.isPresent() ? leadership.leader() : -1);
+        accounts.holds.startsOrStops(node, kind == Kind.RESUMED);
         if (watcher != null) {
             watcher.rolesChanged();
             watcher.reachChanges();

@@ -67,6 +67,7 @@ final class Shards implements ShardView {
                 layout,
                 store.groups.stream().map(group -> group.means).toList(),
                 store.recorder);
+        means.afterChange(machine -> observers.forEach(observer -> observer.machineChanged(machine)));
         for (int shard = 0; shard < layout.length; shard++) {
             group(shard).recorder.watcher = new Watcher(shard);
             for (SimNode<?, ?> node : group(shard).nodes) {

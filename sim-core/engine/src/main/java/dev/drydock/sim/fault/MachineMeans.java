@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 
 /**
@@ -29,6 +30,7 @@ public final class MachineMeans implements NodeMeans {
     private final Function<String, SortedSet<Integer>> named;
     private final List<? extends Group> groups;
     private final FaultObserver observer;
+    private IntConsumer afterChange = machine -> {};
 
     /** The means for one of the groups. */
     public interface Group extends NodeMeans {
@@ -125,7 +127,7 @@ public final class MachineMeans implements NodeMeans {
     public void power(int number, boolean on) {
         Machine machine = machines.get(number);
         machine.powered = on;
-        if (machine.life.set(Hold.DOWN, machine, !on)) {
+        if (hold(machine, Hold.DOWN, machine, !on)) {
             machine.each(on ? Group::start : (group, node) -> group.crash(node, false));
         }
     }
@@ -133,8 +135,19 @@ public final class MachineMeans implements NodeMeans {
     /** Cuts a machine, numbered from 0, off from all others and from clients, or reconnects it. */
     public void disconnect(int number, boolean off) {
         Machine machine = machines.get(number);
-        machine.life.set(Hold.CUT_OFF, machine, off);
+        hold(machine, Hold.CUT_OFF, machine, off);
         machine.replicas.forEach(replica -> replica.group.disconnect(replica.node, off));
+    }
+
+    /** Sets what is given a machine, numbered from 0, when {@link #isReachable} may have changed. */
+    public void afterChange(IntConsumer listener) {
+        afterChange = listener;
+    }
+
+    private boolean hold(Machine machine, Hold hold, Object reason, boolean applies) {
+        boolean changed = machine.life.set(hold, reason, applies);
+        afterChange.accept(machine.id.number() - 1);
+        return changed;
     }
 
     private Machine machine(NodeId id) {
@@ -232,7 +245,7 @@ public final class MachineMeans implements NodeMeans {
         SortedSet<NodeId> left = new TreeSet<>(hit);
         for (NodeId id : hit) {
             Machine machine = machine(id);
-            machine.life.set(hold, this, true);
+            hold(machine, hold, this, true);
             machine.faults.put(hold, () -> {
                 if (left.remove(id) && left.isEmpty()) {
                     over.run();
@@ -256,7 +269,7 @@ public final class MachineMeans implements NodeMeans {
         for (NodeId id : hit) {
             Machine machine = machine(id);
             Optional.ofNullable(machine.faults.remove(hold)).ifPresent(Runnable::run);
-            if (machine.life.set(hold, this, false)) {
+            if (hold(machine, hold, this, false)) {
                 machine.each(how);
             }
         }

@@ -16,6 +16,7 @@ public final class Holds {
     /** By node; null while it holds nothing back. */
     private final Hold[] present;
 
+    private final Hold[] beforeStop;
     private final boolean[] watched;
     private final long[] since;
     private final long[] held;
@@ -27,6 +28,7 @@ public final class Holds {
     public Holds(Simulation simulation, int nodes) {
         this.simulation = simulation;
         present = new Hold[nodes];
+        beforeStop = new Hold[nodes];
         watched = new boolean[nodes];
         since = new long[nodes];
         held = new long[nodes];
@@ -52,6 +54,13 @@ public final class Holds {
             present[node] = hold;
             since[node] = simulation.now();
         }
+    }
+
+    /** Ends the hold of a node that starts or stops. One that resumes has the hold with which it was paused. */
+    public void startsOrStops(int node, boolean resumes) {
+        Hold last = present[node];
+        set(node, resumes ? beforeStop[node] : null);
+        beforeStop[node] = last;
     }
 
     /** Returns for how long a node has held back writes so far. */

@@ -21,6 +21,7 @@ public final class Membership {
     private final NavigableSet<NodeId> learners = new TreeSet<>();
     private List<NavigableSet<NodeId>> settled;
     private UnaryOperator<NavigableSet<NodeId>> pending;
+    private Runnable beforeChange = () -> {};
 
     /** The numbers of the nodes in any settled membership. */
     private final BitSet included = new BitSet();
@@ -49,6 +50,11 @@ public final class Membership {
         this.learners.addAll(learners);
     }
 
+    /** Sets what is run before the members or learners change. */
+    public void beforeChange(Runnable listener) {
+        beforeChange = listener;
+    }
+
     /** True if a node began as a learner, and has been neither promoted nor removed as far as is known. */
     public boolean isLearner(NodeId node) {
         return !learners.isEmpty() && learners.contains(node);
@@ -56,6 +62,7 @@ public final class Membership {
 
     /** Records that a node was removed by name, which is the only way to remove a learner. */
     public void removed(NodeId node) {
+        beforeChange.run();
         learners.remove(node);
         knownIndices = null;
     }
@@ -109,6 +116,7 @@ public final class Membership {
     }
 
     private void settle(List<NavigableSet<NodeId>> memberships) {
+        beforeChange.run();
         settled = memberships;
         included.clear();
         memberships.forEach(members -> members.forEach(member -> included.set(member.number())));

@@ -6,6 +6,7 @@ import dev.drydock.sim.Simulation;
 import dev.drydock.sim.network.Bandwidth;
 import dev.drydock.sim.network.Network;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ public final class NodeAccounts {
     private long periodAt;
     private int leader = -1;
     private long led;
-    private long fullAtPeriod;
+    private final long[] fullAtPeriod;
     private long full;
     private boolean sampled;
     private long olderAt;
@@ -51,6 +52,7 @@ public final class NodeAccounts {
         nodes = group.size();
         endpoints = Bandwidth.of(network).isLimited() ? nodes + network.sites() : 0;
         holds = new Holds(simulation, nodes);
+        fullAtPeriod = new long[nodes];
         sharedCores = inContainers ? 0 : around.cpu().sharedMillicores().orElse(0) / 1e3;
         boolean computes = around.cpu().takesTime();
         double perSync = around.disk().groupCommit()
@@ -159,7 +161,7 @@ public final class NodeAccounts {
 
     private void beginPeriod() {
         periodAt = simulation.now();
-        fullAtPeriod = full();
+        Arrays.setAll(fullAtPeriod, holds::full);
         sampled = false;
         for (Meter meter : all) {
             meter.atPeriod = meter.busy();
@@ -167,21 +169,23 @@ public final class NodeAccounts {
         }
     }
 
-    /** Returns for how long the leader's window has been full; without a leader, the fullest. */
+    /** Returns for how long the leader's window has been full in this period; without a leader, the fullest. */
     private long full() {
-        return leader >= 0
-                ? holds.full(leader)
-                : IntStream.range(0, nodes).mapToLong(holds::full).max().orElse(0);
+        return IntStream.range(0, nodes)
+                .filter(node -> leader < 0 || node == leader)
+                .mapToLong(node -> holds.full(node) - fullAtPeriod[node])
+                .max()
+                .orElse(0);
     }
 
     private void endPeriod() {
         led += leader < 0 ? 0 : simulation.now() - periodAt;
-        full += full() - fullAtPeriod;
+        full += full();
         meters.forEach((resource, some) -> {
             long longest = some.stream().mapToLong(meter -> meter.waited).max().orElseThrow();
             // If no operation succeeded, any node may have held them up.
             addBusiest(resource, NodeResource.CRITICAL, meter -> meter.waited == longest && (longest > 0 || !sampled));
-            if (leader >= 0) {
+            if (leader >= 0 && simulation.now() > periodAt) {
                 addBusiest(resource, NodeResource.LEADER, meter -> meter.node == leader);
                 if (nodes > 1) {
                     addBusiest(resource, NodeResource.FOLLOWER, meter -> meter.node != leader);

@@ -27,6 +27,7 @@ public final class Replicas {
     private long taken;
     private long sent;
     private boolean forgotten;
+    private IntPredicate watched = node -> true;
     private IntConsumer beforeReceived = node -> {};
 
     /** Starts with this number of nodes, which have applied nothing. */
@@ -34,10 +35,28 @@ public final class Replicas {
         applied = new long[nodes];
     }
 
+    /** Counts the lag of a node, by its index, only while this holds. */
+    public void watch(IntPredicate isMemberAndUp) {
+        watched = isMemberAndUp;
+    }
+
+    /** Notes how far all nodes are behind, before one goes down or stops being a member. */
+    public void noteLags() {
+        for (int node = 0; node < applied.length; node++) {
+            noteLag(node);
+        }
+    }
+
+    private void noteLag(int node) {
+        if (highest - applied[node] > largestLag && watched.test(node)) {
+            largestLag = highest - applied[node];
+        }
+    }
+
     void applies(int node, long index) {
         if (index > applied[node]) {
             // A node is furthest behind just before it advances.
-            largestLag = Math.max(largestLag, highest - applied[node]);
+            noteLag(node);
             applied[node] = index;
             highest = Math.max(highest, index);
         }
@@ -118,13 +137,12 @@ public final class Replicas {
                 Measure.count(
                                 Measures.FOLLOWER_LAG,
                                 "Follower lag, largest",
-                                "Most log entries that some node had applied and a running member had not. Only in"
-                                        + " simulations of protocols with a leader.")
+                                "Most log entries that some node had applied and a running or paused member had not. Only in simulations in which a leader was elected and an entry applied.")
                         .phrased("largest lag of a follower"),
                 Measure.count(
                                 Measures.FOLLOWER_LAG_AT_END,
                                 "Follower lag at the end",
-                                "Log entries by which the slowest running member was behind when the load ended.")
+                                "Log entries by which the slowest running or paused member was behind when the load ended.")
                         .phrased("lag of the slowest follower at the end"),
                 Measure.count(
                                 Measures.SNAPSHOTS_TAKEN,

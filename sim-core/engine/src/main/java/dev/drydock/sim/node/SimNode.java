@@ -493,6 +493,7 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
     }
 
     private void goDown(boolean torn) {
+        replicas.noteLags();
         up = false;
         processor.reset();
         if (steps.waits != null) {

@@ -208,6 +208,9 @@ public final class ShardMeter implements Part, Sampled {
         loads = new MachineLoads(order.stream().map(view::name).toList(), window, hottest, ordered);
         loads.measure(measured);
         states.measure(hasLeaders, measured);
+        if (hottest > 0 && !loads.has(Quantity.LOAD)) {
+            loads.measure(Quantity.LOAD, measured);
+        }
     }
 
     private void countReplicas() {

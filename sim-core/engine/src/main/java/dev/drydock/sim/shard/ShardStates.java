@@ -100,9 +100,6 @@ final class ShardStates implements ShardView.Observer {
                 changes += lastLeading[shard] != ShardView.NOBODY && now > window.warmupNanos() ? 1 : 0;
                 lastLeading[shard] = leading[shard];
             }
-            for (int replica = 0; replica < view.replicas(); replica++) {
-                look(view.machineOf(shard, replica), now);
-            }
         }
         touched.clear();
     }
@@ -116,18 +113,21 @@ final class ShardStates implements ShardView.Observer {
         noMajority.add(lacksMajority[shard] ? sign : 0, now);
     }
 
-    private void look(int machine, long now) {
-        down[machine].add((view.isUp(machine) ? 0 : 1) - down[machine].value(), now);
+    @Override
+    public void machineChanged(int machine) {
+        if (simulation.now() < window.endNanos()) {
+            down[machine].add((view.isUp(machine) ? 0 : 1) - down[machine].value(), simulation.now());
+        }
     }
 
-    /** Brings all gauges up to date. Only this notices the fault of a machine without replicas. */
+    /** Brings all gauges up to date. */
     void update() {
         long now = simulation.now();
         leaderless.add(0, now);
         noMajority.add(0, now);
         for (int machine = 0; machine < down.length; machine++) {
             leaders[machine].add(0, now);
-            look(machine, now);
+            down[machine].add(0, now);
         }
     }
 
@@ -149,6 +149,8 @@ final class ShardStates implements ShardView.Observer {
                     measures.merge(ShardMeasures.LEADERS_MIN_AT_END, (double) leaders[machine].value(), Math::min);
                 }
             }
+            measures.putIfAbsent(ShardMeasures.LEADERS_MAX_AT_END, 0.0);
+            measures.putIfAbsent(ShardMeasures.LEADERS_MIN_AT_END, 0.0);
         }
     }
 

@@ -19,6 +19,9 @@ public interface ShardView {
 
         /** Called when a replica has started or stopped running, and before a link of its shard is cut or joined. */
         default void changed(int shard) {}
+
+        /** Called when {@link ShardView#isUp} may have changed. */
+        default void machineChanged(int machine) {}
     }
 
     int shards();

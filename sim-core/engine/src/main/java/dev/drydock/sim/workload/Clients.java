@@ -232,6 +232,11 @@ public final class Clients extends Entity implements GroupEntry {
         return keyless == null ? 0 : keyless.commits;
     }
 
+    /** Returns the number of those that failed, and whose poll began in the warm-up. */
+    public long failedCommitsOfWarmup() {
+        return keyless == null ? 0 : keyless.failedOfWarmup;
+    }
+
     /** Returns the number of operations in progress. */
     public int outstanding() {
         return outstanding;

@@ -5,11 +5,13 @@ import dev.drydock.protocol.workload.WorkloadCommand;
 import dev.drydock.protocol.workload.WorkloadKind;
 import dev.drydock.record.Exchange;
 import dev.drydock.record.IsolationLevel;
+import dev.drydock.record.Outcome;
 import dev.drydock.record.course.Recording;
 import dev.drydock.record.workload.WorkloadCheck;
 import dev.drydock.record.workload.WorkloadOperation;
 import dev.drydock.sim.random.RandomStream;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 
@@ -25,6 +27,12 @@ final class KeylessLoad {
 
     /** The commits after polls, since the warm-up. */
     long commits;
+
+    /** Those of them that failed, and whose poll began in the warm-up. */
+    long failedOfWarmup;
+
+    /** The clients that have yet to commit such a poll. */
+    private final BitSet polledEarly = new BitSet();
 
     /** What precedes the number in the text of an echo. */
     String echoPrefix = "text ";
@@ -100,6 +108,10 @@ final class KeylessLoad {
         check.ended(operation);
         if (logs != null) {
             logs.ended(operation);
+            boolean early = operation.invokedNanos() < warmupNanos;
+            failedOfWarmup +=
+                    !early && polledEarly.get(operation.process()) && operation.outcome() != Outcome.OK ? 1 : 0;
+            polledEarly.set(operation.process(), early && logs.mustCommit(operation.process()));
         }
         if (room > 0 || operation.last()) {
             history.add(operation.exchange());

@@ -100,7 +100,7 @@ public record Cost(
                 Measure.count(
                                 Measures.OUT_OF_ORDER,
                                 "Rejected out of order",
-                                "Number of messages between nodes that were rejected after varying latencies had let them overtake another; no value if none overtook.")
+                                "Number of rejections between nodes, at most one for each earlier message that varying latencies let overtake another on that link; no value if none overtook, or on links that lose or reorder messages.")
                         .phrased("number of messages rejected out of order"),
                 Measure.bytes(Measures.BYTES_SENT, "Bytes", "Total size of the messages between nodes.")
                         .phrased("size of all messages"),
@@ -121,7 +121,7 @@ public record Cost(
                 Measure.count(
                                 Measures.SYNCS_PER_OPERATION,
                                 "Disk syncs per operation",
-                                "Number of disk syncs of all nodes per successful operation.")
+                                "Number of disk syncs of all nodes per successful operation; a sync that shards share counts once.")
                         .phrased("number of disk syncs per operation")
                         .ranked(410)
                         .tolerating(0.25),

@@ -45,7 +45,7 @@ final class LastingLeader {
 
     /** Records that there is no leader. */
     void end(long now) {
-        if (since != NEVER && first == NEVER && (now - since >= LASTS_NANOS || now >= end)) {
+        if (since != NEVER && since < end && first == NEVER && (now - since >= LASTS_NANOS || now >= end)) {
             first = since;
         }
         since = NEVER;

@@ -5,17 +5,17 @@ import dev.drydock.protocol.Role;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measure.Better;
 import dev.drydock.record.Measures;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
  * Statistics of leaders, elections and the time without a leader. The group has a leader while a running node leads the
  * highest term that ever had a leader. This definition is the same for every protocol; it counts a leader that is cut
- * off from the others. Sets of terms are only queried and counted, never iterated, so that their order has no effect.
+ * off from the others.
  */
 public final class Leadership {
     private static final long NEVER = -1;
@@ -34,8 +34,8 @@ public final class Leadership {
     private final boolean[] running;
     private final long warmup;
     private final long end;
-    private final Set<Long> stood = new HashSet<>();
-    private final Set<Long> led = new HashSet<>();
+    private final Set<Long> stood = new TreeSet<>();
+    private final Set<Long> led = new TreeSet<>();
     private long highestLed = NEVER;
     private long highestStood = NEVER;
     private long firstStood = NEVER;
@@ -46,12 +46,10 @@ public final class Leadership {
     /** Whether the present period without a leader began in the trial, with the loss of one. */
     private boolean leaderLost;
 
-    private long standingLed;
     private boolean present;
     private boolean played;
     private long since;
-    private long total;
-    private long longest;
+    private final Periods without;
     private long lostTotal;
     private long losses;
     private long highestTerm;
@@ -61,11 +59,11 @@ public final class Leadership {
     private long messagesBefore;
     private long bytesBefore;
     private final LastingLeader lasting;
-    /**
-     * Length of the leaderless period, within the measured time, that was open when the load ended; -1 if there was a
-     * leader.
-     */
-    private long openAtEnd = NEVER;
+    /** Whether there was no leader when the load ended, which in a live run may be early. */
+    private boolean openAtEnd;
+
+    /** True until a node of a protocol with leaders has started. */
+    private boolean awaitsNodes;
 
     private boolean lostAtEnd;
 
@@ -84,11 +82,17 @@ public final class Leadership {
         this.warmup = window.warmupNanos();
         this.end = window.endNanos();
         this.lasting = new LastingLeader(end);
+        this.without = new Periods(window);
     }
 
     /** Measures from the start whether one of these nodes leads; does nothing if there are none. */
     public void expectLeaderAmong(List<NodeId> nodes) {
         place = nodes.isEmpty() ? null : new LeaderPlace(nodes, warmup, end);
+    }
+
+    /** Notes that the protocol has leaders, so that the group is without one if no node ever starts. */
+    public void expectLeaders() {
+        awaitsNodes = true;
     }
 
     /** Returns words for the check {@code complete} if the protocol has leaders, but none of those nodes has led. */
@@ -149,31 +153,36 @@ public final class Leadership {
     /** Records a change of a node's role. */
     public void changeRole(long now, int node, Role role, long term) {
         played = true;
-        highestTerm = Math.max(highestTerm, term);
+        if (now <= end) {
+            countElection(role, term);
+        }
         roles[node] = role;
         terms[node] = term;
         switch (role) {
             case LEADER -> {
                 highestLed = Math.max(highestLed, term);
-                if (led.add(term) && stood.contains(term)) {
-                    standingLed++;
-                }
                 firstLeader = firstLeader == NEVER ? now + earlier : firstLeader;
             }
-            case CANDIDATE -> {
-                stood.add(term);
-                highestStood = Math.max(highestStood, term);
-                firstStood = firstStood == NEVER ? term : Math.min(firstStood, term);
-                firstTimeout = firstTimeout == NEVER ? now + earlier : firstTimeout;
-            }
-            case PRE_CANDIDATE -> firstTimeout = firstTimeout == NEVER ? now + earlier : firstTimeout;
+            case CANDIDATE, PRE_CANDIDATE -> firstTimeout = firstTimeout == NEVER ? now + earlier : firstTimeout;
             case FOLLOWER, LEARNER -> {}
         }
         update(now);
     }
 
+    private void countElection(Role role, long term) {
+        highestTerm = Math.max(highestTerm, term);
+        if (role == Role.LEADER) {
+            led.add(term);
+        } else if (role == Role.CANDIDATE) {
+            stood.add(term);
+            highestStood = Math.max(highestStood, term);
+            firstStood = firstStood == NEVER ? term : Math.min(firstStood, term);
+        }
+    }
+
     /** Records that a node starts or stops running; it keeps its role in either case. */
     public void setRunning(long now, int node, boolean isRunning) {
+        awaitsNodes = false;
         running[node] = isRunning;
         update(now);
     }
@@ -185,13 +194,13 @@ public final class Leadership {
     }
 
     /**
-     * Adds the measures at the end of a run. Adds none if no node ever had a role, because the protocol then has no
+     * Adds the measures at the end of a run. Adds none if the nodes ran without roles, because the protocol then has no
      * leaders.
      *
      * @param until at most the end of the load
      */
     public void measure(long until, Map<String, Double> measures) {
-        if (!played) {
+        if (!played && !awaitsNodes) {
             return;
         }
         if (!present) {
@@ -200,8 +209,7 @@ public final class Leadership {
         if (place != null) {
             place.measure(until, measures);
         }
-        measures.put(Measures.LEADERLESS_TOTAL, (double) total);
-        measures.put(Measures.LEADERLESS_LONGEST, (double) longest);
+        without.put(Measures.LEADERLESS_TOTAL, Measures.LEADERLESS_LONGEST, measures);
         if (losses > 0) {
             measures.put(Measures.LEADERLESS_MEAN, (double) lostTotal / losses);
             measures.put(Measures.LEADERLESS_MESSAGES, (double) lostMessages / losses);
@@ -219,8 +227,9 @@ public final class Leadership {
         measures.put(Measures.ELECTIONS, (double) stood.size());
         measures.put(Measures.TERMS, (double) highestTerm);
         // The last election may still be open.
-        long open = highestStood != NEVER && !led.contains(highestStood) ? 1 : 0;
-        measures.put(Measures.SPLIT_VOTES, (double) (stood.size() - standingLed - open));
+        measures.put(Measures.SPLIT_VOTES, (double) stood.stream()
+                .filter(term -> term < highestStood && !led.contains(term))
+                .count());
         if (firstStood != NEVER && (led.contains(firstStood) || highestStood > firstStood)) {
             measures.put(Measures.SPLIT, led.contains(firstStood) ? 0.0 : 1.0);
         }
@@ -234,7 +243,7 @@ public final class Leadership {
      * @param times receives the length of each time up to the end, by the name of its measure
      */
     public void censored(long until, Map<String, Double> measures, Map<String, Double> times) {
-        if (!played) {
+        if (!played && !awaitsNodes) {
             return;
         }
         if (firstLeader == NEVER) {
@@ -246,8 +255,8 @@ public final class Leadership {
         if (lasting.first() == NEVER) {
             times.put(Measures.LASTING_LEADER, (double) (until + earlier));
         }
-        if (openAtEnd != NEVER && openAtEnd == longest) {
-            times.put(Measures.LEADERLESS_LONGEST, (double) longest);
+        if (openAtEnd) {
+            without.put(Measures.LEADERLESS_TOTAL, Measures.LEADERLESS_LONGEST, times);
         }
         if (lostAtEnd) {
             for (String each :
@@ -271,7 +280,7 @@ public final class Leadership {
             lasting.end(now + earlier);
         }
         if (found && !present) {
-            account(now, now >= end);
+            account(now, now > end);
         } else if (!found && present) {
             since = now;
             leaderLost = now + earlier > 0;
@@ -287,11 +296,9 @@ public final class Leadership {
      * @param open true if the period was open when the load ended
      */
     private void account(long now, boolean open) {
-        long counted = Math.max(0, Math.min(now, end) - Math.max(since, warmup));
-        total += counted;
-        longest = Math.max(longest, counted);
+        without.add(since, now);
         boolean atEnd = open && since < end;
-        openAtEnd = atEnd ? counted : openAtEnd;
+        openAtEnd |= atEnd;
         if (leaderLost && since < end && firstLeader < now + earlier) {
             losses++;
             lostAtEnd |= atEnd;
@@ -319,16 +326,17 @@ public final class Leadership {
                                                 "Leaderless time, longest",
                                                 "Longest period without a leader.")
                                         .phrased("longest time without a leader")
-                                        .with(traits -> traits.ifZero("there was always a leader")
-                                                .ifUnended("there was no leader at the end, for %s or more"))
+                                        .with(
+                                                traits -> traits.ifZero("there was always a leader")
+                                                        .ifUnended(
+                                                                "there was no leader at the end, and the longest time without one was %s or more"))
                                         .ranked(310)
                                         .answering(60)
                                         .tolerating(0.2),
                                 Measure.period(
                                                 Measures.LEADERLESS_MEAN,
                                                 "Leaderless time, mean",
-                                                "Mean time without a leader per loss of a leader, over the whole"
-                                                        + " trial.")
+                                                "Mean time without a leader per loss of a leader during the warm-up or the load.")
                                         .phrased("mean leaderless time")
                                         .stated("each change of leader took %s")
                                         .ranked(320)
@@ -336,15 +344,13 @@ public final class Leadership {
                                 Measure.count(
                                                 Measures.LEADERLESS_MESSAGES,
                                                 "Messages without a leader",
-                                                "Number of messages between nodes without a leader, per loss of a"
-                                                        + " leader, over the whole trial.")
+                                                "Number of messages between nodes without a leader, per loss of a leader during the warm-up or the load.")
                                         .phrased("number of messages without a leader")
                                         .tolerating(0.5),
                                 Measure.bytes(
                                                 Measures.LEADERLESS_BYTES,
                                                 "Bytes without a leader",
-                                                "Size of messages between nodes without a leader, per loss of a"
-                                                        + " leader, over the whole trial.")
+                                                "Size of messages between nodes without a leader, per loss of a leader during the warm-up or the load.")
                                         .phrased("size of the messages without a leader")
                                         .ranked(330)
                                         .tolerating(0.5)),
@@ -353,8 +359,7 @@ public final class Leadership {
                                 Measure.period(
                                                 Measures.FIRST_TIMEOUT,
                                                 "First election timeout",
-                                                "Time from the start of the nodes until a node first stood for"
-                                                        + " election.")
+                                                "Time from the start of the nodes until a node first stood for election or asked for pre-votes.")
                                         .phrased("time until the first election timeout")
                                         .preferring(Better.NEITHER)
                                         .ranked(340),
@@ -372,8 +377,7 @@ public final class Leadership {
                                                 Measures.LASTING_LEADER,
                                                 "First lasting leader",
                                                 "Time from the start of the nodes until the election of the first"
-                                                        + " lasting leader, which led for at least a second or to the end"
-                                                        + " of the load.")
+                                                        + " lasting leader, which led for at least a second or to the end of the load. Leaders of one ballot round that overlap count as one.")
                                         .phrased("time until the first lasting leader")
                                         .stated("the first lasting leader was elected after %s")
                                         .with(traits -> traits.ifUnended("there was no lasting leader within %s"))
@@ -381,8 +385,7 @@ public final class Leadership {
                                 Measure.count(
                                                 Measures.ELECTIONS,
                                                 "Elections",
-                                                "Number of terms in which a node stood for election, including the"
-                                                        + " first election.")
+                                                "Number of terms in which a node stood for election, since the nodes started.")
                                         .phrased("number of elections")
                                         .ranked(370)
                                         .answering(120)
@@ -391,18 +394,17 @@ public final class Leadership {
                                 Measure.count(
                                         Measures.TERMS,
                                         "Highest term",
-                                        "Highest term, or ballot round, in the whole trial."),
+                                        "Highest term, or ballot round, since the nodes started."),
                                 Measure.count(
                                                 Measures.SPLIT_VOTES,
                                                 "Split votes",
-                                                "Number of terms in which nodes stood but none became leader, since the"
-                                                        + " nodes started.")
+                                                "Number of terms in which nodes stood but none became leader, since the nodes started; the last election may still be open, and does not count.")
                                         .phrased("number of split votes"),
                                 Measure.indicator(
                                                 Measures.SPLIT,
                                                 "Split first election",
                                                 "1 if the first election had a split vote, else 0: the mean is the"
-                                                        + " split-vote probability.")
+                                                        + " split-vote probability. No value while it is open.")
                                         .phrased("share of split first elections")
                                         .stated("%s of the first elections were split")
                                         .ranked(380)

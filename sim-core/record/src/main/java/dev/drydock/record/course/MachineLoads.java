@@ -126,21 +126,26 @@ public final class MachineLoads {
     /** Adds the highest and lowest values and the imbalance, and the values of each machine if there are few. */
     public void measure(Map<String, Double> measures) {
 
+        Quantity.MEASURED.stream().filter(this::has).forEach(each -> measure(each, measures));
+    }
+
+    /** Adds those of one quantity. They are 0 if it is absent, and its extremes also if no machine ran. */
+    public void measure(Quantity each, Map<String, Double> measures) {
         Period whole = measured();
-        for (Quantity each : Quantity.MEASURED.stream().filter(this::has).toList()) {
-            List<Period> periods = periods(each);
-            if (!periods.isEmpty()) {
-                double max = average(periods, period -> period.of(each, period.highest(each)));
-                double mean = average(periods, period -> period.mean(each));
-                measures.put(each.max(), max);
-                measures.put(each.min(), average(periods, period -> period.of(each, period.lowest(each))));
-                if (mean > 0) {
-                    measures.put(each.imbalance(), max / mean);
-                }
+        List<Period> periods = periods(each);
+        measures.put(each.max(), 0.0);
+        measures.put(each.min(), 0.0);
+        if (!periods.isEmpty()) {
+            double max = average(periods, period -> period.of(each, period.highest(each)));
+            double mean = average(periods, period -> period.mean(each));
+            measures.put(each.max(), max);
+            measures.put(each.min(), average(periods, period -> period.of(each, period.lowest(each))));
+            if (mean > 0) {
+                measures.put(each.imbalance(), max / mean);
             }
-            for (int machine = 0; names.size() <= ShardMeasures.MOST_MACHINES && machine < names.size(); machine++) {
-                measures.put(each.of(names.get(machine)), whole.of(each, machine));
-            }
+        }
+        for (int machine = 0; names.size() <= ShardMeasures.MOST_MACHINES && machine < names.size(); machine++) {
+            measures.put(each.of(names.get(machine)), whole.of(each, machine));
         }
     }
 

@@ -116,7 +116,7 @@ public final class Staleness {
         Measure share = Measure.share(
                         STALE_READS,
                         "Stale reads",
-                        "With reads: stale, the share of successful reads whose value an acknowledged write had replaced before they began.")
+                        "With reads: stale, the share of successful reads whose value an acknowledged write had replaced before they began. A write replaces only values that were acknowledged, or else read, before it began.")
                 .phrased("share of stale reads")
                 .stated("%s of the reads were stale")
                 .ranked(252)

@@ -2,6 +2,7 @@ package dev.drydock.record.workload;
 
 import dev.drydock.protocol.workload.WorkloadResult;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -55,6 +56,9 @@ final class KnownLog {
 
     /** Every message that a client has begun to send; its slot is null until its offset is known. */
     private final Map<Long, Slot> byMessage = new HashMap<>();
+
+    /** For each message that was acknowledged or polled, whether a final poll returned it. */
+    private final Map<Long, Boolean> kept = new LinkedHashMap<>();
 
     private final Map<Long, WorkloadOperation> refusals = new HashMap<>();
     private final Map<Integer, Slot> lastOfClient = new HashMap<>();
@@ -154,6 +158,7 @@ final class KnownLog {
 
     /** Returns the slot at an offset, after comparing it with all that is known. */
     private Slot place(long offset, long message, WorkloadOperation by) {
+        kept.merge(message, by.last(), Boolean::logicalOr);
         Slot slot = byMessage.get(message);
         if (slot != null && slot.offset == offset) {
             return slot;
@@ -262,5 +267,10 @@ final class KnownLog {
     /** Returns the messages that no final poll has returned. */
     Stream<Slot> lost() {
         return byOffset.values().stream().filter(slot -> !slot.inFinalPoll);
+    }
+
+    /** Counts the lost messages, including those whose offset another has taken. */
+    long countLost() {
+        return kept.values().stream().filter(isKept -> !isKept).count();
     }
 }

@@ -95,7 +95,8 @@ final class LogCheck extends WorkloadCheck {
 
     @Override
     public void measure(Map<String, Double> measures) {
-        measures.put(WorkloadMeasures.LOST_VALUES, (double) lost().size());
+        measures.put(WorkloadMeasures.LOST_VALUES, (double)
+                logs.values().stream().mapToLong(KnownLog::countLost).sum());
     }
 
     @Override

@@ -48,7 +48,7 @@ public final class WorkloadMeasures {
         all.add(Measure.share(
                         SUCCESS_SHARE,
                         "Operations that succeeded",
-                        "Of libraries and programs: share of the operations, final reads included, that succeeded.")
+                        "Of libraries and programs: share of the operations, final reads included, that succeeded. A poll and its commit are one operation.")
                 .preferring(Measure.Better.HIGHER)
                 .phrased("share of operations that succeeded")
                 .stated("%s of the operations succeeded"));
@@ -83,7 +83,8 @@ public final class WorkloadMeasures {
         return Measure.time(
                         STABLE_LATENCY + "." + figure,
                         "Stable latency, " + figure,
-                        beginning + " time, in whole milliseconds, from the acknowledgement of a value of broadcast or"
+                        beginning
+                                + " time, in whole milliseconds, from the acknowledgement or first read of a value of broadcast or"
                                 + " g-set to the start of the last read that lacked it. Lost values have none.")
                 .phrased(phrase + " stable latency");
     }

@@ -96,7 +96,8 @@ class LeadershipTest {
         assertThat(censored(measures))
                 .containsEntry(Measures.LEADERLESS_MEAN, 300.0)
                 .containsEntry(Measures.LEADERLESS_LONGEST, 300.0)
-                .doesNotContainKeys(Measures.FIRST_LEADER, Measures.LEADERLESS_TOTAL);
+                .containsEntry(Measures.LEADERLESS_TOTAL, 300.0)
+                .doesNotContainKey(Measures.FIRST_LEADER);
     }
 
     @Test
