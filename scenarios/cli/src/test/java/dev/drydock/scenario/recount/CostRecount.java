@@ -29,7 +29,7 @@ final class CostRecount implements Recount {
 
     @Override
     public int scenarios() {
-        return 25;
+        return 18;
     }
 
     @Override

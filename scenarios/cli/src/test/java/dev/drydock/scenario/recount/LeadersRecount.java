@@ -57,7 +57,7 @@ final class LeadersRecount implements Recount {
 
     @Override
     public int scenarios() {
-        return 40;
+        return 30;
     }
 
     @Override

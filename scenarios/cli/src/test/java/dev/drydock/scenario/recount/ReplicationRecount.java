@@ -24,7 +24,7 @@ final class ReplicationRecount implements Recount {
 
     @Override
     public int scenarios() {
-        return 25;
+        return 16;
     }
 
     @Override

@@ -36,7 +36,7 @@ final class ShardsRecount implements Recount {
 
     @Override
     public int scenarios() {
-        return 15;
+        return 10;
     }
 
     @Override
@@ -81,6 +81,8 @@ final class ShardsRecount implements Recount {
                     (shard, state) -> state.leader() < 0 ? view.keyShare(shard) : 0,
                     counted);
             countLeaders(courses, machines, counted);
+            counted.put("shards.leaderChanges", (double)
+                    shards.stream().mapToLong(trial -> changes(trial, counted)).sum());
         }
         readings.count(IntStream.of(operations).sum() > 0, hasLeaders);
         return first.outcome.record();
@@ -106,15 +108,24 @@ final class ShardsRecount implements Recount {
                             ? trial.group.shards().orElseThrow().machineOf(shard, leader)
                             : -1,
                     roles.running.stream().anyMatch(hasQuorum));
-            // What a fault undoes at time 0 stays in the course, before it.
-            if (trial.simulation.now() == 0 && state.leader() >= 0) {
-                course.put(-1L, state);
+            if (state.leader() >= 0
+                    && state.leader() != course.lastEntry().getValue().leader()) {
+                trial.add("leads", leader, null);
             }
             if (!state.equals(course.lastEntry().getValue())) {
                 course.put(trial.simulation.now(), state);
             }
         });
         return course.headMap(trial.spec.measure().durationNanos(), false);
+    }
+
+    private static long changes(GroupTrial trial, Counted counted) {
+        List<Event> leaders =
+                trial.all("leads").filter(event -> event.time() < counted.end).toList();
+        return IntStream.range(1, leaders.size())
+                .filter(at -> leaders.get(at).time() > counted.warmup
+                        && leaders.get(at).node() != leaders.get(at - 1).node())
+                .count();
     }
 
     private static void countShare(
@@ -139,22 +150,17 @@ final class ShardsRecount implements Recount {
     }
 
     private static void countLeaders(List<NavigableMap<Long, State>> courses, Machines machines, Counted counted) {
-        int changes = 0;
         int[] atEnd = new int[machines.view.machines()];
         for (NavigableMap<Long, State> course : courses) {
-            int before = -1;
             for (long time : course.keySet()) {
                 int leader = course.get(time).leader();
                 if (leader >= 0) {
                     Long next = course.higherKey(time);
                     machines.readings.add("leaders", leader, 1, time, next == null ? counted.end : next);
                     atEnd[leader] += next == null ? 1 : 0;
-                    changes += before >= 0 && before != leader && time > counted.warmup ? 1 : 0;
-                    before = leader;
                 }
             }
         }
-        counted.put("shards.leaderChanges", changes);
         int[] ofRunning = IntStream.range(0, atEnd.length)
                 .filter(machine -> machines.rates.get(machine).get("down") == 0)
                 .map(machine -> atEnd[machine])

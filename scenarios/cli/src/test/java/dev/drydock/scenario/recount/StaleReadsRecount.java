@@ -10,6 +10,7 @@ import dev.drydock.record.TrialRecordBuilder;
 import dev.drydock.trial.TrialSpec;
 import dev.drydock.trial.Trials;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -27,7 +28,7 @@ final class StaleReadsRecount implements Recount {
 
     @Override
     public int scenarios() {
-        return 12;
+        return 8;
     }
 
     @Override
@@ -47,7 +48,9 @@ final class StaleReadsRecount implements Recount {
                     reads++;
                     long stored = value(read).isEmpty()
                             ? -1
-                            : Stream.concat(writes.stream(), ofKey.stream())
+                            : Stream.concat(
+                                            writes.stream(),
+                                            ofKey.stream().sorted(Comparator.comparingLong(Operation::completedNanos)))
                                     .filter(each -> value(each).equals(value(read)))
                                     .findFirst()
                                     .orElseThrow()

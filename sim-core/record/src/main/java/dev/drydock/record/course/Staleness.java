@@ -8,7 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +44,9 @@ public final class Staleness {
         /** For each value, a time by which it had been stored. */
         final Map<String, Long> stored = new LinkedHashMap<>();
 
+        /** The values of which only reads tell when they had been stored. */
+        final Set<String> unacknowledged = new TreeSet<>();
+
         /** For the start of a write, the first acknowledgement of that write or of one that began later. */
         final TreeMap<Long, Long> acknowledged = new TreeMap<>();
     }
@@ -66,15 +71,27 @@ public final class Staleness {
 
     private void wrote(Key key, String value, Operation write) {
         long end = write.outcome() == Outcome.OK ? write.completedNanos() : UNKNOWN;
-        key.stored.merge(value, end, Math::max);
-        unexplained.computeIfPresent(
-                new Action.Read(write.action().key(), Optional.of(value)),
-                (same, read) -> read.completedNanos() < write.invokedNanos() ? read : null);
+        if (key.stored.merge(value, end, Math::max) == UNKNOWN) {
+            key.unacknowledged.add(value);
+        } else {
+            key.unacknowledged.remove(value);
+        }
+        Operation read = unexplained.get(new Action.Read(write.action().key(), Optional.of(value)));
+        if (read != null && read.completedNanos() >= write.invokedNanos()) {
+            unexplained.remove(read.action());
+            seen(key, value, read);
+        }
         if (end != UNKNOWN) {
             while (!key.acknowledged.isEmpty() && key.acknowledged.lastEntry().getValue() >= end) {
                 key.acknowledged.pollLastEntry();
             }
             key.acknowledged.putIfAbsent(write.invokedNanos(), end);
+        }
+    }
+
+    private static void seen(Key key, String value, Operation read) {
+        if (key.unacknowledged.contains(value)) {
+            key.stored.merge(value, read.completedNanos(), Math::min);
         }
     }
 
@@ -86,8 +103,8 @@ public final class Staleness {
         if (stored == null) {
             unexplained.merge(
                     read.action(), read, (one, other) -> one.completedNanos() <= other.completedNanos() ? one : other);
-        } else if (stored == UNKNOWN) {
-            key.stored.put(value.orElseThrow(), read.completedNanos());
+        } else if (value.isPresent()) {
+            seen(key, value.get(), read);
         }
         if (read.intendedNanos() >= warmupNanos) {
             reads++;
