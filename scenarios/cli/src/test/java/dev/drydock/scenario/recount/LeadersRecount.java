@@ -76,6 +76,10 @@ final class LeadersRecount implements Recount {
                     .filter(reign -> reign.from < counted.end)
                     .toList();
             List<Reign> gaps = reigns.stream().filter(reign -> reign.leader < 0).toList();
+            boolean namedRegistry = GroupModel.read(trial.group, "hastened");
+            if (namedRegistry && gaps.getFirst().until < SECOND) {
+                gaps.getFirst().until = 0;
+            }
             LongSummaryStatistics lengths = gaps.stream()
                     .mapToLong(gap -> counted.measured(gap.from, gap.until))
                     .summaryStatistics();
@@ -101,6 +105,9 @@ final class LeadersRecount implements Recount {
                                 .leaders(),
                         reigns,
                         counted);
+                if (namedRegistry) {
+                    continue;
+                }
                 countFirsts(trial, reigns, counted);
                 if (!stood.isEmpty() && (stood.size() > 1 || led.contains(stood.first()))) {
                     counted.put("split", led.contains(stood.first()) ? 0 : 1);

@@ -38,19 +38,28 @@ class RecountTest {
     private final Set<String> exercised = new TreeSet<>();
 
     static Stream<Recount> all() {
-        return Stream.of(System.getProperty("drydock.recounts").split(",")).map(name -> {
-            try {
-                return (Recount) Class.forName("dev.drydock.scenario.recount." + name)
-                        .getDeclaredConstructor()
-                        .newInstance();
-            } catch (ReflectiveOperationException e) {
-                throw new LinkageError(name, e);
-            }
-        });
+        return Stream.of(
+                new BacklogRecount(),
+                new BalancerRecount(),
+                new ConnectionRecount(),
+                new CostRecount(),
+                new DeploymentRecount(),
+                new DiscoveryRecount(),
+                new LeadersRecount(),
+                new OperationRecount(),
+                new OvertakingRecount(),
+                new QueueRecount(),
+                new ReplicationRecount(),
+                new RequestRecount(),
+                new ShardsRecount(),
+                new StaleReadsRecount(),
+                new UtilisationRecount(),
+                new WorkloadsRecount());
     }
 
     static Stream<Named<Recount>> selected() {
-        return all().map(each -> Named.of(each.getClass().getSimpleName(), each));
+        return all().map(each -> Named.of(each.getClass().getSimpleName(), each))
+                .filter(each -> each.getName().matches(System.getProperty("drydock.recounts", ".*")));
     }
 
     @Test

@@ -52,6 +52,8 @@ import org.HdrHistogram.Histogram;
 /** A group or its many shards in a simulation, which may contain other parts. */
 public final class ClusterRun<S, M extends Message> implements Part, EndState, Sharded {
     private static final long PROMPT_NANOS = 1_000_000_000;
+    private static final List<String> OF_FIRST_ELECTION =
+            List.of(Measures.FIRST_TIMEOUT, Measures.FIRST_LEADER, Measures.LASTING_LEADER, Measures.SPLIT);
 
     private final ClusterSpec spec;
     private final Store<S, M> store;
@@ -103,6 +105,9 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, S
                 .map(load -> new GuestWorkload(cluster, load, quiet))
                 .orElse(null);
         this.wait = early ? new EarlyStart(store) : null;
+        if (hastened && !early) {
+            cluster.recorder.leadership.skipFirstElection(PROMPT_NANOS);
+        }
     }
 
     /**
@@ -315,9 +320,7 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, S
             measures.remove(Measures.LASTING_LEADER);
         }
         if (hastened) {
-            discountFirstElection(measures);
-            List.of(Measures.FIRST_TIMEOUT, Measures.FIRST_LEADER, Measures.LASTING_LEADER, Measures.SPLIT)
-                    .forEach(measures::remove);
+            OF_FIRST_ELECTION.forEach(measures::remove);
         }
         if (store.recorder.operations != null) {
             store.recorder.operations.measure(end, measures);
@@ -370,19 +373,12 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, S
         return parts.stream().anyMatch(work -> Saturation.isCertain(arrivals, work, load));
     }
 
-    /** Does not count an immediate first election as leaderless time: it represents one held before the trial. */
-    private void discountFirstElection(Map<String, Double> measures) {
-        double gap = (double) cluster.recorder.leadership.firstLeader()
-                - spec.measure().warmupNanos();
-        if (wait == null && gap > 0 && cluster.recorder.leadership.firstLeader() < PROMPT_NANOS) {
-            measures.computeIfPresent(Measures.LEADERLESS_TOTAL, (name, total) -> Math.max(0, total - gap));
-            measures.computeIfPresent(Measures.LEADERLESS_LONGEST, (name, longest) -> longest <= gap ? 0.0 : longest);
-        }
-    }
-
     @Override
     public void censored(Map<String, Double> measures, Map<String, Double> times) {
         ofGroups.censored(times);
+        if (hastened) {
+            OF_FIRST_ELECTION.forEach(times::remove);
+        }
         if (spec.measure().untilLeader()) {
             times.remove(Measures.LASTING_LEADER);
         }

@@ -49,6 +49,7 @@ public final class Leadership {
     private boolean present;
     private boolean played;
     private long since;
+    private long skippedBefore;
     private final Periods without;
     private long lostTotal;
     private long losses;
@@ -93,6 +94,11 @@ public final class Leadership {
     /** Notes that the protocol has leaders, so that the group is without one if no node ever starts. */
     public void expectLeaders() {
         awaitsNodes = true;
+    }
+
+    /** Lets a first election that ends before this time stand for one before the trial: it is no leaderless time. */
+    public void skipFirstElection(long nanos) {
+        skippedBefore = nanos;
     }
 
     /** Returns words for the check {@code complete} if the protocol has leaders, but none of those nodes has led. */
@@ -296,7 +302,10 @@ public final class Leadership {
      * @param open true if the period was open when the load ended
      */
     private void account(long now, boolean open) {
-        without.add(since, now);
+        if (open || now >= skippedBefore) {
+            without.add(since, now);
+        }
+        skippedBefore = 0;
         boolean atEnd = open && since < end;
         openAtEnd |= atEnd;
         if (leaderLost && since < end && firstLeader < now + earlier) {
@@ -317,7 +326,7 @@ public final class Leadership {
                                                 Measures.LEADERLESS_TOTAL,
                                                 "Leaderless time, total",
                                                 "Total time without a leader, which means that no running node led the"
-                                                        + " highest term that ever had a leader.")
+                                                        + " highest term that ever had a leader. A named registry counts as elected from the start if that takes under a second.")
                                         .phrased("total time without a leader")
                                         .with(traits -> traits.ifZero("there was always a leader"))
                                         .tolerating(0.2),
