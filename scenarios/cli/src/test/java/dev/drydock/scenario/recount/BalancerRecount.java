@@ -1,5 +1,7 @@
 package dev.drydock.scenario.recount;
 
+import static dev.drydock.scenario.recount.Fields.read;
+
 import dev.drydock.protocol.balance.Policy;
 import dev.drydock.protocol.balance.Servers;
 import dev.drydock.record.TrialRecord;

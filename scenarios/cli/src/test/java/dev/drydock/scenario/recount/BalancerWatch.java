@@ -1,5 +1,7 @@
 package dev.drydock.scenario.recount;
 
+import static dev.drydock.scenario.recount.Fields.read;
+
 import dev.drydock.engine.balance.Decision;
 import dev.drydock.engine.balance.ServiceWitness;
 import dev.drydock.engine.server.Condition;
@@ -15,17 +17,13 @@ import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.trace.DetailListener;
 import dev.drydock.trial.TrialSpec;
 import dev.drydock.trial.Trials;
-import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Follows a trial of one service with balancers: its raw events, and the state of the model between them. */
 abstract class BalancerWatch implements ServiceWitness, DetailListener {
-    private static final Map<Class<?>, Map<String, Field>> FIELDS = new ConcurrentHashMap<>();
 
     Counted counted;
     ServiceSpec spec;
@@ -130,31 +128,6 @@ abstract class BalancerWatch implements ServiceWitness, DetailListener {
 
     final boolean isBetweenMarks(long time) {
         return counted.isMeasured(time == 0 ? 0 : time - 1);
-    }
-
-    /** Follows a path of private fields; null if one of them is null or empty. */
-    static Object read(Object from, String... path) {
-        Object at = from;
-        for (int i = 0; i < path.length && at != null; i++) {
-            try {
-                at = FIELDS.computeIfAbsent(at.getClass(), BalancerWatch::fields)
-                        .get(path[i])
-                        .get(at);
-            } catch (IllegalAccessException e) {
-                throw new LinkageError(path[i], e);
-            }
-            at = at instanceof Optional<?> optional ? optional.orElse(null) : at;
-        }
-        return at;
-    }
-
-    private static Map<String, Field> fields(Class<?> type) {
-        Map<String, Field> fields = type.equals(Object.class) ? new HashMap<>() : fields(type.getSuperclass());
-        for (Field field : type.getDeclaredFields()) {
-            field.setAccessible(true);
-            fields.put(field.getName(), field);
-        }
-        return fields;
     }
 
     @Override

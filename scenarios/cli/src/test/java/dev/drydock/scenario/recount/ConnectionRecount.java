@@ -1,5 +1,7 @@
 package dev.drydock.scenario.recount;
 
+import static dev.drydock.scenario.recount.Fields.read;
+
 import dev.drydock.engine.Life;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.sim.service.server.Rows;

@@ -1,21 +1,17 @@
 package dev.drydock.scenario.recount;
 
+import static dev.drydock.scenario.recount.Fields.read;
+
 import dev.drydock.sim.measure.TrialRun;
 import dev.drydock.sim.service.Services;
 import dev.drydock.sim.service.server.Job;
 import dev.drydock.sim.service.server.SimServers;
-import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.BiConsumer;
 
 /** Steps through a trial, and adds up which jobs have a core between each event and the next. */
 final class CoreTimes {
-
-    private static final Field STATE = field(Job.class, "state");
-    private static final Set<Object> ON_CORE =
-            Set.of(read(field(Job.class, "IN_SERVICE"), null), read(field(Job.class, "CALLING"), null));
 
     private CoreTimes() {}
 
@@ -24,10 +20,8 @@ final class CoreTimes {
                 .filter(Services.class::isInstance)
                 .findFirst()
                 .orElseThrow();
-        List<SimServers> servers = ((List<?>) read(field(Services.class, "services"), part))
-                .stream()
-                        .map(each -> (SimServers) read(field(each.getClass().getSuperclass(), "servers"), each))
-                        .toList();
+        List<SimServers> servers = ((List<?>) read(part, "services"))
+                .stream().map(each -> (SimServers) read(each, "servers")).toList();
         for (boolean more = true; more; ) {
             List<BiConsumer<Long, Long>> accounts = new ArrayList<>();
             for (int i = 0; i < servers.size(); i++) {
@@ -62,24 +56,6 @@ final class CoreTimes {
     }
 
     private static boolean hasCore(Job job) {
-        return ON_CORE.contains(read(STATE, job));
-    }
-
-    private static Field field(Class<?> type, String name) {
-        try {
-            Field field = type.getDeclaredField(name);
-            field.setAccessible(true);
-            return field;
-        } catch (NoSuchFieldException e) {
-            throw new LinkageError(name, e);
-        }
-    }
-
-    private static Object read(Field field, Object of) {
-        try {
-            return field.get(of);
-        } catch (IllegalAccessException e) {
-            throw new LinkageError(field.getName(), e);
-        }
+        return List.of(read(job, "IN_SERVICE"), read(job, "CALLING")).contains(read(job, "state"));
     }
 }

@@ -1,5 +1,7 @@
 package dev.drydock.scenario.recount;
 
+import static dev.drydock.scenario.recount.Fields.read;
+
 import dev.drydock.engine.server.Condition;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.protocol.registry.RegistryCommand;

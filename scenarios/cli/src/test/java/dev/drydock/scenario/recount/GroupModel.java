@@ -2,34 +2,19 @@ package dev.drydock.scenario.recount;
 
 import dev.drydock.engine.node.NodeWorld;
 import dev.drydock.sim.node.SimNode;
-import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Reads the private state of the model of a group. */
 final class GroupModel {
-
-    private static final Map<Class<?>, Map<String, Field>> FIELDS = new ConcurrentHashMap<>();
 
     private GroupModel() {}
 
     /** Follows these fields, one after the other. */
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // A wrong type fails the test.
     static <T> T read(Object from, String... names) {
-        Object value = from;
-        try {
-            for (String name : names) {
-                value = field(value, name).get(value);
-            }
-        } catch (IllegalAccessException e) {
-            throw new LinkageError(e.getMessage(), e);
-        }
-        return (T) value;
+        return (T) Fields.read(from, names);
     }
 
     static long number(Object from, String... names) {
@@ -41,7 +26,7 @@ final class GroupModel {
         Object effects = read(node, "steps", "effects");
         Object world = read(effects, "world");
         try {
-            field(effects, "world").set(effects, proxy(NodeWorld.class, (self, method, arguments) -> {
+            Fields.of(effects, "world").set(effects, proxy(NodeWorld.class, (self, method, arguments) -> {
                 listener.accept(method.getName(), arguments);
                 return method.invoke(world, arguments);
             }));
@@ -52,14 +37,5 @@ final class GroupModel {
 
     static <T> T proxy(Class<T> type, InvocationHandler handler) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
-    }
-
-    private static Field field(Object owner, String name) {
-        return FIELDS.computeIfAbsent(
-                        owner.getClass(),
-                        type -> Stream.of(type.getDeclaredFields())
-                                .filter(Field::trySetAccessible)
-                                .collect(Collectors.toMap(Field::getName, field -> field)))
-                .get(name);
     }
 }

@@ -91,10 +91,10 @@ final class QueueRecount implements Recount {
                 .filter(Services.class::isInstance)
                 .findFirst()
                 .orElseThrow();
-        List<?> simulated = (List<?>) QueueSamples.read(part, "services");
+        List<?> simulated = (List<?>) Fields.read(part, "services");
         logs.values().forEach(log -> log.samples = new QueueSamples(simulated.get(services.indexOf(log.spec))));
         // Without an event at time 0, the first sample would come too late.
-        ((Simulation) QueueSamples.read(run, "simulation")).timer(() -> {}).arm(0);
+        ((Simulation) Fields.read(run, "simulation")).timer(() -> {}).arm(0);
         while (run.step()) {
             logs.values().forEach(log -> log.samples.take(run.now(), log));
         }

@@ -1,29 +1,14 @@
 package dev.drydock.scenario.recount;
 
+import static dev.drydock.scenario.recount.Fields.read;
+
 import dev.drydock.sim.service.queue.Broker;
 import dev.drydock.sim.service.queue.QueueParts;
-import java.lang.reflect.Field;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** What no witness is told about a queue: the state of its consumers and partitions, read after each event. */
 final class QueueSamples {
-
-    private static final ClassValue<Map<String, Field>> FIELDS = new ClassValue<>() {
-        @Override
-        protected Map<String, Field> computeValue(Class<?> type) {
-            Map<String, Field> fields = new HashMap<>();
-            for (Class<?> each = type; each != null; each = each.getSuperclass()) {
-                for (Field field : each.getDeclaredFields()) {
-                    field.setAccessible(true);
-                    fields.putIfAbsent(field.getName(), field);
-                }
-            }
-            return fields;
-        }
-    };
 
     final QueueParts parts;
     final QueueLevel running = new QueueLevel();
@@ -43,14 +28,6 @@ final class QueueSamples {
         hosts = (List<?>) read(read(service, "consumers"), "hosts");
         partitions = broker.offsets().isEmpty() ? List.of() : (List<?>) read(broker, "partitions");
         paused = Stream.generate(QueueLevel::new).limit(partitions.size()).toList();
-    }
-
-    static Object read(Object owner, String field) {
-        try {
-            return FIELDS.get(owner.getClass()).get(field).get(owner);
-        } catch (IllegalAccessException e) {
-            throw new LinkageError(field, e);
-        }
     }
 
     boolean isKafka() {

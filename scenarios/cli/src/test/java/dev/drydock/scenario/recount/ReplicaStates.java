@@ -1,8 +1,9 @@
 package dev.drydock.scenario.recount;
 
+import static dev.drydock.scenario.recount.Fields.read;
+
 import dev.drydock.orchestrator.kube.Kubernetes;
 import dev.drydock.orchestrator.kube.api.ApiServer;
-import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -55,20 +56,6 @@ final class ReplicaStates {
             owners.addAll(sets);
         }
         return owners.stream().anyMatch(owner -> (int) read(owner, "item", "waiting") > 0);
-    }
-
-    private static Object read(Object root, String... path) {
-        try {
-            Object found = root;
-            for (String name : path) {
-                Field field = found.getClass().getDeclaredField(name);
-                field.setAccessible(true);
-                found = field.get(found);
-            }
-            return found;
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError(String.join(".", path), e);
-        }
     }
 
     void count() {
