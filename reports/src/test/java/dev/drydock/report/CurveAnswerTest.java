@@ -149,7 +149,8 @@ class CurveAnswerTest {
         sweep.at(LOAD, "50%");
 
         assertThat(answer(sweep))
-                .endsWith("at 30%; with load = 40%, it had not ended in some trials; it has no value with load = 50%.")
+                .endsWith(
+                        "at 30%; with load = 40%, it is a lower bound in some trials; it has no value with load = 50%.")
                 .doesNotContain("fell");
     }
 

@@ -150,12 +150,14 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
                                 + (other.nanos() == 0 ? "0" : Quantities.time(other.nanos()))));
     }
 
-    private static Stream<String> outageParts(Delay delay) {
+    private Stream<String> outageParts(Delay delay) {
         List<String> parts = delay.time().parts().stream()
                 .map(part -> part.cause().title() + " " + Quantities.time(part.slowestNanos()))
                 .toList();
         return delay.time().ofOutage() && parts.size() > 1
-                ? Stream.of("parts of the outage: " + String.join(", ", parts))
+                ? Stream.of((run.variants().size() == 1 ? "" : new SettingWords(run).with(List.of(delay.variant())))
+                        + (delay.variant().trialsDone() > 1 ? "on average, " : "") + "the parts of the outage were: "
+                        + String.join(", ", parts))
                 : Stream.empty();
     }
 

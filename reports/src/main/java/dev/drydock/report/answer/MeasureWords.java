@@ -100,7 +100,7 @@ final class MeasureWords {
         if (isUnended(summary)) {
             return Bottlenecks.isEndless(measure, variant) ? endless(measure) : unended(summary);
         } else if (summary.hasLowerBounds()) {
-            return stated(measure, value(summary)) + " on average (it had not ended in "
+            return stated(measure, value(summary)) + " on average (a lower bound in "
                     + summary.censored().size() + " of " + values + " trials)";
         }
         String value = interval && summary.min() < summary.max()
@@ -143,7 +143,7 @@ final class MeasureWords {
                         ? Quantities.plainTime(Math.round(summary.min()))
                         : Quantities.format(summary.min(), measure.unit());
         return measure.traits().ifUnended().isEmpty()
-                ? "the " + measure.phrase() + " was " + least + " or more, and had not ended with the trial"
+                ? "the " + measure.phrase() + " was " + least + " or more, and the trial ended too early to tell"
                 : Words.owned(measure, measure.traits().ifUnended().replace("%s", least));
     }
 

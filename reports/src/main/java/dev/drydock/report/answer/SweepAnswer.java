@@ -78,7 +78,7 @@ final class SweepAnswer {
         List<String> clauses = new ArrayList<>();
         List<VariantRecord> bounded = where(summary -> summary.hasLowerBounds() && !MeasureWords.isUnended(summary));
         if (lowerBounds && !bounded.isEmpty()) {
-            clauses.add("with " + words.of(bounded) + ", it had not ended in some trials");
+            clauses.add("with " + words.of(bounded) + ", it is a lower bound in some trials");
         }
         List<VariantRecord> endless = where(MeasureWords::isUnended).stream()
                 .filter(variant -> Bottlenecks.isEndless(measure, variant))

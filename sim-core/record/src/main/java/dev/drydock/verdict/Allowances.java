@@ -3,7 +3,6 @@ package dev.drydock.verdict;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.PlaceMeasures;
-import dev.drydock.record.Traits;
 import java.util.List;
 
 /** What a scenario accepts by one of its bounds, so that it does not count against the others. */
@@ -21,7 +20,9 @@ final class Allowances {
     private static boolean isOfLosses(Measure measure, Measure latency) {
         return measure.traits().ownable() == latency.traits().ownable()
                 && PlaceMeasures.placeOf(measure.name()).equals(PlaceMeasures.placeOf(latency.name()))
-                && (measure.is(Traits.Kind.LOSS) || measure.plainName().equals(Measures.ERRORS));
+                && (measure.plainName().equals(latency.traits().leavesOut())
+                        || measure.name().endsWith(Measures.LOST_OPERATIONS)
+                        || measure.plainName().equals(Measures.ERRORS));
     }
 
     /** Returns true if the scenario is about overload: a bound allows it in every trial, or expects no recovery. */

@@ -33,6 +33,9 @@ public record BoundJudge(List<Bound> bounds, Observed observed) {
     /** With fewer requests than this expected beyond a percentile, 1 of 20 samples has none at all. */
     private static final double FEW_BEYOND = 3;
 
+    /** The largest relative width of a bucket of a histogram. */
+    private static final double BUCKET = 1.0 / 1024;
+
     /** A mean of exactly 1 % must not exceed 1 % by the rounding of its sum. */
     private static final double SUM_ERROR = 1e-12;
 
@@ -98,7 +101,7 @@ public record BoundJudge(List<Bound> bounds, Observed observed) {
     }
 
     /** If some times had not ended, the mean is a lower bound: a result that a larger mean could change is undecided. */
-    private static Ruling ofMean(Bound bound, MeasureSummary found) {
+    private Ruling ofMean(Bound bound, MeasureSummary found) {
         double mean = found.mean().value();
         boolean settled = !found.hasLowerBounds()
                 || mean > bound.value()
@@ -112,12 +115,19 @@ public record BoundJudge(List<Bound> bounds, Observed observed) {
     }
 
     /** Returns true if the rounding of histograms would decide, and not the chance of the trials, which has its own warning. */
-    private static boolean isLostInRounding(Bound bound, MeasureSummary found) {
+    private boolean isLostInRounding(Bound bound, MeasureSummary found) {
         double above = found.mean().value() - bound.value();
         double rounding = PooledPercentile.rounding(found);
-        return above > 0
-                && above <= rounding
-                && found.mean().value() - found.mean().low() <= rounding;
+        // If the pooled percentile is clearly above the bound, the share of late requests breaks it.
+        return (above > 0
+                        && above <= rounding
+                        && found.mean().value() - found.mean().low() <= rounding)
+                || (bound.isUpper()
+                        && bound.isMetBy(found.mean().value())
+                        && PooledPercentile.of(found, observed.latencies())
+                                .filter(pooled -> exceeds(pooled.nanos(), bound)
+                                        && pooled.nanos() <= bound.value() * (1 + BUCKET))
+                                .isPresent());
     }
 
     /** Returns a ruling if a bound on errors holds only because some requests had not ended yet. */
@@ -155,7 +165,14 @@ public record BoundJudge(List<Bound> bounds, Observed observed) {
             return Optional.empty();
         }
         double allowed = LateShare.isOfTail(measure) ? LateShare.allowed(measure) : MAX_LEFT_OUT;
-        return LeftOut.all(measure, observed::summary).map(out -> atMost(bound, Cause.LOST, out.summary(), allowed));
+        // The mean of the trials' losses must not overrule the pooled share, which includes them.
+        boolean holdsPooled = Allowances.ofLosses(bounds, measure).isEmpty()
+                && observed.late(bound)
+                        .filter(share -> share.mean().value() <= allowed)
+                        .isPresent();
+        return LeftOut.all(measure, observed::summary)
+                .map(out -> atMost(bound, Cause.LOST, out.summary(), allowed))
+                .filter(ruling -> ruling.status() == Status.HELD || !holdsPooled);
     }
 
     private Optional<Ruling> late(Bound bound, Optional<Ruling> losses) {

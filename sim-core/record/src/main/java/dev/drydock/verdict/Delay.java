@@ -55,6 +55,10 @@ public record Delay(
         return largest(measure, variants, variant -> partsOfOutage(measure, variant))
                 .filter(delay -> delay.share() >= OF_OUTAGE
                         && !delay.part.cause().name().equals(OperationCause.FIRST_ANSWER.id()))
+                .filter(delay -> variants.stream()
+                        .filter(other -> partsOfOutage(measure, other).isEmpty())
+                        .flatMap(other -> Variants.summary(other, measure.name()).stream())
+                        .noneMatch(other -> other.mean().value() > delay.mean()))
                 .or(() -> largest(measure, variants, variant -> time(measure, variant)))
                 .filter(delay -> !isOwn(delay.part))
                 // This part is all the time that could not be split, which explains nothing.

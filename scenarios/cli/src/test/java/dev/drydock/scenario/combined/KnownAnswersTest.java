@@ -2,6 +2,9 @@ package dev.drydock.scenario.combined;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.record.Expectation;
+import dev.drydock.scenario.run.ScenarioRun;
+import dev.drydock.scenario.text.ScenarioText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +18,15 @@ class KnownAnswersTest {
     private static final int TRIALS = 8;
 
     static Stream<Named<String>> scenarios() throws IOException {
-        try (InputStream in = KnownAnswersTest.class.getResourceAsStream("known-answers.yaml")) {
+        return read("known-answers.yaml");
+    }
+
+    static Stream<Named<String>> verdicts() throws IOException {
+        return read("known-verdicts.yaml");
+    }
+
+    private static Stream<Named<String>> read(String resource) throws IOException {
+        try (InputStream in = KnownAnswersTest.class.getResourceAsStream(resource)) {
             return Stream.of(new String(in.readAllBytes(), StandardCharsets.UTF_8).split("---\n", -1))
                     .map(text -> Named.of(text.lines().skip(1).findFirst().orElseThrow(), text));
         }
@@ -31,5 +42,18 @@ class KnownAnswersTest {
                         .average()
                         .orElseThrow();
         assertThat(mean).as(text).isBetween(Double.valueOf(words[3]), Double.valueOf(words[5]));
+    }
+
+    @ParameterizedTest
+    @MethodSource("verdicts")
+    void theFirstExpectationHasTheStatusOfTheFirstLine(String text) {
+        Expectation first = ScenarioRun.of(new ScenarioText("known.yaml", text))
+                .run()
+                .variants()
+                .getFirst()
+                .expectations()
+                .getFirst();
+
+        assertThat(text).as(first.toString()).startsWith("# " + first.status().name() + ":");
     }
 }

@@ -1,10 +1,13 @@
 package dev.drydock.scenario.recount;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.KeyValueCommand;
 import dev.drydock.record.Action;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
+import dev.drydock.record.TimeSpent;
 import dev.drydock.record.TraceEvent;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.TrialRecord;
@@ -119,7 +122,30 @@ final class OperationRecount implements Recount {
             boolean recovered = recovery(shards.getFirst().faults, successes, counted);
             unavailability(times, down || successes.isEmpty(), recovered, counted);
         }
-        return outcome.record();
+        TrialRecord trial = outcome.record();
+        trial.times().stream().filter(TimeSpent::ofOutage).forEach(split -> checkParts(split, trial, cluster));
+        return trial;
+    }
+
+    /** The parts of an outage lie within it, and each within what it is named after. */
+    private static void checkParts(TimeSpent split, TrialRecord trial, ClusterSpec cluster) {
+        assertThat(split.slowestNanos()).isLessThanOrEqualTo(trial.measures().get("outage"));
+        // A leader that is cut off still counts for leaderless.total.
+        boolean comparable = trial.censored().isEmpty()
+                && trial.faults().stream().noneMatch(band -> band.toString().contains("isolat"));
+        for (TimeSpent.Part part : split.parts()) {
+            if (part.cause().name().equals("election") && comparable) {
+                assertThat(part.slowestNanos())
+                        .isLessThanOrEqualTo(trial.measures().get("leaderless.total"));
+            } else if (part.cause().name().equals("finding-node")) {
+                assertThat(part.slowestNanos())
+                        .isLessThanOrEqualTo(
+                                (double) cluster.workload().orElseThrow().timeoutNanos()
+                                        * (1
+                                                + trial.measures().getOrDefault("elections", 0.0)
+                                                + cluster.faults().size()));
+            }
+        }
     }
 
     /** A crash or a pause of a node that is down already does nothing. */
@@ -192,6 +218,9 @@ final class OperationRecount implements Recount {
             longest = Math.max(longest, success - last);
             last = success;
         }
-        counted.put("unavailability", (double) Math.max(longest, counted.end - last), down || !recovered);
+        counted.put(
+                "unavailability",
+                (double) Math.max(longest, counted.end - last),
+                down || (!recovered && counted.end - last >= longest));
     }
 }

@@ -86,7 +86,7 @@ record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
             case VALUE ->
                 seen(samples)
                         + (ruling.status() == Status.UNDECIDED
-                                ? "; percentiles are rounded by up to 0.1 %, so move the bound that far"
+                                ? "; the percentile is within its rounding of the bound, so move that by 0.1 %"
                                 : doubt(ruling));
             case UNANSWERED ->
                 (bound.measure().unit() == Unit.NANOSECONDS ? "more than " : "")

@@ -397,7 +397,7 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, S
         if (store.clients != null && !isOver()) {
             store.recorder.operations.record(store.clients.begun(), store.clients.outstanding(), recording);
             if (store.recorder.answers != null) {
-                store.recorder.answers.record(recording);
+                store.recorder.answers.record(store.causes, recording);
             }
             store.causes.record(store.recorder.operations, recording);
             String retention = spec.group().protocol().provider().retentionKey();

@@ -71,9 +71,9 @@ public enum GroupKind implements CauseKind {
             "the target of a leadership transfer had to catch up first|waiting for the target of a leadership transfer to catch up",
             "operator"),
     FINDING(
-            "finding-leader",
-            "operations before the leader was found|finding the leader",
-            "clients had not found the leader yet|waiting for clients to try again and find the leader",
+            "finding-node",
+            "operations before a node was found|finding a node that answers",
+            "clients had not found a node that answers|waiting for clients to try another node",
             "workload.timeout: {timeout}"),
     FIRST_ANSWER(
             "first-answer",

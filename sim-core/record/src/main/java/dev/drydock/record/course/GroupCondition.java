@@ -241,15 +241,19 @@ public final class GroupCondition implements Connectivity {
     }
 
     /** Returns an outage's time by the number of its cause, from the first trouble in it on: the troubles, and what follows each. */
-    long[] split(Outage outage) {
+    long[] split(Outage outage, long clientTimeout) {
         long[] nanos = new long[OperationCause.ALL.length];
         long next = outage.from() + outage.nanos();
+        settle(next);
         spend(outage.from(), next, nanos);
+        // After a timeout at each node that may be down, a client would have found one that answers. The rest of the
+        // time, none was looking.
+        long search = clientTimeout * Math.max(1, nodes.length / 2);
         for (int i = periods.size() - 1; i >= 0 && periods.get(i).until > outage.from(); i--) {
             Period period = periods.get(i);
             if (period.until < next) {
                 long found = Math.min(period.found, next);
-                nanos[OperationCause.FINDING.number()] += found - period.until;
+                nanos[OperationCause.FINDING.number()] += Math.min(search, found - period.until);
                 nanos[OperationCause.FIRST_ANSWER.number()] += next - found;
             }
             next = Math.min(next, period.from);

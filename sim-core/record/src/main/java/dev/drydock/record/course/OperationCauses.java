@@ -41,6 +41,7 @@ public final class OperationCauses {
     private final CauseCounter unknown = new CauseCounter(Fate.UNANSWERED);
     private final CauseCounter retries = new CauseCounter(Fate.REPEATED);
     private boolean resends = true;
+    private int outageShard;
 
     /** Working space for {@link Setbacks#trouble}. */
     final long[] troubles = new long[OperationCause.ALL.length];
@@ -171,6 +172,11 @@ public final class OperationCauses {
         (operation.outcome() == Outcome.FAIL ? failed : unknown).count(cause.number(), operation.intendedNanos());
     }
 
+    /** Notes which shard had the longest outage. */
+    void outageIsOf(int shard) {
+        outageShard = shard;
+    }
+
     /** Adds the causes and the times, after the trial. */
     public void record(OperationStats stats, Recording recording) {
 
@@ -186,7 +192,8 @@ public final class OperationCauses {
         IntFunction<Cause> parts = part ->
                 known.computeIfAbsent(part, any -> Cause.of(CommonKind.AS_TIME.of(ofTimes.located(part, term(part)))));
         times.record(OPERATIONS, "all", parts, recording);
-        recording.splitOutagesBy(outage -> split(outage, parts));
+        recording.splitOutagesBy((measure, outage) ->
+                split(outage, measure.equals(Measures.OUTAGE) ? List.of(condition(outageShard)) : conditions, parts));
         if (timesByKind.size() > 1) {
             timesByKind.forEach((kind, split) -> split.record(population(kind), kind, parts, recording));
         }
@@ -198,9 +205,9 @@ public final class OperationCauses {
     }
 
     /** Splits an outage by the shard that explains most of it. */
-    private List<TimeSpent.Part> split(Outage outage, IntFunction<Cause> causes) {
-        long[] nanos = conditions.stream()
-                .map(each -> each.split(outage))
+    private List<TimeSpent.Part> split(Outage outage, List<GroupCondition> shards, IntFunction<Cause> causes) {
+        long[] nanos = shards.stream()
+                .map(each -> each.split(outage, timeoutNanos))
                 .max(Comparator.comparingLong(
                         each -> Arrays.stream(each).sum() - each[OperationCause.FIRST_ANSWER.number()]))
                 .orElseThrow();

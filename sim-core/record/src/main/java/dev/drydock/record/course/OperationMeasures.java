@@ -95,6 +95,8 @@ public final class OperationMeasures {
                                 "Unavailability",
                                 "Longest period without a successful operation, up to the end of the load.")
                         .phrased("longest gap between successes")
+                        .with(traits -> traits.ifUnended(
+                                "the longest gap between successes was %s or more, and one lasted to the end"))
                         .ranked(295)
                         .answering(95)
                         .tolerating(0.25),

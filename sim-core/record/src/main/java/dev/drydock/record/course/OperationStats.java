@@ -317,7 +317,7 @@ public final class OperationStats {
         if (outage.open()) {
             times.put(Measures.OUTAGE, measures.get(Measures.OUTAGE));
         }
-        if (outage.open() || lastSuccess < 0 || !disturbances.isEmpty()) {
+        if (outage.open() || lastSuccess < 0 || (!disturbances.isEmpty() && until - gapFrom() >= longestGap)) {
             times.put(Measures.UNAVAILABILITY, measures.get(Measures.UNAVAILABILITY));
         }
     }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /** Collects from the parts of a finished trial their tracks, and what became of their requests. */
 public final class Recording {
@@ -29,7 +29,7 @@ public final class Recording {
     private final Map<List<Object>, CauseMerger> mergers = new LinkedHashMap<>();
     private final List<TimeSpent> times = new ArrayList<>();
     private final Map<String, Map.Entry<Population, Outage>> outages = new LinkedHashMap<>();
-    private Function<Outage, List<TimeSpent.Part>> outageParts = any -> List.of();
+    private BiFunction<String, Outage, List<TimeSpent.Part>> outageParts = (measure, outage) -> List.of();
     private RunningCheck check;
     private long omitted;
     private List<Exchange> exchanges = List.of();
@@ -91,7 +91,7 @@ public final class Recording {
     }
 
     /** Sets what splits an outage along its own time. */
-    void splitOutagesBy(Function<Outage, List<TimeSpent.Part>> parts) {
+    void splitOutagesBy(BiFunction<String, Outage, List<TimeSpent.Part>> parts) {
         outageParts = parts;
     }
 
@@ -107,7 +107,7 @@ public final class Recording {
         List<TimeSpent> all = new ArrayList<>(times);
         outages.forEach((measure, each) -> {
             Outage outage = each.getValue();
-            List<TimeSpent.Part> parts = outageParts.apply(outage);
+            List<TimeSpent.Part> parts = outageParts.apply(measure, outage);
             if (!parts.isEmpty()) {
                 all.add(new TimeSpent(
                         each.getKey(), measure, parts, new TimeSpent.Example(0, outage.from(), outage.nanos())));

@@ -19,7 +19,8 @@ public final class ShardAnswers {
     private final Window window;
     private final boolean countsFirstWait;
     private final Shard[] shards;
-    private Outage ended = Outage.NONE;
+    private Outage longest = Outage.NONE;
+    private int worst;
 
     private long answers;
 
@@ -72,7 +73,7 @@ public final class ShardAnswers {
         }
         if (answered && (countsFirstWait || shard.lastAnswer != NEVER)) {
             // A shard with few operations may have recovered long before the next one came.
-            ended = with(ended, shard, now - shard.idle);
+            count(index, now - shard.idle);
         }
         shard.waiting--;
         shard.lastEnd = now;
@@ -89,21 +90,16 @@ public final class ShardAnswers {
         }
     }
 
-    private Outage with(Outage others, Shard shard, long answer) {
-        return others.with(Math.max(shard.since, window.warmupNanos()), answer, window.endNanos());
-    }
-
-    private Outage longest() {
-        Outage longest = ended;
-        for (Shard shard : shards) {
-            longest = with(longest, shard, Outage.NEVER);
-        }
-        return longest;
+    private void count(int shard, long answer) {
+        Outage next = longest.with(Math.max(shards[shard].since, window.warmupNanos()), answer, window.endNanos());
+        worst = next.nanos() > longest.nanos() ? shard : worst;
+        longest = next;
     }
 
     /** Replaces the outage that is to be explained by that of the worst shard. */
-    public void record(Recording recording) {
-        recording.outage(OperationCauses.OPERATIONS, Measures.OUTAGE, longest());
+    public void record(OperationCauses causes, Recording recording) {
+        causes.outageIsOf(worst);
+        recording.outage(OperationCauses.OPERATIONS, Measures.OUTAGE, longest);
     }
 
     /** Returns when a shard last answered; -1 if it never has. */
@@ -131,16 +127,18 @@ public final class ShardAnswers {
 
     /** Makes the outage that of the worst shard, and removes the times that the answer of any shard would end. */
     public void measure(Map<String, Double> measures) {
-        measures.computeIfPresent(
-                Measures.OUTAGE, (name, ofAll) -> (double) longest().nanos());
+        for (int shard = 0; shard < shards.length; shard++) {
+            count(shard, Outage.NEVER);
+        }
+        measures.computeIfPresent(Measures.OUTAGE, (name, ofAll) -> (double) longest.nanos());
         measures.remove(Measures.UNAVAILABILITY);
         measures.remove(Measures.RECOVERY);
     }
 
     /** Adds the outage if it had not ended with the load. */
     public void censored(Map<String, Double> measures, Map<String, Double> times) {
-        if (longest().open() && measures.containsKey(Measures.OUTAGE)) {
-            times.put(Measures.OUTAGE, (double) longest().nanos());
+        if (longest.open() && measures.containsKey(Measures.OUTAGE)) {
+            times.put(Measures.OUTAGE, (double) longest.nanos());
         }
     }
 }

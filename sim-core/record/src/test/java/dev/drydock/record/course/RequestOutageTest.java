@@ -14,8 +14,8 @@ class RequestOutageTest {
         outage.began(600);
         outage.succeeded(610, false);
 
-        assertThat(outage.nanos()).isEqualTo(30);
-        assertThat(outage.isOpen()).isFalse();
+        assertThat(outage.longest().nanos()).isEqualTo(30);
+        assertThat(outage.longest().open()).isFalse();
     }
 
     @Test
@@ -26,7 +26,7 @@ class RequestOutageTest {
         outage.began(700);
         outage.succeeded(1200, true);
 
-        assertThat(outage.nanos()).isEqualTo(750);
-        assertThat(outage.isOpen()).isTrue();
+        assertThat(outage.longest().nanos()).isEqualTo(750);
+        assertThat(outage.longest().open()).isTrue();
     }
 }

@@ -1,0 +1,94 @@
+# BROKEN: A sixth of all requests are slow, all in a few busy trials.
+scenario: A rare burst and a bound on the p99
+seed: 4
+duration: 5s
+measure: {trials: 100}
+services:
+  api:
+    traffic: {arrivals: {mmpp: {rates: [5/s, 120/s], leave: [0.001/s, 0.1/s]}}}
+    work: 100ms
+    servers: {cores: 10}
+    balancer: {policy: random}
+expect: [latency.p99 < 200ms]
+---
+# UNDECIDED: The second outage could outgrow the first.
+scenario: A second outage never ends
+duration: 20s
+measure: {trials: 1}
+nodes: {group: {protocol: raft, count: 3}}
+workload: {arrivals: {constant: 5/s}, operations: {write: 100%}, timeout: 200ms}
+faults: [{at: 2s, for: 5s, crash: all}, {at: 16s, crash: all}]
+expect: [outage < 6s]
+---
+# UNDECIDED: The group is down throughout.
+scenario: Down since the warm-up
+duration: 12s
+measure: {trials: 1, warmup: 5s}
+nodes: {group: {protocol: raft, count: 3}}
+workload: {arrivals: {closed: {clients: 2, think: 100ms}}, operations: {write: 100%}}
+faults: [{at: 4s, crash: all}]
+answer: [unavailability, leaderless.total]
+expect: [unavailability < 8s, leaderless.total < 8s]
+---
+# HELD: No request fails.
+scenario: A healthy service
+duration: 10s
+measure: {trials: 20}
+services:
+  api:
+    traffic: {arrivals: {poisson: 10/s}}
+    work: {exponential: 200ms}
+    servers: {cores: 100}
+    balancer: {policy: random}
+    caller: {timeout: 10s}
+expect: [recovered = 100%]
+---
+# HELD: The maximum is exact.
+scenario: Every request takes 100 ms
+duration: 5s
+measure: {trials: 1}
+services:
+  api:
+    traffic: {arrivals: {constant: 5/s}}
+    work: 100ms
+    balancer: {policy: random}
+expect: [latency.max <= 100ms]
+---
+# UNDECIDED: 5 % of all requests are in the bucket of the bound.
+scenario: strict
+duration: 2s
+measure: {trials: 100}
+services: {api: {traffic: {arrivals: {constant: 5/s}}, work: {bimodal: {short: 1ms, long: 100ms, share: 5%}}, servers: {cores: 10}, balancer: {policy: random}}}
+expect: [latency.p99 < 100ms, latency.p99 <= 99.95ms]
+---
+# BROKEN: Nothing allows the 10 % of errors.
+scenario: unfin
+duration: 10050ms
+measure: {trials: 3}
+services: {api: {traffic: {arrivals: {constant: 10/s}}, work: 1ms, servers: {count: 10, faults: [{sinkhole: s1}]}, balancer: {policy: round-robin}}}
+expect: [latency.p99 < 100ms, unfinished < 1%]
+---
+# BROKEN: Nothing allows the lost writes.
+scenario: reads
+duration: 10s
+measure: {trials: 2}
+nodes: {group: {protocol: raft, count: 3}}
+workload: {timeout: 200ms, giveUp: 300ms, requests: [{at: 1s, to: n1, send: write a 1},{at: 3s, to: n1, send: write a 2},{at: 3500ms, to: n1, send: write a 3},{at: 8s, to: n1, send: read a},{at: 9s, to: n1, send: write a 4}]}
+faults: [{at: 2s, for: 3s, crash: all}]
+expect: [write.p99 < 1s, lost.reads < 1%]
+---
+# HELD: 0.4 % of all requests are lost, although the mean of the trials is higher.
+scenario: lossw
+duration: 5s
+measure: {trials: 50}
+services: {api: {traffic: {arrivals: {closed: {clients: 1, think: 1ms}}}, work: {bimodal: {short: 10ms, long: 60s, share: 0.4%}}, servers: {cores: 10}, caller: {timeout: 5s}, balancer: {policy: random}}}
+expect: [latency.p99 < 100ms]
+---
+# HELD: A harmless fault just before the end leaves nothing open.
+scenario: fol
+duration: 10s
+measure: {trials: 10}
+nodes: {group: {protocol: raft, count: 3}}
+workload: {arrivals: {poisson: 10/s}, operations: {write: 100%}}
+faults: [{at: 9900ms, for: 10ms, pause: follower}]
+expect: [unavailability < 5s, outage < 5s]
