@@ -26,7 +26,7 @@ record Outage(long from, long nanos, boolean open) {
         }
         boolean unended = answer == NEVER || (answer > end && end - begins > nanos);
         long length = (unended ? end : answer) - begins;
-        if (length > nanos) {
+        if (length > nanos || (length == nanos && begins < from)) {
             return new Outage(begins, length, open || unended);
         }
         return unended ? new Outage(from, nanos, true) : this;

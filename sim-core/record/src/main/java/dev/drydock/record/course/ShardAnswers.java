@@ -135,7 +135,7 @@ public final class ShardAnswers {
         measures.remove(Measures.RECOVERY);
     }
 
-    /** Adds the outage if it had not ended with the load. */
+    /** Adds the outage if it had not ended with the load, after {@link #measure}. */
     public void censored(Map<String, Double> measures, Map<String, Double> times) {
         if (longest.open() && measures.containsKey(Measures.OUTAGE)) {
             times.put(Measures.OUTAGE, (double) longest.nanos());

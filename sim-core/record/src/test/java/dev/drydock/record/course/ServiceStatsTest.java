@@ -56,7 +56,7 @@ class ServiceStatsTest {
 
         long last = end - end / 10;
         long offered = count(all, each -> each.arrived() >= last && each.arrived() < end);
-        long answered = count(all, each -> each.ok() && each.ended() >= last && each.ended() < end);
+        long answered = count(all, each -> each.ok() && each.arrived() >= last && each.arrived() < end);
         assertThat(measures.getOrDefault(Measures.RECOVERED, 1.0))
                 .isEqualTo(offered == 0 || answered >= 0.9 * offered ? 1 : 0);
     }

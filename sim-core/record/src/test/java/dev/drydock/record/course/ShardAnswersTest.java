@@ -42,7 +42,7 @@ class ShardAnswersTest {
         assertThat(measures).containsEntry(Measures.OUTAGE, 31.0);
         assertThat(unended).isEmpty();
 
-        write(1, 900, 1100, Outcome.INFO);
+        write(1, 900, 1100, Outcome.INFO); answers.measure(measures);
         answers.censored(measures, unended);
         assertThat(unended).containsEntry(Measures.OUTAGE, 100.0);
     }
@@ -68,9 +68,9 @@ class ShardAnswersTest {
         write(0, 10, 20, Outcome.INFO);
         write(1, 30, 31, Outcome.OK);
         Map<String, Double> unended = new TreeMap<>();
-        answers.censored(Map.of(Measures.OUTAGE, 10.0), unended);
+        Map<String, Double> measures = new TreeMap<>(Map.of(Measures.OUTAGE, 0.0)); answers.measure(measures); answers.censored(measures, unended);
 
-        assertThat(unended).containsEntry(Measures.OUTAGE, 10.0);
+        assertThat(unended).containsEntry(Measures.OUTAGE, 990.0);
         assertThat(answers.isInDoubtAfter(0, -1)).isTrue();
         assertThat(answers.isInDoubtAfter(0, 15)).isFalse();
         assertThat(answers.isInDoubtAfter(1, -1)).isFalse();
