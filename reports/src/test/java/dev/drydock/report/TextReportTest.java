@@ -43,7 +43,7 @@ class TextReportTest {
         assertThat(TextReport.render(SampleRuns.leaderCrash(), TextStyle.PLAIN).lines())
                 .containsSubsequence(
                         "A leader crash under load, five regions",
-                        "The p99 write latency was 245 ms (expected: less than 200 ms).",
+                        "The p99 write latency was 245 ms on average (expected: less than 200 ms).",
                         "20 trials of 60 s, warm-up 5 s, seed 42",
                         "Unavailability                   1.46 s      1.35 – 1.58 s     1.41 s      1.12 – 2.02 s",
                         "Throughput                      474.4/s    473.0 – 475.8/s      474/s        470 – 481/s",

@@ -239,7 +239,7 @@ class LiveOutcomeTest {
                 .containsEntry(Measures.ERRORS, 1 / 12.0)
                 .containsEntry(Measures.UNFINISHED, 1 / 12.0)
                 .containsEntry(Measures.ARRIVALS, 12 / 900e-9)
-                .containsEntry(Measures.REJECTED, 1 / 11.0);
+                .containsEntry(Measures.REJECTED, 1 / 12.0);
         assertThat(measures).containsKey(Measures.WASTED_WORK);
         assertThat(measures.get(Measures.UTILISATION)).isEqualTo(900 / 900.0 / 3);
         assertThat(measures.get(Measures.IMBALANCE)).isEqualTo(0.5 / (1 / 3.0), within(1e-12));

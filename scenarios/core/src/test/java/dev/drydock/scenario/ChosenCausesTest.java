@@ -76,7 +76,7 @@ class ChosenCausesTest {
             queues: { api: { kafka: { partitions: (3|6), sessionTimeout: (6500|8000)ms }, publish: { poisson: 20/s }, consumers: { count: 3, work: 10ms, faults: [ $ { at: 4000ms, crash: (s1|s3) } ] } } }
             expect: [ sojourn.(mean|p99) < 100ms ]
 
-            node-down workload.timeout
+            finding-node workload.timeout
             nodes: { group: { protocol: (raft|multi-paxos), count: (3|5) } }
             workload: { arrivals: { poisson: 10/s }, timeout: (2500|4000)ms }
             faults: [ $ { at: 3000ms, for: 6000ms, crash: leader } ]

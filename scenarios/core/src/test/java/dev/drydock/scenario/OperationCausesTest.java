@@ -523,6 +523,11 @@ class OperationCausesTest {
                 .hasSize(succeeded > 0 ? 1 : 0);
         for (TimeSpent time : trial.times()) {
             assertThat(time.parts()).allMatch(part -> part.medianNanos() >= 0 && part.slowestNanos() >= 0);
+            if (time.ofOutage()) {
+                assertThat(time.slowestNanos())
+                        .isLessThanOrEqualTo(trial.measures().get(time.measure()));
+                continue;
+            }
             // Of at most 100 operations, the slowest percent is the slowest one, with others in its bin of 6 %.
             double max = trial.measures().get(time.measure() + ".max");
             // Above a thousand, the sample is chosen for all operations, and may miss the slowest of one kind.

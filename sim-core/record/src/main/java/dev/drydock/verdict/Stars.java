@@ -45,9 +45,10 @@ public final class Stars {
                         && IntStream.range(0, rivals.size())
                                 .allMatch(other -> other == one || beats(values.get(one), values.get(other))))
                 .mapToObj(rivals::get)
+                // Intervals alone would let a count win that happens to be the same in a few trials.
+
                 .filter(best -> rivals.stream()
-                        .allMatch(
-                                other -> other.equals(best) || differ(best, other, measure, Variants.confidence(run))))
+                        .allMatch(other -> other.equals(best) || new Contrast(measure, best, other).differs(1)))
                 .filter(best -> standsApart(run, best, measure))
                 .filter(best -> terms == null || !terms.measure().equals(measure.name()) || winsItsRanking(run, best))
                 .mapToInt(run.variants()::indexOf)
@@ -70,13 +71,6 @@ public final class Stars {
                     case HIGHER -> ours.low() > theirs.high();
                     case NEITHER -> false;
                 };
-    }
-
-    /** Intervals alone would let a count win that happens to be the same in a few trials. */
-    private static boolean differ(VariantRecord one, VariantRecord other, Measure measure, double confidence) {
-        return Comparison.of(List.of(one, other), measure.name(), confidence)
-                .filter(both -> both.pairs().getFirst().finding() == Comparison.Finding.BETTER)
-                .isPresent();
     }
 
     /** A reference may be better than the best, but a star beside a reference with the same value would mislead. */

@@ -204,11 +204,10 @@ class HeadlineTest {
 
         assertThat(run.answer())
                 .matches(
-                        "The longest outage was \\d+ ms \\(95 % interval \\d+ to \\d+ ms\\)\\. Most of it .* Every history was linearizable.*");
+                        "The longest outage was \\d+ ms on average \\(95 % interval \\d+ to \\d+ ms\\) and \\d+ ms at worst\\. Most of it .* Every history was linearizable.*");
         assertThat(run.cause().key()).isEqualTo("electionTimeout");
-        assertThat(run.why())
-                .contains(Math.round(run.measure("outage").path("max").doubleValue() / 1e6)
-                        + " ms in the worst of 8 trials");
+        assertThat(run.answer())
+                .contains(Math.round(run.measure("outage").path("max").doubleValue() / 1e6) + " ms at worst");
     }
 
     @Test
@@ -313,7 +312,7 @@ class HeadlineTest {
 
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.answer())
-                .contains("of the operations were given up", "An outage lasted to the end", "Not checked: progress.");
+                .contains("of the operations were given up", "and one lasted to the end", "Not checked: progress.");
     }
 
     @Test
@@ -401,7 +400,7 @@ class HeadlineTest {
         Answered dead = run(scenario + "faults: [ { at: 2s, crash: all } ]");
 
         assertThat(healed.mean("outage")).isBetween(6e9, 7.5e9);
-        assertThat(dead.answer()).startsWith("An outage lasted to the end");
+        assertThat(dead.answer()).matches("The longest outage was .* or more, and one lasted to the end.*");
     }
 
     @Test

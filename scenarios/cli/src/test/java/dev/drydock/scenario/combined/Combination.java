@@ -104,7 +104,10 @@ record Combination(String template) {
                     trials,
                     (spec, seed, number) -> {
                         TrialOutcome outcome = limited(spec, seed, number);
-                        all.put(number, outcome.record());
+                        // The search for a warm-up runs more.
+                        if (number <= trials) {
+                            all.put(number, outcome.record());
+                        }
                         return outcome;
                     },
                     RunProgress.SILENT);

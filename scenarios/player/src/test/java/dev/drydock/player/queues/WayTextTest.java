@@ -257,13 +257,12 @@ class WayTextTest {
         assertThat(trial.lines(0, 1)).hasSize(2 + Way.MOST + 2);
         assertThat(trial.way(1)).contains("""
                         8 The broker takes it back from s1, because its consumer rejected it with requeue.
-                        8 999,967 steps are left out here, with 249,992 deliveries.
-                        499992 The broker takes it back from s1, because its consumer rejected it with requeue.
+                        8 999,970 steps are left out here, with 249,993 deliveries.
+                        499993 s1 fails, because it is poison.
                         """).endsWith("""
-                        499998 The broker delivers it to s1. This is delivery 250,000.
-                        499998 s1 starts to handle it.
-                        499999 s1 fails after 1 ms, because it is poison.
-                        end At the end of the trial, the broker has no acknowledgement for it.
+                        500000 The broker delivers it to s1. This is delivery 250,001.
+                        500000 s1 starts to handle it.
+                        end At the end of the trial, s1 has still not finished it.
                         """);
     }
 
