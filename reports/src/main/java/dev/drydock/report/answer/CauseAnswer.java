@@ -141,6 +141,10 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
                 Stream.of((followsItsVariants() ? "" : where)
                         + spent
                         + reason(cause)
+                        + delay.aftermath()
+                                .map(rest -> ", and " + Math.round(100 * rest.share()) + " % "
+                                        + reason(rest.part().cause()))
+                                .orElse("")
                         + HeldAutoscaler.beside(cause, delay.variant())
                                 .map(held -> ", and " + obstacle(held))
                                 .orElse("")),

@@ -99,6 +99,15 @@ public record Delay(
         return nanos() / (time.ofOutage() ? outage().mean().value() : time.nanos(band()));
     }
 
+    /** Returns the clients' wait after this part of an outage, if it is long. Then a shorter trouble alone may change nothing. */
+    public Optional<Delay> aftermath() {
+        return time.parts().stream()
+                .filter(other -> !other.equals(part) && other.cause().name().equals(OperationCause.FINDING.id()))
+                .map(other -> new Delay(measure, variant, time, other, Optional.empty()))
+                .filter(other -> other.share() >= OF_OUTAGE)
+                .findFirst();
+    }
+
     /** Returns the outage that its time is a part of. */
     public MeasureSummary outage() {
         return Variants.summary(variant, time.measure()).orElseThrow();
