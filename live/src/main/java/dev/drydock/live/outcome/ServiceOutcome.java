@@ -122,6 +122,9 @@ final class ServiceOutcome {
     void measure(Map<String, Double> measures) {
         stats.measure(prefix, measures);
         stats.measureRecovery(prefix, measures);
+        if (stats.backlogGrows(true)) {
+            measures.replace(prefix + Measures.RECOVERED, 0.0);
+        }
         calls.measure(prefix, measures);
         if (!hasServerTimes || !counts.knows(this::isServer, CounterReading.WASTED)) {
             measures.remove(prefix + Measures.WASTED_WORK);

@@ -79,7 +79,7 @@ class BottleneckAnswerTest {
         assertThat(run(BACKLOG + "sweep: { queues.jobs.consumers.count: [1, 4] }")
                         .answer())
                 .containsIgnoringCase("with count = 1, the consumers never catch up at this rate")
-                .containsIgnoringCase("with count = 4, the consumers did not catch up within");
+                .containsIgnoringCase("with count = 4, the consumers were still behind at the end");
     }
 
     /** 300 messages take 7.5 s with two consumers, and 3.3 s with three. */

@@ -110,7 +110,7 @@ final class ConnectionRecount implements Recount {
             for (Attempt attempt : attempts) {
                 boolean waits = attempt.waited && attempt.waitedUntil < 0;
                 long until = waits ? counted.end : Math.max(attempt.begun, attempt.waitedUntil);
-                boolean straddles = attempt.begun < counted.warmup && until > counted.warmup;
+                boolean straddles = attempt.begun < counted.warmup && (waits || until > counted.end);
                 if ((attempt.waited || attempt.server >= 0) && (straddles || counted.isMeasured(attempt.begun))) {
                     nanos += (double) (until - Math.max(attempt.begun, counted.warmup));
                     count++;

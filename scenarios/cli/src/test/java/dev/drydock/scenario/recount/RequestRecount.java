@@ -58,16 +58,17 @@ final class RequestRecount implements Recount {
         RequestEvents events = new RequestEvents();
         TrialRun run = Trials.of(spec, seed, null, null, events);
         CoreTimes.run(run, events, counted);
+        TrialRecord trial = run.outcome(seed, 1).record();
         for (int i = 0; i < events.services.size(); i++) {
             ServiceSpec service = spec.services().orElseThrow().services().get(i);
-            new Count(service, i == 0 ? "" : service.name() + ".", events.services.get(i), counted).all();
+            new Count(service, i == 0 ? "" : service.name() + ".", events.services.get(i), counted).all(trial);
         }
-        return run.outcome(seed, 1).record();
+        return trial;
     }
 
     private record Count(ServiceSpec spec, String prefix, RequestEvents.Service seen, Counted counted) {
 
-        void all() {
+        void all(TrialRecord trial) {
             List<Request> requests = spec.fanOut().map(this::wholes).orElse(seen.requests);
             outcomes(requests);
             servers();
@@ -76,7 +77,7 @@ final class RequestRecount implements Recount {
                 calls();
             }
             if (hasCalls || spec.calls().toGroup()) {
-                recovered(requests);
+                recovered(requests, trial.measures().getOrDefault(prefix + "overloaded", 0.0) == 1);
             }
             if (spec.calls().toGroup()) {
                 List<Asked> asked = requests.stream()
@@ -203,28 +204,26 @@ final class RequestRecount implements Recount {
             }
         }
 
-        private void recovered(List<Request> all) {
+        private void recovered(List<Request> all, boolean overloaded) {
+            long slowest = all.stream()
+                    .filter(each -> each.how == Ended.OK && each.end <= counted.end)
+                    .mapToLong(each -> each.end - each.start)
+                    .max()
+                    .orElse(0);
+            Predicate<Request> served = each -> each.how == Ended.OK && each.end - each.start <= 5 * slowest;
             Counted tenth = new Counted(counted.end - counted.end / 10, counted.end);
             List<Request> last =
                     all.stream().filter(each -> tenth.isMeasured(each.start)).toList();
             long lostTime = all.stream()
-                    .filter(each -> each.how != Ended.OK)
+                    .filter(served.negate())
                     .mapToLong(each -> tenth.measured(each.start, each.end))
                     .sum();
             boolean stuck = spec.traffic().isPresent()
                     && spec.traffic().get().arrivals() instanceof ArrivalSpec.Closed loop
                     && 10 * lostTime > loop.clients() * tenth.span();
             if (stuck || !last.isEmpty()) {
-                counted.put(
-                        prefix + "recovered",
-                        !stuck
-                                        && 10
-                                                        * last.stream()
-                                                                .filter(each -> each.how == Ended.OK)
-                                                                .count()
-                                                >= 9L * last.size()
-                                ? 1
-                                : 0);
+                boolean most = 10 * last.stream().filter(served).count() >= 9L * last.size();
+                counted.put(prefix + "recovered", most && !stuck && !overloaded ? 1 : 0);
             }
         }
     }

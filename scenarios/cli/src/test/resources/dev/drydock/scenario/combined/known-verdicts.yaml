@@ -92,3 +92,44 @@ nodes: {group: {protocol: raft, count: 3}}
 workload: {arrivals: {poisson: 10/s}, operations: {write: 100%}}
 faults: [{at: 9900ms, for: 10ms, pause: follower}]
 expect: [unavailability < 5s, outage < 5s]
+---
+# BROKEN: Nothing is answered until long after the load.
+scenario: rec0
+duration: 20s
+measure: {trials: 2}
+services: {api: {traffic: {arrivals: {constant: 20/s}}, work: 1ms, servers: {faults: [{at: 17900ms, for: 15s, pause: all}]}, balancer: {policy: random}, caller: {timeout: 60s}}}
+expect: [recovered = 100%]
+---
+# BROKEN: All clients of the second service wait.
+scenario: second
+duration: 20s
+measure: {trials: 2}
+services:
+  api: {traffic: {arrivals: {constant: 2/s}}, work: 1ms, balancer: {policy: random}, caller: {timeout: 60s}}
+  c: {traffic: {arrivals: {closed: {clients: 10, think: 100ms}}}, work: 1ms, servers: {faults: [{at: 10s, for: 25s, pause: all}]}, balancer: {policy: random}, caller: {timeout: 60s}}
+expect: [recovered = 100%, c.recovered = 100%]
+---
+# UNDECIDED: Half of the requests have yet to time out.
+scenario: tmo2
+duration: 10s
+measure: {trials: 1}
+services: {api: {traffic: {arrivals: {constant: 10/s}}, work: 1ms, servers: {count: 2, faults: [{blackHole: s1}]}, balancer: {policy: round-robin}, caller: {timeout: 30s}}}
+expect: [timedOut < 1%]
+---
+# HELD: A parked message is meant to stay.
+scenario: parked
+duration: 20s
+measure: {trials: 1}
+queues:
+  q: {rabbitmq: {prefetch: 1, requeue: false, dead-letter-exchange: parked}, publish: {constant: 10/s}, consumers: {count: 1, work: 10ms, faults: [{errors: all, share: 2%}]}}
+  parked: {rabbitmq: {}}
+expect: [age.max < 1h]
+---
+# BROKEN: Each wait lasts 5 s.
+scenario: conn
+duration: 20s
+measure: {trials: 1, warmup: 10s}
+services:
+  api: {traffic: {arrivals: {closed: {clients: 11, think: 0s}}}, work: 500ms, servers: {cores: 20}, balancer: {policy: random, connections: {protocol: http1, size: 1}}}
+answer: [connections.wait, latency.mean]
+expect: [connections.wait < 4.5s]

@@ -29,11 +29,9 @@ final class WithoutContainers implements RemarkRule {
         });
         String change = "name a workload of nodes.containers in " + String.join(" or ", keys);
         if (outside.isEmpty()) {
-            view.remark(
-                    "measure.warmup",
-                    "a workload is measured from the moment when all its replicas first serve",
-                    "remove the key");
-        } else if (deployment.isEmpty()) {
+            return;
+        }
+        if (deployment.isEmpty()) {
             view.remark("machines", "only containers and shards run on machines, and the scenario has none", change);
         } else if (!carriesAny(view, deployment.get())) {
             String what = "cannot affect " + String.join(" or ", outside) + ": no group or service runs in containers";

@@ -126,8 +126,8 @@ record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
 
     private String notOver(MeasureSummary samples) {
         String open = trials() == 1
-                ? "it was not over when the trial ended"
-                : "in " + samples.censored().size() + " of " + trials() + " trials it was not over at the end";
+                ? "a period was not over when the trial ended"
+                : "in " + samples.censored().size() + " of " + trials() + " trials a period was not over at the end";
         return (trials() == 1 ? "at least " : "mean above ")
                 + Quantities.value(samples.mean(), samples.measure().unit()) + ": " + open;
     }

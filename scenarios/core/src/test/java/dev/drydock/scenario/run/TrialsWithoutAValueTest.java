@@ -85,7 +85,7 @@ class TrialsWithoutAValueTest {
 
         assertThat(variant.expectations()).extracting(Expectation::status).containsExactly(Status.BROKEN, Status.HELD);
         assertThat(variant.expectations().getFirst().detail())
-                .matches("mean above [0-9.]+ s: in \\d+ of 12 trials it was not over at the end");
+                .matches("mean above [0-9.]+ s: in \\d+ of 12 trials a period was not over at the end");
     }
 
     @Test

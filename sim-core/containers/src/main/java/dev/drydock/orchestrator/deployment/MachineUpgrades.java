@@ -70,7 +70,7 @@ final class MachineUpgrades {
                                 "Time from the request to upgrade machines until all of them were in use again; the longest, including the warm-up.")
                         .phrased("time of the machine upgrade")
                         .stated("the upgrade of all machines took %s")
-                        .with(traits -> traits.ifUnended("the upgrade did not end within %s"))
+                        .with(traits -> traits.ifUnended("the longest upgrade took %s or more, and one did not end"))
                         .ranked(10),
                 Measure.time(
                                 Measures.UPGRADE_HELD,

@@ -66,7 +66,7 @@ final class UpdateMeter {
                                         + " the longest, including the warm-up.")
                         .phrased("time of the longest update")
                         .stated("an update took %s")
-                        .with(traits -> traits.ifUnended("an update did not end within %s")),
+                        .with(traits -> traits.ifUnended("the longest update took %s or more, and one did not end")),
                 Measure.count(
                                 Measures.ROLLOUTS_FAILED,
                                 "Failed updates",

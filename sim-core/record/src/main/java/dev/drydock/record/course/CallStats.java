@@ -129,6 +129,7 @@ public final class CallStats {
                 Measure.share(Measures.TIMED_OUT, "Timed out", "Share of requests that timed out at their caller.")
                         .phrased("share of requests that timed out")
                         .stated("%s of the requests timed out")
+                        .with(traits -> traits.leavesOut(Measures.UNFINISHED))
                         .tolerating(0.02),
                 Measure.share(
                                 Measures.WASTED_WORK,

@@ -43,8 +43,8 @@ public final class ConnectionStats {
     /** Number of waits that began before the end of the load, and have not ended. */
     private long unfinished;
 
-    /** How long those that have ended went on after the load. */
-    private double lateNanos;
+    /** How long those that have ended went on after the load, minus the measured part of those that do not count. */
+    private double correction;
 
     /**
      * Creates statistics for this part of the trial.
@@ -94,7 +94,7 @@ public final class ConnectionStats {
         return unknown.mean();
     }
 
-    /** Records that an attempt begins to wait for a connection. One of the warm-up counts unless its wait ends there. */
+    /** Records that an attempt begins to wait for a connection. One of the warm-up counts only if its wait outlasts the load. */
     public void waits(long now) {
         waiting.add(1, now);
         attempts += now < warmup ? 1 : 0;
@@ -104,10 +104,13 @@ public final class ConnectionStats {
     /** Records that an attempt no longer waits, whether or not it has a connection. */
     public void waited(long since, long now) {
         waiting.add(-1, now);
-        attempts -= since < warmup && now <= warmup ? 1 : 0;
+        if (since < warmup && now <= end) {
+            attempts--;
+            correction -= Math.max(0, now - warmup);
+        }
         if (since < end) {
             unfinished--;
-            lateNanos += Math.max(0, now - end);
+            correction += Math.max(0, now - end);
         }
     }
 
@@ -147,7 +150,7 @@ public final class ConnectionStats {
     }
 
     private double meanWait() {
-        return (waiting.measured() + lateNanos) / attempts;
+        return (waiting.measured() + correction) / attempts;
     }
 
     /** Adds the wait as a lower bound if an attempt still waits. */
@@ -205,7 +208,7 @@ public final class ConnectionStats {
                                 "Wait for a connection",
                                 "Mean time that an attempt waited for a connection to open or become free; part of the"
                                         + " latency. A wait is followed beyond the load; one that never ends counts until"
-                                        + " the end of the load, and makes this a lower bound.")
+                                        + " the end of the load, and makes this a lower bound. One from the warm-up counts only if it outlasts the load.")
                         .ranked(144),
                 Measure.period(AGE, "Age of connections", "Mean age of the connection on which an attempt was sent.")
                         .preferring(Measure.Better.NEITHER));

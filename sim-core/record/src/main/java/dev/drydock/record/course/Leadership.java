@@ -345,7 +345,7 @@ public final class Leadership {
                                 Measure.period(
                                                 Measures.LEADERLESS_MEAN,
                                                 "Leaderless time, mean",
-                                                "Mean time without a leader per loss of a leader during the warm-up or the load.")
+                                                "Mean time without a leader per loss of a leader, including the warm-up.")
                                         .phrased("mean leaderless time")
                                         .stated("each change of leader took %s")
                                         .ranked(320)

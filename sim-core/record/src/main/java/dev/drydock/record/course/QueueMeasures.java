@@ -40,6 +40,10 @@ public final class QueueMeasures {
      * @param measured tests whether the run has the measure with a name
      */
     public static boolean isCountedElsewhere(Measure measure, Predicate<String> measured) {
+        if (measure.plainName().equals(AGE)) {
+            // A queue that is meant to keep its messages has no goodput.
+            return !measured.test(measure.sibling(Measures.GOODPUT));
+        }
         return (measure.is(Traits.Kind.LATENCY)
                         || measure.is(Traits.Kind.LOSS)
                         || measure.plainName().equals(Measures.ERRORS))
@@ -92,7 +96,8 @@ public final class QueueMeasures {
                                 CATCH_UP,
                                 "Time to catch up",
                                 "Time from the max backlog, prefetched messages included, until at most 1% of it and 5 messages per busy consumer were left; if there are faults, outages, containers or a backlog.")
-                        .with(traits -> traits.ifUnended("the consumers did not catch up within %s"))
+                        .with(traits -> traits.ifUnended(
+                                "the consumers were still behind at the end, and need %s or more to catch up"))
                         .ranked(128),
                 Measure.count(
                                 REDELIVERED,

@@ -53,6 +53,10 @@ public final class ServiceStats {
     private long failedLate;
     private long offeredLast;
     private long okLast;
+
+    /** The longest latency of a success during the load. */
+    private long slowest;
+
     /** The time in the last part that requests took which did not succeed. */
     private double lostLast;
 
@@ -131,7 +135,12 @@ public final class ServiceStats {
 
     private void succeeded(long now, long arrived, long waited) {
         untalliedOk++;
-        okLast += arrived >= lastPart && arrived < end ? 1 : 0;
+        slowest = now <= end ? Math.max(slowest, now - arrived) : slowest;
+        if (now - arrived > Unanswered.OVERDUE * slowest) {
+            lostLast += inLastPart(arrived, now);
+        } else if (arrived >= lastPart && arrived < end) {
+            okLast++;
+        }
         if (outage != null) {
             outage.succeeded(now, begun > over);
         }
@@ -447,8 +456,9 @@ public final class ServiceStats {
                 Measure.indicator(
                                 Measures.RECOVERED,
                                 "Recovered at the end",
-                                "1 if at least 90% of the requests that arrived in the last tenth of the load succeeded, however slowly, and"
-                                        + " simulated closed-loop clients lost at most 10% of that time to requests that did not; otherwise 0.")
+                                "1 if at least 90% of the requests that arrived in the last tenth of the load succeeded, and"
+                                        + " simulated closed-loop clients lost at most 10% of that time to requests that did not; otherwise, or if it is overloaded, 0."
+                                        + " An answer after the load counts only if it took at most five times as long as the slowest before.")
                         .preferring(Better.HIGHER)
                         .phrased("share of trials that recovered")
                         .ranked(230)

@@ -235,6 +235,9 @@ public final class Services implements Part, EndState {
             Service service = services.get(i);
             service.measure(prefix(i), measures);
             measures.replace(prefix(i) + Measures.OVERLOADED, steady.isOverloaded(service) ? 1.0 : 0.0);
+            if (steady.isOverloaded(service)) {
+                measures.replace(prefix(i) + Measures.RECOVERED, 0.0);
+            }
         }
         services.forEach(service -> {
             steady.behind(service).ifPresent(service::waitsFor);
