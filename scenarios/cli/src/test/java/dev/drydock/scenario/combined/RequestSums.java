@@ -32,7 +32,7 @@ final class RequestSums {
             }
         });
         trial.times().stream()
-                .filter(spent -> spent.of().noun().equals("request"))
+                .filter(spent -> !spent.ofOutage() && spent.of().noun().equals("request"))
                 .forEach(spent -> check(spent, trial));
     }
 
