@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Reads the private state of the model, where no witness is told of it. */
+/** Reads the private state of the model, for what no witness reports. */
 final class Fields {
 
     private static final Map<Class<?>, Map<String, Field>> KNOWN = new ConcurrentHashMap<>();

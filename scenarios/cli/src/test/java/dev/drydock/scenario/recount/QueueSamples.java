@@ -7,7 +7,7 @@ import dev.drydock.sim.service.queue.QueueParts;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What no witness is told about a queue: the state of its consumers and partitions, read after each event. */
+/** The state of a queue's consumers and partitions, read after each event. */
 final class QueueSamples {
 
     final QueueParts parts;

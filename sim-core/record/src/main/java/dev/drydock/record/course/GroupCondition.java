@@ -6,8 +6,7 @@ import dev.drydock.protocol.Tuning;
 import dev.drydock.record.TimelineEvent.Kind;
 import dev.drydock.record.cause.GroupKind;
 import dev.drydock.record.cause.Term;
-import java.util.ArrayList;
-import java.util.List;
+import dev.drydock.record.course.Troubles.Period;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 
@@ -17,7 +16,7 @@ import java.util.function.IntPredicate;
  * then assessed together.
  */
 public final class GroupCondition implements Connectivity {
-    private static final long NEVER = Long.MAX_VALUE;
+    private static final long NEVER = Troubles.NEVER;
 
     /** Elections keep failing if none is won within this many of the longest timeouts after a node first stood. */
     private static final int FAILING_AFTER = 2;
@@ -60,21 +59,6 @@ public final class GroupCondition implements Connectivity {
         }
     }
 
-    /** A time in which the group could not answer. */
-    private static final class Period {
-        final OperationCause cause;
-        final long from;
-        long until = NEVER;
-
-        /** When a request first reached a node that could answer it afterwards. */
-        long found = NEVER;
-
-        Period(OperationCause cause, long from) {
-            this.cause = cause;
-            this.from = from;
-        }
-    }
-
     private static final class Node {
         Kind process = Kind.CRASHED;
 
@@ -102,10 +86,7 @@ public final class GroupCondition implements Connectivity {
     private final long timeout;
 
     private final Node[] nodes;
-    private final List<Period> periods = new ArrayList<>();
-
-    /** Null while the group can answer. */
-    private Period open;
+    private final Troubles troubles = new Troubles();
 
     private long changedAt;
     private boolean needsMajority = true;
@@ -216,9 +197,8 @@ public final class GroupCondition implements Connectivity {
     /** Records that a node has answered a write that it got at this time, which shows that the group could answer. */
     public void served(long since, long now) {
         settle(now);
-        if (open != null && open.from < since) {
-            periods.removeLast();
-            open = null;
+        if (troubles.beganBefore(since)) {
+            troubles.withdraw();
         }
     }
 
@@ -232,39 +212,25 @@ public final class GroupCondition implements Connectivity {
     /** Records that a request which can be answered has been with the group since this time. */
     public void reached(long since, long now) {
         if (isSought(now)) {
-            periods.getLast().found = Math.max(since, periods.getLast().until);
+            troubles.reached(since);
         }
     }
 
     private boolean isSought(long now) {
-        return !periods.isEmpty() && periods.getLast().found == NEVER && trouble(now) == null;
+        return troubles.awaitsRequest() && trouble(now) == null;
     }
 
-    /** Returns an outage's time by the number of its cause, from the first trouble in it on: the troubles, and what follows each. */
+    /** Returns an outage's time by the number of its cause. */
     long[] split(Outage outage, long clientTimeout) {
-        long[] nanos = new long[OperationCause.ALL.length];
-        long next = outage.from() + outage.nanos();
-        settle(next);
-        spend(outage.from(), next, nanos);
-        // After a timeout at each node that may be down, a client would have found one that answers. The rest of the
-        // time, none was looking.
-        long search = clientTimeout * Math.max(1, nodes.length / 2);
-        for (int i = periods.size() - 1; i >= 0 && periods.get(i).until > outage.from(); i--) {
-            Period period = periods.get(i);
-            if (period.until < next) {
-                long found = Math.min(period.found, next);
-                nanos[OperationCause.FINDING.number()] += Math.min(search, found - period.until);
-                nanos[OperationCause.FIRST_ANSWER.number()] += next - found;
-            }
-            next = Math.min(next, period.from);
-        }
-        return nanos;
+        settle(outage.from() + outage.nanos());
+        // After a timeout at each node that may be down, any client that was looking has found one that answers.
+        return troubles.split(outage, clientTimeout * Math.max(1, nodes.length / 2));
     }
 
     /** Returns what keeps the group from answering now; null if nothing does. */
     public OperationCause trouble(long now) {
         settle(now);
-        return open == null ? null : open.cause;
+        return troubles.present();
     }
 
     /** Returns true if a node that sends clients on does so because of a change that was asked for. */
@@ -351,7 +317,7 @@ public final class GroupCondition implements Connectivity {
     /** Returns true if neither the group nor a node has had any trouble since this time. */
     public boolean isCalmSince(long since, long now) {
         settle(now);
-        return (periods.isEmpty() || periods.getLast().until <= since) && !lacksPeer(since);
+        return troubles.noneSince(since) && !lacksPeer(since);
     }
 
     /** Returns true if the protocol has leaders. */
@@ -362,12 +328,12 @@ public final class GroupCondition implements Connectivity {
     /** Returns true if one trouble of the group lasted from before one time until after another. */
     boolean lasted(long from, long until) {
         settle(until);
-        return open != null && open.from < from;
+        return troubles.beganBefore(from);
     }
 
     /** Returns for how long between two times the last absence of a node lasted. */
     public long absent(int node, long from, long until) {
-        return nodes[node].absence == null ? 0 : overlap(nodes[node].absence, from, until);
+        return nodes[node].absence == null ? 0 : nodes[node].absence.overlap(from, until);
     }
 
     /** Returns the kind of a node's last absence, if it had one. */
@@ -381,24 +347,12 @@ public final class GroupCondition implements Connectivity {
      * @param nanos by the number of the cause
      */
     long spend(long from, long until, long[] nanos) {
-        long sum = 0;
-        for (int i = periods.size() - 1; i >= 0 && periods.get(i).until > from; i--) {
-            long some = overlap(periods.get(i), from, until);
-            nanos[periods.get(i).cause.number()] += some;
-            sum += some;
-        }
-        return sum;
+        return troubles.spend(from, until, nanos);
     }
 
     /** Forgets the periods that ended before this time, if there are many. */
     void forget(long before) {
-        if (periods.size() > 1024 && periods.get(512).until < before) {
-            periods.subList(0, 512).clear();
-        }
-    }
-
-    private static long overlap(Period period, long from, long until) {
-        return Math.max(0, Math.min(until, period.until) - Math.max(from, period.from));
+        troubles.forget(before);
     }
 
     /** Brings the periods up to date. */
@@ -407,9 +361,9 @@ public final class GroupCondition implements Connectivity {
             assess(changedAt);
             changedAt = NEVER;
         }
-        if (overdueAt <= now && open != null && open.from < overdueAt) {
-            begin(overdue == OperationCause.FAILING_ELECTIONS ? explain(overdue, -1) : overdue, overdueAt);
-            rules.causedElection(open.cause);
+        if (overdueAt <= now && troubles.beganBefore(overdueAt)) {
+            troubles.begin(overdue == OperationCause.FAILING_ELECTIONS ? explain(overdue, -1) : overdue, overdueAt);
+            rules.causedElection(troubles.present());
         }
     }
 
@@ -443,7 +397,7 @@ public final class GroupCondition implements Connectivity {
             if (cause == OperationCause.NO_MAJORITY && rules.lacksDetail(cause)) {
                 rules.detail(cause, layout.absence());
             }
-            begin(cause, now);
+            troubles.begin(cause, now);
         }
     }
 
@@ -537,16 +491,6 @@ public final class GroupCondition implements Connectivity {
             rules.detail(cause, layout.obstacle(node));
         }
         return root;
-    }
-
-    private void begin(OperationCause cause, long now) {
-        if (open != null) {
-            open.until = now;
-        }
-        open = cause == null ? null : new Period(cause, now);
-        if (open != null) {
-            periods.add(open);
-        }
     }
 
     /** Returns true if no node has a majority without those that still hear from this leader. */

@@ -96,7 +96,7 @@ public final class Leadership {
         awaitsNodes = true;
     }
 
-    /** Lets a first election that ends before this time stand for one before the trial: it is no leaderless time. */
+    /** Does not count a first election that ends before this time as leaderless time, because it represents one before the trial. */
     public void skipFirstElection(long nanos) {
         skippedBefore = nanos;
     }
