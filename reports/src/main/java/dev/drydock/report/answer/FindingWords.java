@@ -293,7 +293,7 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
                 : new Statement(
                         MeasureWords.clause(value.variant(), value.summary(), isFirst(value)),
                         MeasureWords.worst(value.summary())
-                                .filter(any -> !isFirst(value) || !MeasureWords.isExtreme(measure))
+                                .filter(any -> !isFirst(value) || !Means.isExtreme(measure))
                                 .stream()
                                 .toList(),
                         List.of());

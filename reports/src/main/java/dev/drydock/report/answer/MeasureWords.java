@@ -8,6 +8,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.Bottlenecks;
@@ -46,7 +47,7 @@ final class MeasureWords {
                     + CountText.grouped(summary.samples().size(), "trial");
         }
         boolean withWorst = first
-                && isExtreme(measure)
+                && Means.isExtreme(measure)
                 && summary.min() < summary.max()
                 && measure.better() != Measure.Better.NEITHER
                 && !summary.hasLowerBounds();
@@ -72,19 +73,9 @@ final class MeasureWords {
         return summary.measure().better() == Measure.Better.HIGHER ? summary.min() : summary.max();
     }
 
-    /** Returns true for a period, or a trial's largest or smallest value. The mean of these would be taken for something that happened. */
-    static boolean isExtreme(Measure measure) {
-        return (measure.unit() == Measure.Unit.NANOSECONDS && !measure.is(Traits.Kind.LATENCY))
-                || measure.name().matches(".*[.](max|min|longest|lag)");
-    }
-
     /** Names a measure whose values in several variants follow. */
     static String subject(RunRecord run, Measure measure) {
-        boolean varies = run.variants().stream()
-                .flatMap(variant -> Variants.summary(variant, measure.name()).stream())
-                .anyMatch(summary -> summary.min() < summary.max());
-        return (varies && isExtreme(measure) && !measure.name().endsWith(".mean") ? "on average, the " : "the ")
-                + measure.phrase();
+        return (Means.needsSaying(run, measure) ? "on average, the " : "the ") + measure.phrase();
     }
 
     /** States the mean as a number, even if it is 0. */
@@ -107,7 +98,7 @@ final class MeasureWords {
                 ? Quantities.value(summary.mean(), measure.unit())
                 : value(summary);
         boolean isMean =
-                summary.min() < summary.max() && (isExtreme(measure) || PooledPercentile.isPercentile(measure));
+                summary.min() < summary.max() && (Means.isExtreme(measure) || PooledPercentile.isPercentile(measure));
         return stated(measure, value)
                 + (isMean ? " on average" : "")
                 + (interval ? Words.interval(summary.mean(), measure.unit()) : "")

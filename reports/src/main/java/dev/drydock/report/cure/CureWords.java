@@ -7,6 +7,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.report.proxy.ProxyAdvice;
+import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Words;
 import java.util.ArrayList;
@@ -197,10 +198,11 @@ public final class CureWords {
     }
 
     /** Returns a clause and the word that leads on from it; nothing if the measure has not visibly changed. */
-    private static String effect(Cures.Shift shift, String conjunction) {
+    private String effect(Cures.Shift shift, String conjunction) {
         return shift == null || value(shift, shift.before()).equals(value(shift, shift.after()))
                 ? ""
-                : moved(shift) + " to " + value(shift, shift.after()) + ", " + conjunction + " ";
+                : moved(shift) + " to " + value(shift, shift.after())
+                        + (Means.needsSaying(run, shift.measure()) ? " on average" : "") + ", " + conjunction + " ";
     }
 
     private static String moved(Cures.Shift shift) {

@@ -7,6 +7,7 @@ import dev.drydock.record.Estimate;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.wording.Failure;
+import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.WrittenBound;
 import dev.drydock.verdict.Bound;
@@ -41,7 +42,8 @@ final class BoundFigure {
         double high = ranged ? mean.high() : mean.value();
         double full = Math.max(high, bound.value()) * 100 / (100 - MARGIN);
         double scale = full > 0 ? 100 / full : 0;
-        String value = Quantities.value(mean, bound.measure().unit());
+        String value = (summary.hasLowerBounds() ? Means.AT_LEAST : "")
+                + Quantities.value(mean, bound.measure().unit());
         return div(
                         label(bound.value() * scale, "expected " + WrittenBound.words(bound))
                                 .withClass("expected"),

@@ -29,7 +29,7 @@ public final class Means {
                     + " check, has a refused setting, loses more requests or has no steady state.";
 
     /** Prefix for a lower bound. */
-    private static final String AT_LEAST = "≥ ";
+    public static final String AT_LEAST = "≥ ";
 
     /** Follows a latency that is still rising. */
     public static final String RISING = " ↑";
@@ -46,6 +46,21 @@ public final class Means {
     private static final Pattern SOME_TRIALS = Pattern.compile("\\([\\d,]+ of [\\d,]+\\)");
 
     private Means() {}
+
+    /** Returns true for a period, or a trial's largest or smallest value. The mean of these would be taken for something that happened. */
+    public static boolean isExtreme(Measure measure) {
+        return (measure.unit() == Unit.NANOSECONDS && !measure.is(Traits.Kind.LATENCY))
+                || measure.name().matches(".*[.](max|min|longest|lag)");
+    }
+
+    /** Returns true if a sentence about such a measure must say that its values are means over trials. */
+    public static boolean needsSaying(RunRecord run, Measure measure) {
+        return isExtreme(measure)
+                && !measure.name().endsWith(".mean")
+                && run.variants().stream()
+                        .flatMap(variant -> Variants.summary(variant, measure.name()).stream())
+                        .anyMatch(summary -> summary.min() < summary.max());
+    }
 
     /** Returns words such as {@code 215 ms over all trials together}. */
     public static String pooled(PooledPercentile pooled) {

@@ -120,7 +120,12 @@ final class OperationRecount implements Recount {
         counted.put("throughput", times.size() * 1e9 / counted.span());
         if (shards.size() == 1) {
             boolean recovered = recovery(shards.getFirst().faults, successes, counted);
-            unavailability(times, down || successes.isEmpty(), recovered, counted);
+            long until = successes.stream()
+                    .mapToLong(Operation::completedNanos)
+                    .filter(time -> time > counted.end && !down)
+                    .min()
+                    .orElse(counted.end);
+            unavailability(times, until, down || successes.isEmpty(), recovered, counted);
         }
         TrialRecord trial = outcome.record();
         trial.times().stream().filter(TimeSpent::ofOutage).forEach(split -> checkParts(split, trial, cluster));
@@ -211,7 +216,8 @@ final class OperationRecount implements Recount {
         return always;
     }
 
-    private static void unavailability(List<Long> successes, boolean down, boolean recovered, Counted counted) {
+    private static void unavailability(
+            List<Long> successes, long until, boolean down, boolean recovered, Counted counted) {
         long longest = 0;
         long last = counted.warmup;
         for (long success : successes) {
@@ -220,7 +226,7 @@ final class OperationRecount implements Recount {
         }
         counted.put(
                 "unavailability",
-                (double) Math.max(longest, counted.end - last),
+                (double) Math.max(longest, until - last),
                 down || (!recovered && counted.end - last >= longest));
     }
 }

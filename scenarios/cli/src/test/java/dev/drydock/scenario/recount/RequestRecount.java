@@ -61,14 +61,21 @@ final class RequestRecount implements Recount {
         TrialRecord trial = run.outcome(seed, 1).record();
         for (int i = 0; i < events.services.size(); i++) {
             ServiceSpec service = spec.services().orElseThrow().services().get(i);
-            new Count(service, i == 0 ? "" : service.name() + ".", events.services.get(i), counted).all(trial);
+            // Each service needs those after it. Nodes only crash, so the group is down exactly if it has no leader.
+            boolean down = trial.censored().containsKey("leaderless.total")
+                    || events.services.stream()
+                            .skip(i)
+                            .anyMatch(each -> each.servers.stream()
+                                    .map(server -> server.speaks.floorEntry(counted.end))
+                                    .noneMatch(last -> last != null && last.getValue()));
+            new Count(service, i == 0 ? "" : service.name() + ".", events.services.get(i), counted).all(trial, down);
         }
         return trial;
     }
 
     private record Count(ServiceSpec spec, String prefix, RequestEvents.Service seen, Counted counted) {
 
-        void all(TrialRecord trial) {
+        void all(TrialRecord trial, boolean down) {
             List<Request> requests = spec.fanOut().map(this::wholes).orElse(seen.requests);
             outcomes(requests);
             servers();
@@ -77,7 +84,7 @@ final class RequestRecount implements Recount {
                 calls();
             }
             if (hasCalls || spec.calls().toGroup()) {
-                recovered(requests, trial.measures().getOrDefault(prefix + "overloaded", 0.0) == 1);
+                recovered(requests, trial.measures().getOrDefault(prefix + "overloaded", 0.0) == 1, down);
             }
             if (spec.calls().toGroup()) {
                 List<Asked> asked = requests.stream()
@@ -204,13 +211,8 @@ final class RequestRecount implements Recount {
             }
         }
 
-        private void recovered(List<Request> all, boolean overloaded) {
-            long slowest = all.stream()
-                    .filter(each -> each.how == Ended.OK && each.end <= counted.end)
-                    .mapToLong(each -> each.end - each.start)
-                    .max()
-                    .orElse(0);
-            Predicate<Request> served = each -> each.how == Ended.OK && each.end - each.start <= 5 * slowest;
+        private void recovered(List<Request> all, boolean overloaded, boolean down) {
+            Predicate<Request> served = each -> each.how == Ended.OK && !(down && each.end > counted.end);
             Counted tenth = new Counted(counted.end - counted.end / 10, counted.end);
             List<Request> last =
                     all.stream().filter(each -> tenth.isMeasured(each.start)).toList();

@@ -133,3 +133,30 @@ services:
   api: {traffic: {arrivals: {closed: {clients: 11, think: 0s}}}, work: 500ms, servers: {cores: 20}, balancer: {policy: random, connections: {protocol: http1, size: 1}}}
 answer: [connections.wait, latency.mean]
 expect: [connections.wait < 4.5s]
+---
+# BROKEN: The second gap lasts 7 s, mostly after the load.
+scenario: two
+duration: 10s
+measure: {trials: 1}
+nodes: {group: {protocol: raft, count: 3}}
+workload: {arrivals: {constant: 10/s}, operations: {write: 100%}, timeout: 500ms}
+faults: [{at: 1s, for: 2s, crash: all},{at: 9s, for: 7s, crash: all}]
+expect: [unavailability < 3s]
+---
+# UNDECIDED: Only the quiet ending brings the nodes back.
+scenario: quiet2
+duration: 10s
+measure: {trials: 1}
+nodes: {group: {protocol: raft, count: 3}}
+workload: {arrivals: {constant: 10/s}, operations: {write: 100%}, timeout: 500ms, quiet: 5s}
+sweep: {faults: {dead: [{at: 9s, for: 1h, crash: all}], net: [{at: 1s, for: 2s, crash: all},{at: 9900ms, for: 1h, network: {loss: 100%}}]}}
+expect: [recovery < 3s, unavailability < 3s]
+---
+# BROKEN: An earlier freeze does not excuse the last.
+scenario: refreeze
+duration: 20s
+measure: {trials: 2, warmup: 6s}
+services:
+  api: {traffic: {arrivals: {closed: {clients: 10, think: 100ms}}}, work: 1ms, servers: {faults: [{at: 1s, for: 4s, pause: all},{at: 18050ms, for: 15s, pause: all}]}, balancer: {policy: random}, caller: {timeout: 60s}}
+  b: {traffic: {arrivals: {constant: 2/s}}, work: 1ms, servers: {faults: [{at: 7s, for: 4s, pause: all},{at: 17900ms, for: 15s, pause: all}]}, balancer: {policy: random}, caller: {timeout: 60s}}
+expect: [recovered = 100%]

@@ -276,13 +276,11 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, S
             });
         }
         boolean needed = compares || (ofGuests != null && ofGuests.needsQuiet());
-        boolean down = store.causes.condition().trouble(end) != null;
+        boolean down = store.clients.isDown();
         quiet.begin(spec.workload().orElseThrow().quietNanos().orElse(needed ? QuietEnding.USUAL_NANOS : 0));
         if (quiet.lasts()) {
             measureLeaders();
-            if (down) {
-                store.recorder.operations.markDownAtEnd();
-            }
+            store.recorder.operations.markQuietEnding(down);
         }
     }
 

@@ -330,6 +330,11 @@ public final class Clients extends Entity implements GroupEntry {
         return groups.getFirst().diagnosis.causes.term(cause);
     }
 
+    @Override
+    public boolean isDown() {
+        return groups.stream().allMatch(group -> group.diagnosis.condition.trouble(simulation.now()) != null);
+    }
+
     private void ask(ClientProcess process) {
         begun++;
         observer.invoked(process.group.diagnosis.shard, process.number() % process.group.network.sites());

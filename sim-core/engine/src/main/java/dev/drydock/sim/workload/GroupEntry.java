@@ -16,6 +16,9 @@ public interface GroupEntry {
      */
     Started start(int site, OperationKind kind, int key, Listener listener);
 
+    /** Returns true if no shard of the group can answer now. */
+    boolean isDown();
+
     /** Returns a cause with its details and its key, after the trial. */
     Term term(OperationCause cause);
 

@@ -93,7 +93,7 @@ public final class OperationMeasures {
                 Measure.period(
                                 Measures.UNAVAILABILITY,
                                 "Unavailability",
-                                "Longest period without a successful operation, up to the end of the load.")
+                                "Longest period without a successful operation. The last one counts up to the end of the load, or like an outage until a waiting operation succeeds.")
                         .phrased("longest gap between successes")
                         .with(traits -> traits.ifUnended(
                                 "the longest gap between successes was %s or more, and one lasted to the end"))

@@ -45,6 +45,11 @@ public final class OperationStats {
     private long lastSuccess = -1;
     private long lastInLoad = -1;
     private long longestGap;
+
+    /** The first success after the load of an operation that began during it; 0 if there is none. */
+    private long firstLate;
+
+    private boolean rescued;
     private Outage outage = Outage.NONE;
     private final List<Long> disturbances = new ArrayList<>();
     private long recovered;
@@ -126,7 +131,8 @@ public final class OperationStats {
         } else {
             beforeWarmup++;
         }
-        if (operation.outcome() == Outcome.OK) {
+        if (operation.outcome() == Outcome.OK && !rescued) {
+            firstLate = firstLate == 0 && now > end && operation.intendedNanos() < end ? now : firstLate;
             recover(now, operation.invokedNanos());
             succeed(now);
         }
@@ -209,9 +215,12 @@ public final class OperationStats {
         waiting.markRunning();
     }
 
-    /** Notes that the group cannot answer at the end of the load, and will only because all faults are ended then. */
-    public void markDownAtEnd() {
-        waiting.markDownAtEnd();
+    /** Notes that all faults are ended with the load. If the group is down or has not recovered by then, later answers end nothing. */
+    public void markQuietEnding(boolean down) {
+        rescued = down || !disturbances.isEmpty();
+        if (rescued) {
+            waiting.markDownAtEnd();
+        }
     }
 
     /** Records the start of a fault. */
@@ -255,9 +264,11 @@ public final class OperationStats {
         measures.put(Measures.OPERATIONS_FAILED, (double) failed);
         measures.put(Measures.OPERATIONS_UNKNOWN, (double) unknown);
         measures.put(Measures.RETRIES, (double) retries);
-        measures.put(Measures.UNAVAILABILITY, (double) Math.max(longestGap, until - Math.min(until, gapFrom())));
+
         measures.put(Measures.OPERATIONS_REFUSED, (double) refused);
         outage = waiting.longest(warmup, until);
+        long gapUntil = outage.open() ? until : Math.max(until, firstLate);
+        measures.put(Measures.UNAVAILABILITY, (double) Math.max(longestGap, gapUntil - gapFrom()));
         if (ended() > 0 || outage.nanos() > 0) {
             measures.put(Measures.OUTAGE, (double) outage.nanos());
         }

@@ -54,8 +54,7 @@ public final class ServiceStats {
     private long offeredLast;
     private long okLast;
 
-    /** The longest latency of a success during the load. */
-    private long slowest;
+    private boolean downAtEnd;
 
     /** The time in the last part that requests took which did not succeed. */
     private double lostLast;
@@ -135,8 +134,7 @@ public final class ServiceStats {
 
     private void succeeded(long now, long arrived, long waited) {
         untalliedOk++;
-        slowest = now <= end ? Math.max(slowest, now - arrived) : slowest;
-        if (now - arrived > Unanswered.OVERDUE * slowest) {
+        if (downAtEnd) {
             lostLast += inLastPart(arrived, now);
         } else if (arrived >= lastPart && arrived < end) {
             okLast++;
@@ -235,6 +233,11 @@ public final class ServiceStats {
     public void markEnd(long now) {
         note(now);
         areaAtEnd = area;
+    }
+
+    /** Notes that nothing can be answered as the load ends, so that later answers are no sign of a recovery by then. */
+    public void markDownAtEnd() {
+        downAtEnd = true;
     }
 
     /** Returns the number of requests that have arrived since the start of the trial. */
@@ -458,7 +461,7 @@ public final class ServiceStats {
                                 "Recovered at the end",
                                 "1 if at least 90% of the requests that arrived in the last tenth of the load succeeded, and"
                                         + " simulated closed-loop clients lost at most 10% of that time to requests that did not; otherwise, or if it is overloaded, 0."
-                                        + " An answer after the load counts only if it took at most five times as long as the slowest before.")
+                                        + " Answers after the load do not count if the service, or a service or group that it needs, was down when the load ended.")
                         .preferring(Better.HIGHER)
                         .phrased("share of trials that recovered")
                         .ranked(230)

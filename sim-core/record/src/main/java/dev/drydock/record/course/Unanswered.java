@@ -9,7 +9,7 @@ final class Unanswered {
     private static final int SIGNIFICANT_DIGITS = 3;
 
     /** A request is overdue once it is this many times as old as the slowest answer. */
-    static final int OVERDUE = 5;
+    private static final int OVERDUE = 5;
 
     /** Null while there are none, as in most trials. */
     private QuickHistogram ages;

@@ -56,17 +56,9 @@ class ServiceStatsTest {
 
         long last = end - end / 10;
         long offered = count(all, each -> each.arrived() >= last && each.arrived() < end);
-        long slowest = all.stream()
-                .filter(each -> each.ok() && each.ended() <= end)
-                .mapToLong(each -> each.ended() - each.arrived())
-                .max()
-                .orElse(0);
-        long answered = count(
-                all,
-                each -> each.ok()
-                        && each.ended() - each.arrived() <= 5 * slowest
-                        && each.arrived() >= last
-                        && each.arrived() < end);
+
+        long answered = count(all, each -> each.ok() && each.arrived() >= last && each.arrived() < end);
+
         assertThat(measures.getOrDefault(Measures.RECOVERED, 1.0))
                 .isEqualTo(offered == 0 || answered >= 0.9 * offered ? 1 : 0);
     }

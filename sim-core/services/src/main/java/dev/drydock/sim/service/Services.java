@@ -66,6 +66,9 @@ public final class Services implements Part, EndState {
 
     private final GroupExposure exposure;
 
+    /** Null if no service calls it. */
+    private final CalledGroup group;
+
     /** Null until the trial is measured. */
     private SteadyStates steady;
 
@@ -83,6 +86,7 @@ public final class Services implements Part, EndState {
     public Services(Simulation simulation, ServicesSpec spec, Directory directory, CalledGroup group) {
         this.simulation = simulation;
         this.spec = spec;
+        this.group = group;
         long end = spec.measure().durationNanos();
         MessageRoutes routes = new MessageRoutes(spec.services());
         Handovers handovers = new Handovers();
@@ -197,6 +201,17 @@ public final class Services implements Part, EndState {
     @Override
     public void markEnd() {
         services.forEach(Service::markEnd);
+        for (Service service : services) {
+            if (isDown(service)
+                    || ServiceEnding.needed(service, this::named).stream().anyMatch(this::isDown)) {
+                service.stats.markDownAtEnd();
+            }
+        }
+    }
+
+    private boolean isDown(Service service) {
+        return ServiceEnding.isDown(service)
+                || (service.spec.calls().toGroup() && group.entry().isDown());
     }
 
     /** Returns true while requests are in progress, for at most as long again as the load lasted, and for any delays. */
