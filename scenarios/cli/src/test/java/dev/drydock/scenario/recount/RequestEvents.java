@@ -45,7 +45,7 @@ final class RequestEvents implements ServiceWitness {
         /** Whether it is up from each time on. */
         final TreeMap<Long, Boolean> isUp = new TreeMap<>(Map.of(Asked.NEVER, false));
 
-        /** Whether it answers from each time on. */
+        /** Whether it answers at full speed from each time on. */
         final TreeMap<Long, Boolean> speaks = new TreeMap<>();
 
         /** In the measured time. */
@@ -83,7 +83,7 @@ final class RequestEvents implements ServiceWitness {
     @Override
     public void changed(long now, int service, int server, double speed, Condition condition) {
         services.get(service).servers.get(server).isUp.put(now, !condition.down());
-        services.get(service).servers.get(server).speaks.put(now, condition.speaks());
+        services.get(service).servers.get(server).speaks.put(now, condition.speaks() && condition.speed() == 1);
     }
 
     @Override

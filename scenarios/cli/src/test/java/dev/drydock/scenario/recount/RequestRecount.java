@@ -67,7 +67,7 @@ final class RequestRecount implements Recount {
                             .skip(i)
                             .anyMatch(each -> each.servers.stream()
                                     .map(server -> server.speaks.floorEntry(counted.end))
-                                    .noneMatch(last -> last != null && last.getValue()));
+                                    .anyMatch(last -> last != null && !last.getValue()));
             new Count(service, i == 0 ? "" : service.name() + ".", events.services.get(i), counted).all(trial, down);
         }
         return trial;
@@ -212,7 +212,8 @@ final class RequestRecount implements Recount {
         }
 
         private void recovered(List<Request> all, boolean overloaded, boolean down) {
-            Predicate<Request> served = each -> each.how == Ended.OK && !(down && each.end > counted.end);
+            Predicate<Request> served =
+                    each -> each.how == Ended.OK && !(down && each.end > counted.end + counted.end / 10);
             Counted tenth = new Counted(counted.end - counted.end / 10, counted.end);
             List<Request> last =
                     all.stream().filter(each -> tenth.isMeasured(each.start)).toList();

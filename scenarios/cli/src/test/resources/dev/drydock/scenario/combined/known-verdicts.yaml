@@ -160,3 +160,47 @@ services:
   api: {traffic: {arrivals: {closed: {clients: 10, think: 100ms}}}, work: 1ms, servers: {faults: [{at: 1s, for: 4s, pause: all},{at: 18050ms, for: 15s, pause: all}]}, balancer: {policy: random}, caller: {timeout: 60s}}
   b: {traffic: {arrivals: {constant: 2/s}}, work: 1ms, servers: {faults: [{at: 7s, for: 4s, pause: all},{at: 17900ms, for: 15s, pause: all}]}, balancer: {policy: random}, caller: {timeout: 60s}}
 expect: [recovered = 100%]
+---
+# BROKEN: All clients end up at the frozen server.
+scenario: half
+duration: 20s
+measure: {trials: 2}
+services: {api: {traffic: {arrivals: {closed: {clients: 10, think: 100ms}}}, work: 1ms, servers: {count: 2, faults: [{at: 18050ms, for: 15s, pause: s1}]}, balancer: {policy: round-robin}, caller: {timeout: 60s}}}
+expect: [recovered = 100%]
+---
+# UNDECIDED: The quiet ending rescues the users too.
+scenario: qs
+duration: 10s
+measure: {trials: 1}
+nodes: {group: {protocol: raft, count: 3}}
+workload: {arrivals: {constant: 10/s}, timeout: 500ms, quiet: 5s}
+services: {api: {traffic: {arrivals: {constant: 10/s}}, work: 1ms, servers: {cores: 100}, calls: [{service: group}], balancer: {policy: round-robin}, caller: {timeout: 60s}}}
+faults: [{at: 1s, for: 2s, crash: all},{at: 9s, for: 1h, crash: all}]
+expect: [outage.requests < 3s]
+---
+# UNDECIDED: The quiet ending rescues some shards.
+scenario: shard
+duration: 10s
+measure: {trials: 1}
+machines: {count: 6}
+nodes: {group: {protocol: raft, count: 3, shards: 6}}
+workload: {arrivals: {constant: 100/s}, operations: {write: 100%}, keys: {uniform: 1000}, timeout: 500ms, quiet: 5s}
+faults: [{at: 1s, for: 2s, crash: all},{at: 9s, for: 1h, crash: m1},{at: 9s, for: 1h, crash: m2},{at: 9s, for: 1h, crash: m3}]
+expect: [outage < 4s]
+---
+# HELD: The fault is over before the quiet ending.
+scenario: harmless
+duration: 10s
+measure: {trials: 3}
+nodes: {group: {protocol: raft, count: 3}}
+workload: {arrivals: {poisson: 100/s}, operations: {write: 100%}, timeout: 500ms, quiet: 5s}
+network: {latency: 20ms}
+faults: [{at: 2s, for: 1s, crash: leader},{at: 9950ms, for: 10ms, pause: follower}]
+expect: [outage < 4s, unavailability < 4s, recovery < 4s]
+---
+# HELD: A pause of 10 ms across the end loses nothing.
+scenario: blip
+duration: 20s
+measure: {trials: 2}
+services: {api: {traffic: {arrivals: {constant: 10/s}}, work: 500ms, servers: {cores: 100, faults: [{at: 19995ms, for: 10ms, pause: all}]}, balancer: {policy: round-robin}, caller: {timeout: 60s}}}
+expect: [recovered = 100%]

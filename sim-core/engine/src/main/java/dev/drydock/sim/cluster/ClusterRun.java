@@ -276,11 +276,16 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, S
             });
         }
         boolean needed = compares || (ofGuests != null && ofGuests.needsQuiet());
-        boolean down = store.clients.isDown();
+
         quiet.begin(spec.workload().orElseThrow().quietNanos().orElse(needed ? QuietEnding.USUAL_NANOS : 0));
         if (quiet.lasts()) {
             measureLeaders();
-            store.recorder.operations.markQuietEnding(down);
+            boolean faulty =
+                    store.recorder.course.bands(Long.MAX_VALUE).stream().anyMatch(band -> band.untilNanos() > end);
+            if (faulty && (store.clients.isInTrouble() || store.recorder.operations.isRecovering())) {
+                store.clients.markRescued();
+                store.recorder.markRescued();
+            }
         }
     }
 

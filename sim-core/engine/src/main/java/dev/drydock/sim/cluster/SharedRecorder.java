@@ -108,6 +108,14 @@ final class SharedRecorder implements OperationObserver, FaultObserver {
         traced(What.REMARK, text);
     }
 
+    /** Notes that answers after the load may be due to the quiet ending alone. */
+    void markRescued() {
+        operations.markRescued();
+        if (answers != null) {
+            answers.markRescued();
+        }
+    }
+
     /** Records the start of a fault. */
     void disturbed() {
         if (operations != null && !simulation.inPrelude()) {

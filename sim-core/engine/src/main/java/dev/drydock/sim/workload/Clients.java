@@ -105,6 +105,8 @@ public final class Clients extends Entity implements GroupEntry {
     /** True if its caller ended the last operation that got no answer. */
     boolean cutShort;
 
+    private boolean rescued;
+
     /**
      * Creates clients that have not started.
      *
@@ -331,8 +333,18 @@ public final class Clients extends Entity implements GroupEntry {
     }
 
     @Override
-    public boolean isDown() {
-        return groups.stream().allMatch(group -> group.diagnosis.condition.trouble(simulation.now()) != null);
+    public boolean isInTrouble() {
+        return groups.stream().anyMatch(group -> group.diagnosis.condition.trouble(simulation.now()) != null);
+    }
+
+    /** Makes {@link #isRescued} true. */
+    public void markRescued() {
+        rescued = true;
+    }
+
+    @Override
+    public boolean isRescued() {
+        return rescued;
     }
 
     private void ask(ClientProcess process) {

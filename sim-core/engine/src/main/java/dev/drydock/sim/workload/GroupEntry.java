@@ -16,8 +16,11 @@ public interface GroupEntry {
      */
     Started start(int site, OperationKind kind, int key, Listener listener);
 
-    /** Returns true if no shard of the group can answer now. */
-    boolean isDown();
+    /** Returns true if the group, or one of its shards, cannot answer now. */
+    boolean isInTrouble();
+
+    /** Returns true if, from the end of the load on, its answers may be due to the quiet ending alone. */
+    boolean isRescued();
 
     /** Returns a cause with its details and its key, after the trial. */
     Term term(OperationCause cause);

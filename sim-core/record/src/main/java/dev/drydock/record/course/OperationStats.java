@@ -215,12 +215,15 @@ public final class OperationStats {
         waiting.markRunning();
     }
 
-    /** Notes that all faults are ended with the load. If the group is down or has not recovered by then, later answers end nothing. */
-    public void markQuietEnding(boolean down) {
-        rescued = down || !disturbances.isEmpty();
-        if (rescued) {
-            waiting.markDownAtEnd();
-        }
+    /** Returns true if no operation that began after the last fault has succeeded yet. */
+    public boolean isRecovering() {
+        return !disturbances.isEmpty();
+    }
+
+    /** Notes that answers after the load end nothing, because the quiet ending has cut a fault short. */
+    public void markRescued() {
+        rescued = true;
+        waiting.markRescued();
     }
 
     /** Records the start of a fault. */

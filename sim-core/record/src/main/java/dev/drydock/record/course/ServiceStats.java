@@ -54,7 +54,10 @@ public final class ServiceStats {
     private long offeredLast;
     private long okLast;
 
-    private boolean downAtEnd;
+    /** Later answers are no sign of a recovery by the end of the load. */
+    private long timelyUntil = Long.MAX_VALUE;
+
+    private boolean rescued;
 
     /** The time in the last part that requests took which did not succeed. */
     private double lostLast;
@@ -134,12 +137,12 @@ public final class ServiceStats {
 
     private void succeeded(long now, long arrived, long waited) {
         untalliedOk++;
-        if (downAtEnd) {
+        if (now > timelyUntil) {
             lostLast += inLastPart(arrived, now);
         } else if (arrived >= lastPart && arrived < end) {
             okLast++;
         }
-        if (outage != null) {
+        if (outage != null && !rescued) {
             outage.succeeded(now, begun > over);
         }
         if (now <= end) {
@@ -235,9 +238,15 @@ public final class ServiceStats {
         areaAtEnd = area;
     }
 
-    /** Notes that nothing can be answered as the load ends, so that later answers are no sign of a recovery by then. */
-    public void markDownAtEnd() {
-        downAtEnd = true;
+    /**
+     * Notes the state at the end of the load.
+     *
+     * @param faulty true if a server or group that it needs does not answer, or is slowed
+     * @param groupRescued see {@link OperationStats#markRescued}
+     */
+    public void markStateAtEnd(boolean faulty, boolean groupRescued) {
+        rescued = groupRescued && outage != null;
+        timelyUntil = rescued ? end : faulty ? end + end / LAST : Long.MAX_VALUE;
     }
 
     /** Returns the number of requests that have arrived since the start of the trial. */
@@ -461,7 +470,7 @@ public final class ServiceStats {
                                 "Recovered at the end",
                                 "1 if at least 90% of the requests that arrived in the last tenth of the load succeeded, and"
                                         + " simulated closed-loop clients lost at most 10% of that time to requests that did not; otherwise, or if it is overloaded, 0."
-                                        + " Answers after the load do not count if the service, or a service or group that it needs, was down when the load ended.")
+                                        + " If a server or group that it needs is down, frozen or slowed when the load ends, answers count for only another tenth.")
                         .preferring(Better.HIGHER)
                         .phrased("share of trials that recovered")
                         .ranked(230)

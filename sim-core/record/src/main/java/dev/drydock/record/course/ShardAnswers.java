@@ -21,6 +21,7 @@ public final class ShardAnswers {
     private final Shard[] shards;
     private Outage longest = Outage.NONE;
     private int worst;
+    private boolean rescued;
 
     private long answers;
 
@@ -73,7 +74,7 @@ public final class ShardAnswers {
         }
         if (answered && (countsFirstWait || shard.lastAnswer != NEVER)) {
             // A shard with few operations may have recovered long before the next one came.
-            count(index, now - shard.idle);
+            count(index, rescued ? Outage.NEVER : now - shard.idle);
         }
         shard.waiting--;
         shard.lastEnd = now;
@@ -88,6 +89,11 @@ public final class ShardAnswers {
         } else {
             shard.losses++;
         }
+    }
+
+    /** See {@link OperationStats#markRescued}. */
+    public void markRescued() {
+        rescued = true;
     }
 
     private void count(int shard, long answer) {

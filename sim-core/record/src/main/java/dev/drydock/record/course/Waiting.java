@@ -17,7 +17,7 @@ final class Waiting {
     private int size;
     private int summarizeAt = MANY;
     private boolean running;
-    private boolean downAtEnd;
+    private boolean rescued;
 
     // The summary. Times of answers are -1 if it has none.
     private EarlyWaits early;
@@ -89,8 +89,8 @@ final class Waiting {
     }
 
     /** Notes that answers after the load end no outage. */
-    void markDownAtEnd() {
-        downAtEnd = true;
+    void markRescued() {
+        rescued = true;
     }
 
     /** Returns true if the time before the first answer counts, which it does not if it is that of a cold start. */
@@ -127,7 +127,7 @@ final class Waiting {
                 }
             }
         }
-        return longest.with(lastBegins, downAtEnd ? Outage.NEVER : lastAnswer, until);
+        return longest.with(lastBegins, rescued ? Outage.NEVER : lastAnswer, until);
     }
 
     /** Returns the mean number of operations that were waiting between two times. */

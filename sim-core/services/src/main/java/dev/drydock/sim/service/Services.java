@@ -202,16 +202,19 @@ public final class Services implements Part, EndState {
     public void markEnd() {
         services.forEach(Service::markEnd);
         for (Service service : services) {
-            if (isDown(service)
-                    || ServiceEnding.needed(service, this::named).stream().anyMatch(this::isDown)) {
-                service.stats.markDownAtEnd();
-            }
+            service.stats.markStateAtEnd(
+                    isFaulty(service)
+                            || ServiceEnding.needed(service, this::named).stream()
+                                    .anyMatch(this::isFaulty),
+                    spec.callsGroup() && group.entry().isRescued());
         }
     }
 
-    private boolean isDown(Service service) {
-        return ServiceEnding.isDown(service)
-                || (service.spec.calls().toGroup() && group.entry().isDown());
+    private boolean isFaulty(Service service) {
+        return service.servers.all().stream()
+                        .anyMatch(server ->
+                                !server.isInService() || server.condition().speed() < 1)
+                || (service.spec.calls().toGroup() && group.entry().isInTrouble());
     }
 
     /** Returns true while requests are in progress, for at most as long again as the load lasted, and for any delays. */
