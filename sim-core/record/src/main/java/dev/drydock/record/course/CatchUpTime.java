@@ -5,7 +5,6 @@ final class CatchUpTime {
     /** Number of waiting messages for each busy consumer that still counts as having caught up. */
     private static final int USUAL_BACKLOG = 5;
 
-    private final long from;
     private final long end;
     private long changed;
     /** When the consumers were last up to date. */
@@ -17,7 +16,7 @@ final class CatchUpTime {
     private long nanos;
 
     CatchUpTime(long from, long end) {
-        this.from = from;
+
         this.end = end;
         this.changed = from;
         this.behindSince = from;
