@@ -33,9 +33,13 @@ class SlowFaultCausesTest {
         return trial.times().getFirst().largest().cause();
     }
 
-    private static double slowest(TrialRecord trial) { return trial.times().getFirst().parts().stream().mapToDouble(TimeSpent.Part::slowestNanos).sum(); }
+    private static double slowest(TrialRecord trial) {
+        return trial.times().getFirst().parts().stream()
+                .mapToDouble(TimeSpent.Part::slowestNanos)
+                .sum();
+    }
 
-private static double slowest(TrialRecord trial, String part) {
+    private static double slowest(TrialRecord trial, String part) {
         return trial.times().getFirst().parts().stream()
                 .filter(each -> each.cause().name().equals(part))
                 .mapToDouble(TimeSpent.Part::slowestNanos)
@@ -113,9 +117,8 @@ private static double slowest(TrialRecord trial, String part) {
         assertThat(largest(patient).reason()).isEqualTo("waiting for a deposed leader (workload.timeout: 2s)");
         assertThat(largest(patient).key()).isEqualTo("workload.timeout");
         // The earlier timeout may find the old leader still stalled, which is another cause with the same key.
-assertThat(largest(hasty).key()).isEqualTo("workload.timeout");
-assertThat(slowest(patient) - slowest(hasty))
-                .isBetween(0.8e9, 1.2e9);
+        assertThat(largest(hasty).key()).isEqualTo("workload.timeout");
+        assertThat(slowest(patient) - slowest(hasty)).isBetween(0.8e9, 1.2e9);
     }
 
     @Test

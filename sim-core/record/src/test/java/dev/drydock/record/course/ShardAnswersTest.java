@@ -42,7 +42,8 @@ class ShardAnswersTest {
         assertThat(measures).containsEntry(Measures.OUTAGE, 31.0);
         assertThat(unended).isEmpty();
 
-        write(1, 900, 1100, Outcome.INFO); answers.measure(measures);
+        write(1, 900, 1100, Outcome.INFO);
+        answers.measure(measures);
         answers.censored(measures, unended);
         assertThat(unended).containsEntry(Measures.OUTAGE, 100.0);
     }
@@ -68,7 +69,9 @@ class ShardAnswersTest {
         write(0, 10, 20, Outcome.INFO);
         write(1, 30, 31, Outcome.OK);
         Map<String, Double> unended = new TreeMap<>();
-        Map<String, Double> measures = new TreeMap<>(Map.of(Measures.OUTAGE, 0.0)); answers.measure(measures); answers.censored(measures, unended);
+        Map<String, Double> measures = new TreeMap<>(Map.of(Measures.OUTAGE, 0.0));
+        answers.measure(measures);
+        answers.censored(measures, unended);
 
         assertThat(unended).containsEntry(Measures.OUTAGE, 990.0);
         assertThat(answers.isInDoubtAfter(0, -1)).isTrue();

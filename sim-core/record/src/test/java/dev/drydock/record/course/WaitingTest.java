@@ -15,12 +15,14 @@ class WaitingTest {
     /** Walks through time, one unit after the other. */
     private static long longest(List<Span> spans, int from, int until) {
         long longest = 0;
-        long ended = 0; long current = 0;
+        long ended = 0;
+        long current = 0;
         boolean out = false;
         for (int time = 0; time < until; time++) {
             int now = time;
             if (spans.stream().anyMatch(span -> span.answered() && span.end() == now)) {
-                ended = longest; current = 0;
+                ended = longest;
+                current = 0;
                 out = false;
             }
             out |= spans.stream().anyMatch(span -> span.start() <= now && now < span.end());
@@ -28,8 +30,12 @@ class WaitingTest {
             longest = Math.max(longest, current);
         }
         // The last period counts until its answer, unless it is the longest already.
-int answer = spans.stream().filter(span -> span.answered() && span.end() >= until).mapToInt(Span::end).min().orElse(until);
-return out && current <= ended ? Math.max(longest, current + answer - until) : longest;
+        int answer = spans.stream()
+                .filter(span -> span.answered() && span.end() >= until)
+                .mapToInt(Span::end)
+                .min()
+                .orElse(until);
+        return out && current <= ended ? Math.max(longest, current + answer - until) : longest;
     }
 
     @Test
