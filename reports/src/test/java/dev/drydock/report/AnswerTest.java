@@ -22,7 +22,7 @@ class AnswerTest {
         hostile: With variant 2, the p99 write latency was 245 ms on average (expected: less than 200 \
         ms).
         interrupted: With heartbeat = 50ms, preVote = true, the p99 write latency was 245 ms \
-        (expected: less than 200 ms), and likewise in 1 other variant.
+        on average (expected: less than 200 ms), and likewise in 1 other variant.
         leader-crash: The p99 write latency was 245 ms on average (expected: less than 200 ms).
         nothing-done: none
         one-trial: The p99 write latency was 248 ms (expected: less than 200 ms).

@@ -48,7 +48,7 @@ final class OperationRecount implements Recount {
 
     /** The requests that clients send to one shard, and the starts of faults. */
     private static final class Sent implements DetailListener {
-        final Map<ClientRequest, Long> first = new IdentityHashMap<>();
+        final IdentityHashMap<ClientRequest, Long> first = new IdentityHashMap<>();
         final List<Long> repeated = new ArrayList<>();
         final Set<String> keys = new HashSet<>();
         final Set<Long> faults = new TreeSet<>();
