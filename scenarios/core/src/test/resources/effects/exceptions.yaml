@@ -4,6 +4,9 @@
   keys: [scenario, about, answer]
 - reason: They are used after or between trials, which RunnerTest and SequentialTest check.
   keys: [expect, measure.trials, measure.confidence, measure.precision]
+- reason: Nothing happens to these replicas once they serve. DeploymentRecount checks what a warm-up leaves out.
+  in: [swarm, kubernetes, compose, placement]
+  keys: [measure.warmup]
 - reason: It is named beside the answer, which AssumptionsTest checks.
   in: [service, service-in-containers, side-by-side, registry]
   keys: [services.api.ignored]
