@@ -67,16 +67,17 @@ public final class ControllerWaits {
 
     /** Adds the measures and the lower bounds of a workload at the end of the load. */
     void markEnd(String workload, Map<String, Double> measures, Map<String, Double> censored) {
-        if (!spec.orchestrator().name().equals("kubernetes")) {
+        if (!spec.orchestrator().name().equals("kubernetes") && !workloads.containsKey(workload)) {
             return;
         }
         String prefix = DeploymentRun.prefix(workload);
         Waits waits = of(workload);
         waits.limited.add(inTrial(waits.from), inTrial(waits.until));
         (waits.limited.isOpen() ? censored : measures).put(prefix + RATE_LIMITED, (double) waits.limited.total());
-        if (spec.definitions(workload)
-                .flatMap(each -> each.kube().stream())
-                .anyMatch(terms -> !terms.quotas().isEmpty())) {
+        if (waits.backOffs.longest() > 0
+                || spec.definitions(workload)
+                        .flatMap(each -> each.kube().stream())
+                        .anyMatch(terms -> !terms.quotas().isEmpty())) {
             waits.backingOff.forEach(since -> waits.backOffs.addOpen(inTrial(since)));
             (waits.backOffs.isOpen() ? censored : measures).put(prefix + BACK_OFF, (double) waits.backOffs.longest());
         }

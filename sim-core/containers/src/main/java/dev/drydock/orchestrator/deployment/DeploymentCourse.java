@@ -108,6 +108,11 @@ final class DeploymentCourse implements Course, MachineObserver {
     }
 
     @Override
+    public void backedOff(String workload, long nanos) {
+        backedOff(workload, nanos, true);
+    }
+
+    @Override
     public void backedOff(String workload, long nanos, boolean delayedPod) {
         waits.backedOff(workload, nanos, delayedPod);
     }

@@ -21,12 +21,19 @@ public interface Course {
     /** A controller starts to back off, because a pod was refused. */
     default void backsOff(String workload) {}
 
+    /** A controller has created a pod that was refused before, after backing off for this time. */
+    default void backedOff(String workload, long nanos) {}
+
     /**
      * A back-off has ended after this time.
      *
      * @param delayedPod true if it ran its full length, and the pod was then created
      */
-    default void backedOff(String workload, long nanos, boolean delayedPod) {}
+    default void backedOff(String workload, long nanos, boolean delayedPod) {
+        if (delayedPod) {
+            backedOff(workload, nanos);
+        }
+    }
 
     /** The wanted number of replicas of some workload may have changed. Without this call, measures notice it at their next poll. */
     default void wantedChanged() {}
