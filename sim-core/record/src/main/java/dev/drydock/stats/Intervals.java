@@ -63,6 +63,10 @@ public final class Intervals {
         if (!(half > 0)) {
             return student;
         }
+        if (mean >= most) {
+            // The samples differ only in their last digit.
+            return new Estimate(mean, samples.min(), mean, confidence, student.samples());
+        }
         if (step > 0) {
             half = Math.max(half, step / Math.sqrt(12.0 * samples.size()) * standardErrors(samples.size(), confidence));
         }

@@ -148,4 +148,12 @@ class IntervalsTest {
                 .filter(ignored -> random.nextDouble() < probability)
                 .count();
     }
+
+    @Test
+    void sharesThatDifferInTheirLastDigitHaveAFiniteInterval() {
+        var mean = Intervals.mean(Samples.of(new double[] {1, Math.nextDown(1.0)}), 1, 0.01, 0.95);
+
+        assertThat(mean.low()).isBetween(0.99, 1.0);
+        assertThat(mean.high()).isEqualTo(1);
+    }
 }
