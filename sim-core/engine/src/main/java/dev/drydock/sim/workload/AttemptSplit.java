@@ -25,6 +25,7 @@ final class AttemptSplit {
     private final SlowFaults slow;
     private final NodeAccounts accounts;
     private final AnswerPath path;
+    private boolean notesWaits;
 
     AttemptSplit(Diagnosis diagnosis) {
         this.diagnosis = diagnosis;
@@ -35,11 +36,18 @@ final class AttemptSplit {
         this.path = new AnswerPath(network, nodes);
     }
 
-    /** Splits the time of an attempt whose answer arrives now. */
-    void split(AttemptTrace attempt, Setbacks setbacks, long now) {
+    /**
+     * Splits the time of an attempt whose answer arrives now.
+     *
+     * @param measured false if it is only to be described, so that its waits must not change a measure
+     */
+    void split(AttemptTrace attempt, Setbacks setbacks, long now, boolean measured) {
+        notesWaits = measured;
         GroupCondition condition = diagnosis.condition;
         accounts.sample(now - attempt.sent);
-        accounts.noteWaits();
+        if (measured) {
+            accounts.noteWaits();
+        }
         long there = setbacks.skip(attempt.arrived);
         there -= take(setbacks, OperationCause.MESSAGE_LOST, attempt.requestResent, there);
         addWay(setbacks, attempt, attempt.site, attempt.node, there, 0, attempt.sent);
@@ -155,7 +163,7 @@ final class AttemptSplit {
         } else if (meter.resource == NodeResource.DISK_CAPACITY) {
             return takeDisk(setbacks, attempt, node, nanos, nanos);
         }
-        meter.waited(nanos);
+        note(meter, nanos);
         return take(setbacks, OperationCause.BANDWIDTH, nanos, nanos);
     }
 
@@ -174,8 +182,8 @@ final class AttemptSplit {
         }
     }
 
-    private static void note(Meter meter, long nanos) {
-        if (meter != null) {
+    private void note(Meter meter, long nanos) {
+        if (meter != null && notesWaits) {
             meter.waited(nanos);
         }
     }

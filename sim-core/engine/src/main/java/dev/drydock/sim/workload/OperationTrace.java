@@ -217,7 +217,7 @@ final class OperationTrace {
             open = open == null ? diagnosis.ofSilence(current, now) : open;
         }
         boolean untouched = setbacks == null;
-        account(now).report(open, now, into);
+        account(now, true).report(open, now, into);
         if (untouched) {
             release();
         }
@@ -236,7 +236,7 @@ final class OperationTrace {
             setbacks.count(operation);
         }
         if (diagnosis.causes.takes(operation)) {
-            account(now).split();
+            account(now, true).split();
         }
     }
 
@@ -244,7 +244,7 @@ final class OperationTrace {
     String delay(long now) {
         return setbacks == null && diagnosis.isOrdinary(current, now)
                 ? ""
-                : account(now).text();
+                : account(now, false).text();
     }
 
     void release() {
@@ -263,13 +263,13 @@ final class OperationTrace {
     }
 
     /** Accounts for the time of the attempt that was answered, unless that has been done. */
-    private Setbacks account(long now) {
+    private Setbacks account(long now, boolean measured) {
         Setbacks all = setbacks();
         if (answerer >= 0 && earlier != null && earlier.answerer == answerer && earlier.answered >= 0) {
             all.rewind();
-            diagnosis.times.split(earlier, all, now);
+            diagnosis.times.split(earlier, all, now, measured);
         } else if (answerer >= 0 && current.answerer == answerer && current.answered >= 0) {
-            diagnosis.times.split(current, all, now);
+            diagnosis.times.split(current, all, now, measured);
         } else if (answerer >= 0) {
             // The answer fits no open attempt, as when a node that thaws both turns a request away and answers it.
             OperationCause silence = current.node < 0 ? null : condition.silence(current.node, current.sent, now);
