@@ -31,6 +31,7 @@ part() {
     flock 9
     printf '\n=== %s: %s in %d s\n' "$name" "$word" $((SECONDS - began))
     cat "$log"
+    [ "$status" = 0 ] || tail -n 6 "$log" >>"$work/failures"
   } 9>"$work/printing"
 }
 
@@ -76,6 +77,7 @@ summary() {
   if [ "$1" = 0 ]; then
     printf '\nPassed%s, in %d min %d s\n' "${2:+: ${*:2}}" $((SECONDS / 60)) $((SECONDS % 60))
   else
+    [ ! -f "$work/failures" ] || { printf '\n=== The last lines of what failed\n' && cat "$work/failures"; }
     printf '\nFAILED: %s (status %d, after %d min)\n' "$(sed -n 's/.* FAILED  //p' "$work/times" | paste -sd ';')" "$1" $((SECONDS / 60)) >&2
   fi
 }

@@ -49,6 +49,29 @@ class ModulesTest {
         assertThat(Modules.withCode()).allSatisfy(module -> assertThat(page).contains("\n| [`" + module + "`]("));
     }
 
+    /** Otherwise CI takes it for a class that was left out by mistake. */
+    @Test
+    void aClassWithOnlyLongTestsHasTheTagItself() throws IOException {
+        for (String module : Modules.withCode()) {
+            assertTags(module);
+        }
+    }
+
+    private static void assertTags(String module) throws IOException {
+        try (Stream<Path> files = Files.walk(Page.PROJECT.resolve(module).resolve("src"))) {
+            for (Path file :
+                    files.filter(each -> each.toString().endsWith("Test.java")).toList()) {
+                String source = Files.readString(file);
+                int tagged = matches("(?m)^ +(@Tag\\(\"long\"\\))", source).size();
+                if (tagged > 0 && !source.contains("Test extends ")) {
+                    assertThat(matches("(?m)^ +@(\\w*Test|TestFactory|Property|Example)\\b", source))
+                            .as("the tests of %s; move the tag to the class", file)
+                            .hasSizeGreaterThan(tagged);
+                }
+            }
+        }
+    }
+
     @Test
     void everyModuleOfTheSimulatorIsCheckedForForbiddenCalls() throws IOException {
         for (String module : Modules.withCode()) {

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** If the answer of a ready-made scenario names a cause with a setting, changing that setting must improve the measure that it explains. {@code -Ddrydock.library=REGEX} selects files. */
+@Tag("long")
 class NamedSettingsTest {
 
     private static final Protocols PROTOCOLS = Protocols.builtIn();
@@ -57,7 +58,6 @@ class NamedSettingsTest {
     }
 
     @ParameterizedTest
-    @Tag("long")
     @MethodSource("files")
     void theNamedSettingMovesTheMeasure(Path file) {
         String trials =
