@@ -118,6 +118,7 @@ public final class FailureAnswer {
                     WrittenBound.words(Bound.of(failure.what(), variant).orElseThrow());
             // "Instead of" must follow a value, and a time that never ended has none.
             return MeasureWords.mean(variant, value.get(), alone)
+                    + (alone ? "" : MeasureWords.andWorst(value.get()))
                     + (alone && !MeasureWords.isUnended(value.get())
                             ? " instead of " + expected
                             : " (expected: " + expected + ")");

@@ -46,13 +46,17 @@ final class MeasureWords {
             return Words.owned(measure, measure.traits().ifOne()) + " in " + ones + " of "
                     + CountText.grouped(summary.samples().size(), "trial");
         }
-        boolean withWorst = first
-                && Means.isExtreme(measure)
+        return mean(variant, summary, first) + (first ? andWorst(summary) : "");
+    }
+
+    /** Returns words such as {@code and 3.9 s at worst}, to follow the mean of a longest or largest value; else nothing. */
+    static String andWorst(MeasureSummary summary) {
+        Measure measure = summary.measure();
+        boolean tells = Means.isExtreme(measure)
                 && summary.min() < summary.max()
                 && measure.better() != Measure.Better.NEITHER
                 && !summary.hasLowerBounds();
-        return mean(variant, summary, first)
-                + (withWorst ? " and " + Quantities.format(worstValue(summary), measure.unit()) + " at worst" : "");
+        return tells ? " and " + Quantities.format(worstValue(summary), measure.unit()) + " at worst" : "";
     }
 
     /** Returns words such as {@code 3.9 s in the worst of 20 trials}; empty if that is near the mean. */
