@@ -141,17 +141,7 @@ public final class MeanDifference {
         }
     }
 
-    /** Compares at least two pairs by the paired t test. */
-    public static MeanDifference paired(Measure measure, double[] before, double[] after) {
-        return new MeanDifference(measure, before, after, true, 0);
-    }
-
-    /** Compares independent samples of at least two values by Welch's t test, which does not assume equal variances. */
-    public static MeanDifference unpaired(Measure measure, double[] before, double[] after) {
-        return new MeanDifference(measure, before, after, false, 0);
-    }
-
-    /** Compares samples of a measure that has this {@link Resolution}. */
+    /** Compares at least two values each, by the paired t test or else Welch's. The step is the measure's {@link Resolution}. */
     public static MeanDifference of(Measure measure, double[] before, double[] after, boolean paired, double step) {
         return new MeanDifference(measure, before, after, paired, step);
     }

@@ -33,9 +33,6 @@ public record BoundJudge(List<Bound> bounds, Observed observed) {
     /** With fewer requests than this expected beyond a percentile, 1 of 20 samples has none at all. */
     private static final double FEW_BEYOND = 3;
 
-    /** The largest relative width of a bucket of a histogram. */
-    private static final double BUCKET = 1.0 / 1024;
-
     /** A mean of exactly 1 % must not exceed 1 % by the rounding of its sum. */
     private static final double SUM_ERROR = 1e-12;
 
@@ -126,7 +123,7 @@ public record BoundJudge(List<Bound> bounds, Observed observed) {
                         && bound.isMetBy(found.mean().value())
                         && PooledPercentile.of(found, observed.latencies())
                                 .filter(pooled -> exceeds(pooled.nanos(), bound)
-                                        && pooled.nanos() <= bound.value() * (1 + BUCKET))
+                                        && PooledPercentile.unrounded((long) pooled.nanos()) <= bound.value())
                                 .isPresent());
     }
 

@@ -21,6 +21,8 @@ import org.HdrHistogram.Histogram;
  * @param varies false if it is hardly above the median, so that the number of requests does not matter
  */
 public record PooledPercentile(MeasureSummary summary, double nanos, long requests, boolean varies) {
+
+    private static final Histogram SCALE = new Histogram(3);
     /** Two times differ materially from this ratio on. */
     public static final double MATERIAL = 1.1;
 
@@ -71,19 +73,21 @@ public record PooledPercentile(MeasureSummary summary, double nanos, long reques
         return latency.name().substring(0, latency.name().lastIndexOf('.'));
     }
 
-    /** Returns by how much histograms may have rounded the mean of a measure up. A percentile is rounded only if it is the top of a bucket. */
+    /** Returns by how much histograms may have rounded the mean of a measure up. */
     static double rounding(MeasureSummary summary) {
         if (!isPercentile(summary.measure())) {
             return 0;
         }
-        Histogram scale = new Histogram(3);
         return summary.samples().stream()
                 .mapToLong(Double::longValue)
-                .mapToDouble(nanos -> nanos == scale.highestEquivalentValue(nanos)
-                        ? (double) (nanos - scale.lowestEquivalentValue(nanos))
-                        : 0)
+                .mapToDouble(nanos -> (double) (nanos - unrounded(nanos)))
                 .average()
                 .orElse(0);
+    }
+
+    /** Returns the least time that a percentile may stand for. It is rounded only if it is the top of a bucket. */
+    static long unrounded(long nanos) {
+        return nanos == SCALE.highestEquivalentValue(nanos) ? SCALE.lowestEquivalentValue(nanos) : nanos;
     }
 
     private static Optional<Histogram> together(List<Histogram> parts) {

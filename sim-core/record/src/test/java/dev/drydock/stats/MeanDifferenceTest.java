@@ -23,19 +23,19 @@ class MeanDifferenceTest {
     void pValuesAreThoseOfCommonsMath() {
         double[] more = {12, 19, 14, 26, 10, 17, 21};
 
-        assertThat(MeanDifference.unpaired(WAIT, LEFT, more).pValue())
+        assertThat(MeanDifference.of(WAIT, LEFT, more, false, 0).pValue())
                 .isCloseTo(new TTest().tTest(LEFT, more), within(1e-12));
-        assertThat(MeanDifference.paired(WAIT, LEFT, RIGHT).pValue())
+        assertThat(MeanDifference.of(WAIT, LEFT, RIGHT, true, 0).pValue())
                 .isCloseTo(new TTest().pairedTTest(LEFT, RIGHT), within(1e-12));
     }
 
     @Test
     void aDifferenceThatIsSignificantAloneIsNotAmongMany() {
-        MeanDifference clear = MeanDifference.paired(WAIT, LEFT, RIGHT);
+        MeanDifference clear = MeanDifference.of(WAIT, LEFT, RIGHT, true, 0);
         List<MeanDifference> all = new ArrayList<>(List.of(clear));
-        all.addAll(Collections.nCopies(9, MeanDifference.paired(WAIT, LEFT, LEFT)));
+        all.addAll(Collections.nCopies(9, MeanDifference.of(WAIT, LEFT, LEFT, true, 0)));
         MeanDifference.Corrected alone = MeanDifference.corrected(all, 0.95).getFirst();
-        all.addAll(Collections.nCopies(9, MeanDifference.unpaired(WAIT, LEFT, RIGHT)));
+        all.addAll(Collections.nCopies(9, MeanDifference.of(WAIT, LEFT, RIGHT, false, 0)));
         MeanDifference.Corrected among = MeanDifference.corrected(all, 0.95).getFirst();
 
         assertThat(alone.pValue())
@@ -52,8 +52,8 @@ class MeanDifferenceTest {
         double[] never = {0, 0};
         double[] always = {1, 1};
 
-        assertThat(MeanDifference.paired(WAIT, never, always).pValue()).isGreaterThan(0.05);
-        assertThat(MeanDifference.unpaired(WAIT, never, always).pValue()).isGreaterThan(0.05);
+        assertThat(MeanDifference.of(WAIT, never, always, true, 0).pValue()).isGreaterThan(0.05);
+        assertThat(MeanDifference.of(WAIT, never, always, false, 0).pValue()).isGreaterThan(0.05);
     }
 
     @Test
@@ -63,7 +63,7 @@ class MeanDifferenceTest {
                 .findFirst()
                 .orElseThrow();
 
-        assertThat(MeanDifference.paired(lost, new double[] {0, 0, 0}, new double[] {1, 1, 1})
+        assertThat(MeanDifference.of(lost, new double[] {0, 0, 0}, new double[] {1, 1, 1}, true, 0)
                         .pValue())
                 .isLessThan(0.05);
     }

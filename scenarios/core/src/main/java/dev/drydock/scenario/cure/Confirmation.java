@@ -89,7 +89,9 @@ record Confirmation(Rerun rerun, Optional<Cures.Flaw> flaw) {
                 .anyMatch(each -> {
                     MeasureSummary before = each.samples().orElseThrow();
                     return (longer.status() == Status.BROKEN || longer.excess() > each.excess() / 2)
-                            && (addsUp ? after.max() > 2 * LONGER * before.max() : SideEffects.differ(before, after));
+                            && (addsUp
+                                    ? after.max() > 2 * LONGER * before.max()
+                                    : SideEffects.differ(usual.record(), before, after));
                 });
     }
 }

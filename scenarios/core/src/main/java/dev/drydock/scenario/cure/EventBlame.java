@@ -166,7 +166,7 @@ final class EventBlame {
                         .flatMap(failed ->
                                 Variants.summary(before, failed.measure().name()).stream())
                         .anyMatch(one -> Variants.summary(after, one.measure().name())
-                                .filter(other -> SideEffects.differ(one, other))
+                                .filter(other -> SideEffects.differ(before, one, other))
                                 .isPresent());
     }
 }

@@ -27,7 +27,8 @@ final class Findings {
     void missed(Screen screen, List<String> set, Rerun rerun, Cures.Flaw flaw) {
         Failure failure = screen.failure();
         boolean mayBeChance = failure.valueIn(failure.record())
-                .flatMap(before -> failure.valueIn(rerun.record()).filter(after -> !SideEffects.differ(before, after)))
+                .flatMap(before -> failure.valueIn(rerun.record())
+                        .filter(after -> !SideEffects.differ(failure.record(), before, after)))
                 .isPresent();
         misses.remove(set);
         if (rerun.gainOver(screen.base()) >= Screen.LEAST_GAIN && !mayBeChance) {

@@ -5,9 +5,11 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.Traits;
+import dev.drydock.record.VariantRecord;
 import dev.drydock.record.course.QueueMeasures;
 import dev.drydock.record.course.Staleness;
 import dev.drydock.stats.MeanDifference;
+import dev.drydock.stats.Resolution;
 import dev.drydock.verdict.Losses;
 import dev.drydock.verdict.Variants;
 import java.util.List;
@@ -52,7 +54,7 @@ final class SideEffects {
                                 .filter(after -> after.measure().plainName().equals(name)))
                         .flatMap(after -> Variants.summary(
                                 failure.record(), after.measure().name())
-                                .filter(before -> isWorse(before, after))
+                                .filter(before -> isWorse(before, after) && differ(failure.record(), before, after))
                                 .map(before -> shift(before, after))
                                 .stream())
                         .limit(1))
@@ -71,15 +73,18 @@ final class SideEffects {
         boolean rises = after.measure().better() != Measure.Better.HIGHER;
         double low = (rises ? before : after).mean().value();
         double high = (rises ? after : before).mean().value();
-        return high > FACTOR * low
-                && (after.measure().unit() != Measure.Unit.SHARE || high - low > NOTABLE)
-                && differ(before, after);
+        return high > FACTOR * low && (after.measure().unit() != Measure.Unit.SHARE || high - low > NOTABLE);
     }
 
     /** Returns true if two means differ by more than chance. A single trial must be well outside the range of the others. */
-    static boolean differ(MeasureSummary one, MeasureSummary other) {
+    static boolean differ(VariantRecord variant, MeasureSummary one, MeasureSummary other) {
         if (one.samples().size() > 1 && other.samples().size() > 1) {
-            return MeanDifference.unpaired(one.measure(), Rerun.samples(one), Rerun.samples(other))
+            return MeanDifference.of(
+                                    one.measure(),
+                                    Rerun.samples(one),
+                                    Rerun.samples(other),
+                                    false,
+                                    Resolution.of(one.measure(), variant, variant))
                             .pValue()
                     < SIGNIFICANCE;
         }
