@@ -68,7 +68,8 @@ final class FollowerReading {
     }
 
     /** Answers the reads whose index has been applied, then asks the leader about those that are waiting. */
-    RaftState advance(RaftState state, Effects<RaftMessage> effects) {
+    RaftState advance(RaftState before, Effects<RaftMessage> effects) {
+        RaftState state = commitReadIndex(before, effects);
         if (!(state.role() instanceof Follower follower)
                 || follower.reads().readIndex().isEmpty()
                 || follower.reads().readIndex().getAsLong() > state.lastApplied()) {
@@ -81,6 +82,19 @@ final class FollowerReading {
         FollowerReads rest = reads.endRound();
         return state.withRole(
                 follower.withReads(rest.waiting().isEmpty() ? rest : ask(state, follower, rest, effects)));
+    }
+
+    /**
+     * Commits up to the read index without waiting for the next AppendEntries. The leader has committed an entry of its term there, so a log
+     * with such an entry matches the leader's (§5.3).
+     */
+    private static RaftState commitReadIndex(RaftState state, Effects<RaftMessage> effects) {
+        long index = state.role() instanceof Follower follower
+                ? follower.reads().readIndex().orElse(0)
+                : 0;
+        return index > state.commitIndex() && state.log().contains(index, state.currentTerm())
+                ? Commitment.commitTo(state, index, effects)
+                : state;
     }
 
     /** Repeats ReadIndex at the second heartbeat without a reply, as the message or its reply may be lost. */
