@@ -16,11 +16,17 @@ import dev.drydock.sim.measure.TrialRun;
 import dev.drydock.sim.node.SimNode;
 import dev.drydock.trial.Trials;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The costs of sending, entries, bytes and batches give the latency and throughput that arithmetic predicts. */
@@ -28,6 +34,15 @@ class NodeCostsTest {
     private static final Protocols PROTOCOLS = Protocols.builtIn();
     private static final ScenarioLoader LOADER = new ScenarioLoader(PROTOCOLS);
     private static final String BUSY = "workload.arrivals={ closed: { clients: 20 } }";
+    private static final List<String> COSTS =
+            List.of("perRequest", "perMessage", "perSend", "perEntry", "perKiB", "perSync", "perApply");
+    private static final Map<String, String> RARE_TIMERS = Map.of(
+            "raft",
+            "{ electionTimeout: 30s..60s, heartbeat: 5s }",
+            "multi-paxos",
+            "{ leaderTimeout: 30s..60s, heartbeat: 5s }",
+            "epaxos",
+            "{ recoveryTimeout: 30s..60s, resend: 5s }");
     private static final ScenarioText WRITES = new ScenarioText("writes.yaml", """
             scenario: Writes
             duration: 2s
@@ -93,6 +108,81 @@ class NodeCostsTest {
             """)
     void aBusyGroupDoesWhatItsBottleneckAllows(String costs, double micros) {
         assertThat(run(BUSY, costs).get("throughput")).isCloseTo(1e6 / micros, withinPercentage(3));
+    }
+
+    static Stream<Arguments> dominantCosts() {
+        return Stream.of("raft", "multi-paxos", "epaxos")
+                .flatMap(protocol -> COSTS.stream().map(cost -> Arguments.of(protocol, cost)));
+    }
+
+    /** The formulas of simulator.md. The windows are larger than the number of clients, so a message has one write. */
+    @ParameterizedTest
+    @Tag("simulation")
+    @MethodSource("dominantCosts")
+    void theGreatestThroughputFollowsTheManual(String protocol, String dominant) {
+        Random random = new Random((protocol + dominant).hashCode());
+        for (int n : new int[] {3, 5}) {
+            Map<String, Integer> micros = new TreeMap<>();
+            COSTS.forEach(cost -> micros.put(
+                    cost, cost.equals(dominant) ? random.nextInt(1000, 2000) : random.nextInt(2) * random.nextInt(10)));
+            double kib = 2;
+            double request = micros.get("perRequest") + micros.get("perSend") + kib * micros.get("perKiB");
+            double entry = micros.get("perEntry") + kib * micros.get("perKiB");
+            double message = micros.get("perSend") + micros.get("perMessage");
+            double work = micros.get("perApply")
+                    + (protocol.equals("epaxos")
+                            ? (request + (n - 1) * (4 * entry + 3 * message)) / n
+                            : request + (n - 1) * (entry + message));
+            long duration = (long) (1000 * (work + micros.get("perSync") / 10.0));
+
+            String settings = String.join(
+                    "; ",
+                    "nodes.group={ protocol: %s, count: %d }; workload.valueSize=2KiB".formatted(protocol, n),
+                    "nodes.cpu=" + micros.toString().replaceAll("=(\\d+)", ": $1us"),
+                    "nodes." + protocol + "=" + RARE_TIMERS.get(protocol),
+                    "nodes.disk.sync=%dus".formatted(random.nextInt(2) * 20),
+                    "workload.keys={ uniform: 1000000 }; workload.timeout=10s",
+                    "duration=%dus; measure.warmup=%dus".formatted(duration, duration / 5));
+
+            ToDoubleFunction<Result> formula = result -> {
+                long syncs = result.nodes().stream()
+                        .mapToLong(node -> node.disk().syncs())
+                        .min()
+                        .orElseThrow();
+                double batch = result.get("throughput") * (double) duration / 1e6 / (double) Math.max(1, syncs);
+                return 1e6 / (work + micros.get("perSync") / batch);
+            };
+
+            Result best = run(settings, "workload.arrivals={ closed: { clients: 30 } }");
+            if (dominant.equals("perSync")) {
+                // All clients of a closed loop share one sync, and the nodes idle while they travel.
+                best = run(settings, "workload.arrivals.constant=%d/s".formatted((int) formula.applyAsDouble(best)));
+            }
+            assertThat(best.get("throughput"))
+                    .as("%d nodes with %s", n, micros)
+                    .isCloseTo(formula.applyAsDouble(best), withinPercentage(10));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "multi-paxos"})
+    void followersThatApplySlowlyFallBehindButDelayAWriteByOneEntryAtMost(String protocol) {
+        Result result = run(
+                "nodes.group={ protocol: " + protocol + ", leader: n1 }; nodes.cpu.perApply=5ms",
+                "faults=[{ at: 0s, slow: [n2, n3], factor: 10 }]");
+
+        assertThat(result.get("write.max")).isLessThan(56e6);
+        assertThat(result.get("follower.lagAtEnd")).isCloseTo(2 * (37 - 20), withinPercentage(10));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lease, 400", "read-index, 600"})
+    void aReadAtAFollowerDoesNotWaitForAHeartbeat(String reads, double micros) {
+        Result result = run(
+                "nodes.raft={ followerReads: true, reads: " + reads + " }; workload.clients.reads=nearest",
+                "workload.operations={ read: 50%, write: 50% }");
+
+        assertThat(result.get("read.max") / 1e3).isCloseTo(micros, withinPercentage(1));
     }
 
     @Test

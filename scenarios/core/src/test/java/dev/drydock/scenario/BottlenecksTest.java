@@ -215,7 +215,7 @@ class BottlenecksTest {
     }
 
     @Test
-    void electionsDoNotHideAnOverload() {
+    void aBacklogOfApplyingDeposesNoLeader() {
         RunRecord run = run(
                 3000,
                 "throughput",
@@ -223,7 +223,7 @@ class BottlenecksTest {
                 "arrivals: { poisson: 1500/s }",
                 "network: { latency: 500us }");
 
-        assertThat(millis(run, "processor")).isLessThan(0.45 * mean(run, "write.mean") / 1e6);
+        assertThat(millis(run, "processor")).isGreaterThan(0.95 * mean(run, "write.mean") / 1e6);
         assertThat(Answer.of(run).orElseThrow()).contains("bottleneck", "nodes.cpu.perApply");
     }
 

@@ -6,6 +6,7 @@ import dev.drydock.record.TrialRecord;
 import dev.drydock.scenario.recount.GroupTrial.Event;
 import dev.drydock.sim.node.Membership;
 import dev.drydock.sim.node.SimNode;
+import dev.drydock.sim.trace.DetailListener;
 import dev.drydock.trial.TrialSpec;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -83,11 +84,13 @@ final class ReplicationRecount implements Recount {
             switch (event.kind()) {
                 case "START" -> booting.add(node);
                 case "stepped" -> booting.remove(node);
-                case "applying" -> reach(node, (Long) event.detail());
+                case "applying" -> position[node] = (Long) event.detail();
+                case "APPLY" -> reach(node, ((DetailListener.Applied) event.detail()).index());
                 case "took" -> snapshots.put(event.detail(), position[node]);
                 case "restored" -> {
                     received += trial.isMeasured(event) && !booting.contains(node) ? 1 : 0;
-                    reach(node, snapshots.getOrDefault(event.detail(), 0L));
+                    position[node] = snapshots.getOrDefault(event.detail(), 0L);
+                    reach(node, position[node]);
                 }
                 default -> {}
             }
@@ -106,7 +109,7 @@ final class ReplicationRecount implements Recount {
         }
 
         private void reach(int node, long index) {
-            position[node] = index;
+
             applied[node] = Math.max(applied[node], index);
             highest = Math.max(highest, index);
         }

@@ -86,18 +86,18 @@ public final class Bandwidth {
     }
 
     /** Queues a message at its sender's card; returns false if there is none. */
-    boolean queue(Link link, int size, Object message, long delayNanos) {
+    boolean queue(Link link, int size, Object message) {
         if (!limited || link.from >= cards.length) {
             return false;
         }
-        cards[link.from].send(this, link, size, message, delayNanos);
+        cards[link.from].send(this, link, size, message);
         return true;
     }
 
     /** Passes on a message whose last bit has left its card. */
-    void left(Link link, int size, Object message, long delayNanos) {
+    void left(Link link, int size, Object message) {
         sentBytes[link.from] += size;
-        network.leave(link, size, message, delayNanos);
+        network.leave(link, size, message);
     }
 
     /** Loses all messages of a node that have not left its card. */
@@ -155,7 +155,7 @@ public final class Bandwidth {
 
     /** Returns when the last message of a limited link is through. */
     public long linkDoneAt(int from, int to) {
-        return links[from * count + to].trunk.lastLeft;
+        return links[from * count + to].freeAt();
     }
 
     /** Returns for how long a link has been sending so far; 0 if it has no bandwidth of its own. */

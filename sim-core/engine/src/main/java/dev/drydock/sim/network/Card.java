@@ -22,7 +22,6 @@ final class Card extends Entity {
         private Link link;
         private Unsent nextOfLink;
         private int size;
-        private long delayNanos;
         private Unsent next;
     }
 
@@ -61,13 +60,13 @@ final class Card extends Entity {
     }
 
     /** Queues a message, which goes to {@link Bandwidth#left} with its last bit. */
-    void send(Bandwidth sender, Link link, int size, Object message, long delayNanos) {
+    void send(Bandwidth sender, Link link, int size, Object message) {
         Unsent added = unused == null ? new Unsent() : unused;
         unused = added.next;
         added.next = null;
         added.message = message;
         added.size = size;
-        added.delayNanos = delayNanos;
+
         added.sender = sender;
         added.link = link;
         added.nextOfLink = null;
@@ -106,7 +105,7 @@ final class Card extends Entity {
                 Unsent done = queue.first;
                 begin(queue, done.next);
                 done.link.firstUnsent = done.nextOfLink;
-                done.sender.left(done.link, done.size, done.message, done.delayNanos);
+                done.sender.left(done.link, done.size, done.message);
                 done.message = null;
                 done.next = unused;
                 unused = done;

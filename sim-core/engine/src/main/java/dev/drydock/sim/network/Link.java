@@ -27,8 +27,6 @@ final class Link {
     /** The time that its messages need by their size, and when the last of them is through. */
     double neededNanos;
 
-    long lastLeft;
-
     /** Number of faults that cut the link. */
     int cuts;
 
@@ -91,20 +89,20 @@ final class Link {
 
     /**
      * Returns when a message that enters at this time has passed the link's bottleneck, after all that entered before
-     * it, and after a further delay.
+     * it.
      */
-    long leaves(long entersAt, int bytes, long delayNanos) {
-        return bitsPerSecond == 0 ? entersAt + delayNanos : pass(entersAt, bytes, delayNanos);
+    long leaves(long entersAt, int bytes) {
+        return bitsPerSecond == 0 ? entersAt : pass(entersAt, bytes);
     }
 
-    private long pass(long entersAt, int bytes, long delayNanos) {
+    private long pass(long entersAt, int bytes) {
         long passage = Network.transmissionNanos(bytes, bitsPerSecond);
         longestPassage = Math.max(longestPassage, passage);
         trunk.passages += passage;
         trunk.freeAt = Math.max(entersAt, trunk.freeAt) + passage;
         trunk.neededNanos += Math.floor(bytes * 8e9 / bitsPerSecond);
-        trunk.lastLeft = Math.max(trunk.lastLeft, trunk.freeAt + delayNanos);
-        return trunk.freeAt + delayNanos;
+
+        return trunk.freeAt;
     }
 
     /** Returns the earliest arrival, not before this one, at which the message overtakes no other. */

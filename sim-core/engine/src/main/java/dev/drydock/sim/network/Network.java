@@ -12,9 +12,7 @@ import dev.drydock.sim.random.RandomStream;
 import dev.drydock.sim.trace.Tracing;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The network between nodes, and between clients and nodes: store and forward. A message leaves its sender's
@@ -67,8 +65,6 @@ public final class Network extends Entity {
     private final Tracing tracing;
     private final Witness witness;
     private Impairment now;
-    /** The replies that were {@linkplain #recall recalled}, each under itself; null until there is one. */
-    private Map<Object, Object> recalled;
 
     private Runnable beforeCut = () -> {};
     private final Traffic traffic = new Traffic();
@@ -160,13 +156,8 @@ public final class Network extends Entity {
      * @param size of the message in bytes
      */
     public void send(int from, int to, int size, Object message) {
-        send(from, to, size, message, 0);
-    }
-
-    /** Sends a message that its sender needs this further time to finish. */
-    public void send(int from, int to, int size, Object message, long delayNanos) {
         announce(from, to, message);
-        sendAnnounced(from, to, size, message, delayNanos);
+        sendAnnounced(from, to, size, message);
     }
 
     /** Shows a message to the witness in the step that sends it. It must then be sent or {@linkplain #withdraw withdrawn}. */
@@ -183,21 +174,8 @@ public final class Network extends Entity {
         }
     }
 
-    /** Loses a reply to a client that was sent with a delay, because its sender did not finish it in that time. */
-    public void recall(Object message) {
-        if (recalled == null) {
-            recalled = new LinkedHashMap<>();
-        }
-        recalled.put(message, message);
-    }
-
-    @SuppressWarnings("ReferenceEquality") // An equal message may be sent in its place.
-    private boolean wasRecalled(Object message) {
-        return recalled.get(message) == message && recalled.remove(message) != null;
-    }
-
     /** Sends a message that was {@linkplain #announce announced}. */
-    public void sendAnnounced(int from, int to, int size, Object message, long delayNanos) {
+    public void sendAnnounced(int from, int to, int size, Object message) {
         if (from == to) {
             callService(from, size, message);
             return;
@@ -210,14 +188,14 @@ public final class Network extends Entity {
             }
         }
         tracing.hash().fold(((long) size << 32) | (from * count + to));
-        if (!bandwidth.queue(link, size, message, delayNanos)) {
-            leave(link, size, message, delayNanos);
+        if (!bandwidth.queue(link, size, message)) {
+            leave(link, size, message);
         }
     }
 
     /** Puts a message that has left its sender on its link. */
-    void leave(Link link, int size, Object message, long delayNanos) {
-        long left = link.leaves(simulation.now(), size, delayNanos);
+    void leave(Link link, int size, Object message) {
+        long left = link.leaves(simulation.now(), size);
         if (connections && link.cuts == 0) {
             sendReliably(link, left, message);
         } else if (isLost(link)) {
@@ -298,8 +276,6 @@ public final class Network extends Entity {
         Link link = links[(int) argument];
         if (kind == RESEND) {
             link.connection.resend(simulation.now());
-        } else if (recalled != null && link.to >= nodes && wasRecalled(payload)) {
-            report(link, payload, MessageLoss.SENDER_DOWN);
         } else if (link.cuts > 0) {
             drop(link, payload);
         } else {

@@ -1,14 +1,12 @@
 package dev.drydock.sim.node;
 
 import dev.drydock.engine.Life;
-import dev.drydock.engine.node.ClientReply;
 import dev.drydock.sim.Simulation;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * Decides when a node handles its events. Messages go through its processor. While the node is paused, blocked by its state
- * machine or throttled, events wait and are then handled in order.
+ * Decides when a node handles its events. Messages go through its processor. While the node is paused, blocked by a snapshot or throttled, events wait and are then handled in order.
  */
 final class NodeInbox {
     // The kinds of a node's events.
@@ -20,7 +18,7 @@ final class NodeInbox {
     static final int BOOT = 5;
     static final int UNBLOCK = 6;
     static final int NEW_PERIOD = 7;
-    static final int REPLY = 8;
+    static final int APPLY = 8;
     static final int SEND = 9;
     static final int WRITE = 10;
 
@@ -62,8 +60,8 @@ final class NodeInbox {
      * @param lost by how much a lack of processor time has delayed it
      */
     void handle(int kind, long argument, Object payload, long lost) {
-        if (kind == UNBLOCK || kind == NEW_PERIOD || kind == REPLY) {
-            endBlocking(kind, argument, payload, lost);
+        if (kind == UNBLOCK || kind == NEW_PERIOD) {
+            endBlocking(kind, argument);
         } else if (mustWait(kind)) {
             postpone(kind, argument, payload, lost);
         } else {
@@ -71,7 +69,7 @@ final class NodeInbox {
         }
     }
 
-    private void endBlocking(int kind, long argument, Object payload, long lost) {
+    private void endBlocking(int kind, long argument) {
         switch (kind) {
             case UNBLOCK -> {
                 if (processor.unblock(argument)) {
@@ -82,11 +80,7 @@ final class NodeInbox {
                 processor.beginPeriod();
                 handleWaiting();
             }
-            case REPLY -> {
-                if (argument == node.downs()) {
-                    steps.world.sendLate((ClientReply) payload, lost);
-                }
-            }
+
             default -> throw new IllegalArgumentException("no blocking ends with an event of kind " + kind);
         }
     }
@@ -109,7 +103,7 @@ final class NodeInbox {
         // What follows a step belongs to it: a late reading of the clock would lengthen a lease.
         if (isPaused() || kind == FOLLOW) {
             return isPaused();
-        } else if (kind != PROCESS && kind != SEND && kind != WRITE) {
+        } else if (kind != PROCESS && kind != SEND && kind != WRITE && kind != APPLY) {
             processor.checkQuota();
         }
         return processor.isBlocked();
@@ -157,6 +151,11 @@ final class NodeInbox {
             case WRITE -> {
                 if (argument == node.downs()) {
                     steps.outbox.write(lost);
+                }
+            }
+            case APPLY -> {
+                if (argument == node.downs()) {
+                    steps.applies.finish();
                 }
             }
             case ARRIVAL -> admit((int) argument, payload, waited, lost);

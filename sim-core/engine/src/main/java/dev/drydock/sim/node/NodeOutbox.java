@@ -1,5 +1,6 @@
 package dev.drydock.sim.node;
 
+import dev.drydock.engine.node.ClientReply;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.disk.Disk;
 
@@ -8,8 +9,13 @@ import dev.drydock.sim.disk.Disk;
  *
  * <p>Their work joins the processor's queue. A busy node so handles all inputs that wait before it writes, and its batches grow
  * with the load.
+ * An acknowledgement that costs less than a message goes first, and so does a sync that is too cheap to batch.
+ * Otherwise a follower would answer a burst only at its end, while the leader idles.
  */
 final class NodeOutbox {
+    /** Batches save nothing if this many cost less than a message. */
+    private static final int CHEAP_SYNCS = 10;
+
     private final Simulation simulation;
     private final NodeSteps<?, ?> steps;
     private final NodeProcessor processor;
@@ -21,6 +27,8 @@ final class NodeOutbox {
 
     private final WaitQueue origins = new WaitQueue();
     private int unsent;
+    /** How many of them, from the oldest, have gone ahead of the queue. */
+    private int ahead;
 
     /** Whether a batch is with the processor or the disk. */
     private boolean writing;
@@ -56,12 +64,21 @@ final class NodeOutbox {
         if (steps.waits != null) {
             origins.add().set(steps.waits);
         }
-        processor.enqueue(nanos, NodeInbox.SEND);
+        if (entries == 0
+                && !(message instanceof ClientReply)
+                && ahead == unsent - 1
+                && processor.mayGoFirst((double) nanos)) {
+            ahead++;
+            processor.enqueueFirst(nanos, NodeInbox.SEND);
+        } else {
+            processor.enqueue(nanos, NodeInbox.SEND);
+        }
         return true;
     }
 
     /** Sends the oldest message, which a lack of processor time has delayed by this much. */
     void send(long lost) {
+        ahead = Math.max(0, ahead - 1);
         unsent--;
         Wait entry = messages.remove();
         if (steps.waits != null) {
@@ -77,7 +94,12 @@ final class NodeOutbox {
         } else if (!writing && disk.durable() < disk.appended()) {
             writing = true;
             queuedAt = simulation.now();
-            processor.enqueue(processor.costs.ofBatch(), NodeInbox.WRITE);
+            long nanos = processor.costs.ofBatch();
+            if (processor.mayGoFirst(CHEAP_SYNCS * (double) nanos)) {
+                processor.enqueueFirst(nanos, NodeInbox.WRITE);
+            } else {
+                processor.enqueue(nanos, NodeInbox.WRITE);
+            }
         }
     }
 
@@ -110,6 +132,7 @@ final class NodeOutbox {
             steps.world.dropQueued(entry.from, entry.message);
         }
         origins.clear();
+        ahead = 0;
         writing = false;
     }
 }

@@ -9,15 +9,18 @@ import dev.drydock.sim.random.RandomStream;
 import java.util.Optional;
 
 /**
- * The processor of one node: how long messages wait for it, and how long the state machine blocks the node.
+ * The processor of one node: how long messages wait for it, and how long a snapshot blocks the node.
  *
  * <p>Both kinds of work add up. If a snapshot takes 5 ms and a message 1 ms, a message that arrives as the snapshot begins is
- * handled after 6 ms. But only the state machine blocks, which also holds back timers and replies.
+ * handled after 6 ms. But only a snapshot blocks, which also holds back timers and replies.
  *
  * <p>Work is timed by the clock of the simulation, or by that of a {@link NodeThread} if the node is in a container
  * or has been slowed or frozen. That clock counts work done, so a change of speed applies to all that is left.
  */
 final class NodeProcessor {
+    /** Nothing goes ahead of more messages than this, so that an overloaded node gains no capacity by it. */
+    private static final int MOST_OVERTAKEN = 256;
+
     /** Null if moving data takes no time. */
     final TransferCosts costs;
 
@@ -35,10 +38,12 @@ final class NodeProcessor {
     private final Distribution perRequest;
 
     private final boolean chargesArrivals;
-    private final boolean chargesApplying;
+    final boolean chargesApplying;
 
     private double slowness = 1;
     private long freeAt;
+    /** When the work will be done that went ahead of the queue. */
+    private long aheadUntil;
 
     /** All work so far, including what is not done yet. */
     private long given;
@@ -75,11 +80,15 @@ final class NodeProcessor {
         this.perMessage = cpu.perMessage().orElse(null);
         this.perRequest = cpu.perRequest().orElse(null);
         this.chargesArrivals = costs != null || perMessage != null || perRequest != null;
-        this.chargesApplying = cpu.perApply().isPresent();
+        this.chargesApplying = cpu.perApply().filter(time -> time.mean() > 0).isPresent();
     }
 
     boolean takesTime() {
         return cpu.takesTime();
+    }
+
+    boolean chargesStateMachine() {
+        return cpu.stateMachineTakesTime();
     }
 
     /** Does all further work in a container. */
@@ -144,10 +153,10 @@ final class NodeProcessor {
         }
     }
 
-    /** Slows all work that is left and all further work by this factor. Returns true if that is a change. */
-    boolean slow(double factor, NodeInbox inbox) {
+    /** Slows all work that is left and all further work by this factor. */
+    void slow(double factor, NodeInbox inbox) {
         if (factor == slowness || !takesTime()) {
-            return false;
+            return;
         }
         needThread(inbox);
         double ideal = Math.max(0, idealFreeAt - simulation.now()) / slowness;
@@ -155,7 +164,6 @@ final class NodeProcessor {
         thread.slow(factor);
         idealFreeAt = simulation.now() + timeFor((long) ideal);
         work.runsAt(slowness / speed);
-        return true;
     }
 
     /** Returns the processor time for this work at the present speed. */
@@ -163,14 +171,25 @@ final class NodeProcessor {
         return slowness == 1 ? amount : thread.timeFor(amount);
     }
 
+    /** Returns the processor time for a cost, on its machine and at the present speed. */
+    long durationOf(long nanos) {
+        return timeFor(amountOf(nanos));
+    }
+
+    private long amountOf(long nanos) {
+        return speed == 1 ? nanos : Math.min((long) (nanos / speed), Distribution.LONGEST);
+    }
+
     /** Drops all work, because the node has gone down. */
     void reset() {
         work.goesDown();
+
         if (thread != null) {
             thread.dropLate();
         }
         workUntil(clock());
         idealFreeAt = 0;
+        aheadUntil = 0;
         unthreadedUntil = -1;
         blocked = false;
         throttled = false;
@@ -233,8 +252,8 @@ final class NodeProcessor {
 
     private void enqueue(long nanos, int kind, long argument, Object message, long lost) {
         long busy = workLeft();
-        long amount = speed == 1 ? nanos : Math.min((long) (nanos / speed), Distribution.LONGEST);
-        long delay = Math.min(busy + amount, Distribution.LONGEST);
+
+        long delay = Math.min(busy + amountOf(nanos), Distribution.LONGEST);
         workUntil(clock() + delay);
         if (thread == null) {
             simulation.schedule(node, delay, kind, argument, message);
@@ -244,32 +263,37 @@ final class NodeProcessor {
         }
     }
 
-    /** Gives the node an event when the state machine has done its work, with the number of times that it has gone down. */
-    void whenUnblocked(int kind, Object payload) {
-        after(blockingWork(), kind, payload);
+    /** Returns true if this is less work than a message, and the queue is short enough for {@link #enqueueFirst}. */
+    boolean mayGoFirst(double nanos) {
+        return perMessage != null
+                && nanos < perMessage.mean()
+                && !blocked
+                && workLeft() > 0
+                && workLeft() < MOST_OVERTAKEN * perMessage.mean() / speed;
     }
 
-    /** Gives the node such an event when the {@link #clock} has advanced by so much. */
-    void after(long nanos, int kind, Object payload) {
+    /** Does work ahead of the queue. As with a snapshot, the time is taken from later arrivals. */
+    void enqueueFirst(long nanos, int kind) {
+        long amount = amountOf(nanos);
+        aheadUntil = Math.max(aheadUntil, clock()) + amount;
+        workUntil(freeAt + amount);
+        idealFreeAt += timeFor(amount);
+        work.wentFirst(timeFor(amount));
+        after(aheadUntil - clock(), kind);
+    }
+
+    /** Gives the node an event when the {@link #clock} has advanced by so much. */
+    private void after(long nanos, int kind) {
         if (thread == null) {
-            simulation.schedule(node, nanos, kind, node.downs(), payload);
+            simulation.schedule(node, nanos, kind, node.downs(), null);
         } else {
-            thread.schedule(nanos, simulation.now() + timeFor(nanos), kind, node.downs(), payload);
+            thread.schedule(nanos, simulation.now() + timeFor(nanos), kind, node.downs(), null);
         }
     }
 
-    /** Returns true if the state machine's work may take longer than {@link #blockedFor} says. */
-    boolean mayStayBlocked() {
-        return thread != null
-                && blockedFor() > 0
-                && (slowness != 1 || !thread.group().runsFreely(blockedFor()));
-    }
-
-    /** Blocks the node while its state machine applies a command. */
-    void apply() {
-        if (chargesApplying) {
-            block(cpu.perApply(), 0);
-        }
+    /** Draws the work to apply an entry. */
+    long drawApplying() {
+        return cpu.perApply().orElseThrow().sample(random);
     }
 
     /** Blocks the node while its state machine takes a snapshot. */
@@ -301,7 +325,7 @@ final class NodeProcessor {
         idealFreeAt = Math.max(idealFreeAt, simulation.now()) + timeFor(freeAt - now) - timeFor(busy);
         if (!blocked) {
             blocked = true;
-            whenUnblocked(NodeInbox.UNBLOCK, null);
+            after(blockingWork(), NodeInbox.UNBLOCK);
         }
     }
 
@@ -347,7 +371,7 @@ final class NodeProcessor {
         } else if (blockedFor() > 0) {
             prolonged = prolonged == null ? new Delays() : prolonged;
             prolonged.add(blockedFor(), simulation.now() + blockedFor());
-            whenUnblocked(NodeInbox.UNBLOCK, null);
+            after(blockingWork(), NodeInbox.UNBLOCK);
             return false;
         }
         blocked = false;

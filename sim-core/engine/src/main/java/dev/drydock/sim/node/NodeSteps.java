@@ -26,6 +26,8 @@ final class NodeSteps<S, M extends Message> {
 
     /** Null if sending and writing take no processor time. */
     final NodeOutbox outbox;
+    /** Null if the state machine takes no time. */
+    final ApplyQueue applies;
 
     /** Null unless requests are followed. */
     NodeWaits waits;
@@ -72,6 +74,7 @@ final class NodeSteps<S, M extends Message> {
         this.world = new SimNodeWorld<>(node, this, around, timers, processor, replicas);
         this.effects = new NodeEffects<>(world);
         this.outbox = processor.costs == null ? null : new NodeOutbox(simulation, this, processor, disk);
+        this.applies = processor.chargesStateMachine() ? new ApplyQueue(simulation, this, processor) : null;
     }
 
     S state() {
@@ -95,6 +98,9 @@ final class NodeSteps<S, M extends Message> {
         following = 0;
         if (outbox != null) {
             outbox.clear();
+        }
+        if (applies != null) {
+            applies.clear();
         }
         timers.cancelAll();
         effects.resetUnobserved(machines.apply(node.index()));
@@ -229,6 +235,9 @@ final class NodeSteps<S, M extends Message> {
             disk.flush();
         } else {
             outbox.flush();
+        }
+        if (applies != null) {
+            applies.beginTurn();
         }
         return effects.endStep();
     }

@@ -16,9 +16,9 @@ public final class NodeWork {
     private long messages;
     private long sends;
     private long applied;
-    private long applying;
+    /** The nanoseconds of work that went ahead of the queue, and of the backlogs that crashes have dropped. */
+    private double ahead;
 
-    /** The backlogs that crashes have dropped, in nanoseconds. */
     private double dropped;
 
     private double entries;
@@ -47,13 +47,12 @@ public final class NodeWork {
                 + least(cpu.perMessage(), messages)
                 + least(cpu.perSend(), sends)
                 + least(cpu.perSync(), syncs)
+                + least(cpu.perApply(), applied)
                 + LeastTime.of(cpu.perEntry(), entries, entriesSquared)
                 + LeastTime.of(cpu.perKiB(), kib, kibSquared);
-        // Applying overtakes the queue and delays only later arrivals, so the two may overlap by as much as the
-        // backlog.
-        double ofMachine = least(cpu.perApply(), applied);
-        double overlap = Math.min(Math.min(queued, ofMachine), dropped + processor.busyFor());
-        return leastFactor * (queued + ofMachine - overlap)
+        // What goes ahead delays only later arrivals, so it may overlap with the backlog.
+        return leastFactor * queued
+                - Math.min(ahead, dropped + processor.busyFor())
                 - ROUNDINGS * (requests + messages + sends + applied + syncs);
     }
 
@@ -62,8 +61,7 @@ public final class NodeWork {
     }
 
     void handled(Object input) {
-        applied += applying;
-        applying = 0;
+
         if (input instanceof ClientRequest) {
             requests++;
         } else {
@@ -90,9 +88,12 @@ public final class NodeWork {
         entriesSquared += carried * carried;
     }
 
-    /** Counts an entry, which has been applied by the time that the node handles its next input. */
     void applies() {
-        applying++;
+        applied++;
+    }
+
+    void wentFirst(long nanos) {
+        ahead += (double) nanos;
     }
 
     void runsAt(double factor) {
@@ -100,7 +101,6 @@ public final class NodeWork {
     }
 
     void goesDown() {
-        applying = 0;
         dropped += (double) processor.busyFor();
     }
 }

@@ -18,6 +18,8 @@ public final class Replicas {
 
     /** The highest index that each node has applied. A restart keeps it, because the node still has those entries. */
     private final long[] applied;
+    /** The same with the entries that still wait for the processor. */
+    private final long[] reached;
 
     /** The last index in each snapshot, by the hash of its bytes: a node that restores one does not report it. */
     private final Map<Integer, Long> snapshots = new TreeMap<>();
@@ -33,6 +35,7 @@ public final class Replicas {
     /** Starts with this number of nodes, which have applied nothing. */
     public Replicas(int nodes) {
         applied = new long[nodes];
+        reached = new long[nodes];
     }
 
     /** Counts the lag of a node, by its index, only while this holds. */
@@ -53,6 +56,10 @@ public final class Replicas {
         }
     }
 
+    void reaches(int node, long index) {
+        reached[node] = Math.max(reached[node], index);
+    }
+
     void applies(int node, long index) {
         if (index > applied[node]) {
             // A node is furthest behind just before it advances.
@@ -64,7 +71,7 @@ public final class Replicas {
 
     void takes(int node, Bytes snapshot) {
         taken++;
-        snapshots.put(snapshot.hashCode(), applied[node]);
+        snapshots.put(snapshot.hashCode(), reached[node]);
     }
 
     void restores(int node, Bytes snapshot, boolean received) {
@@ -72,12 +79,15 @@ public final class Replicas {
             sent++;
             beforeReceived.accept(node);
         }
-        applies(node, snapshots.getOrDefault(snapshot.hashCode(), 0L));
+        long index = snapshots.getOrDefault(snapshot.hashCode(), 0L);
+        reaches(node, index);
+        applies(node, index);
     }
 
     void forgets(int node) {
         forgotten = true;
         applied[node] = 0;
+        reached[node] = 0;
     }
 
     /** Sets what is given a node before it restores the snapshot of another. */
@@ -85,9 +95,9 @@ public final class Replicas {
         beforeReceived = listener;
     }
 
-    /** Returns the highest index that a node has applied. */
+    /** Returns the highest index that a node has applied, or has queued to apply. */
     public long applied(int node) {
-        return applied[node];
+        return reached[node];
     }
 
     /** Returns the highest index that any node has applied. */

@@ -353,7 +353,7 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
             inbox.handleWaiting();
         } else if (up) {
             processor.pauseChanged(inbox);
-            steps.world.recallReplies();
+
             events.became(Kind.PAUSED, "");
         }
     }
@@ -389,9 +389,7 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         if (starting) {
             planBoot();
         }
-        if (processor.slow(factor, inbox)) {
-            steps.world.recallReplies();
-        }
+        processor.slow(factor, inbox);
     }
 
     /** Lets some of the timers that are set fire now, which is as safe for a protocol as a clock that runs fast. */
@@ -502,7 +500,7 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         epoch++;
         life.set(Hold.FROZEN, this, false);
         inbox.clear();
-        steps.world.recallReplies();
+
         steps.forget();
         disk.crash(torn);
         network.goesDown(index());

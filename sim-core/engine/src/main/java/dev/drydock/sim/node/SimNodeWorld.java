@@ -1,6 +1,5 @@
 package dev.drydock.sim.node;
 
-import dev.drydock.engine.Life.Hold;
 import dev.drydock.engine.node.ClientReply;
 import dev.drydock.engine.node.NodeWorld;
 import dev.drydock.protocol.Bytes;
@@ -16,7 +15,6 @@ import dev.drydock.protocol.RequestId;
 import dev.drydock.protocol.TimerName;
 import dev.drydock.record.TraceEvent.What;
 import dev.drydock.record.course.Counts;
-import dev.drydock.sim.Simulation;
 import dev.drydock.sim.disk.CheckpointRecord;
 import dev.drydock.sim.disk.Disk;
 import dev.drydock.sim.network.Bandwidth;
@@ -38,9 +36,6 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
     private final Tracing tracing;
     private final NodeProcessor processor;
     private final Replicas replicas;
-    private final Simulation simulation;
-    /** Null until a reply waits for the state machine. */
-    private LateReplies late;
 
     private long nonces;
 
@@ -51,7 +46,7 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
             NodeTimers<M> timers,
             NodeProcessor processor,
             Replicas replicas) {
-        this.simulation = around.simulation();
+
         this.node = node;
         this.steps = steps;
         this.counts = around.simulation().counts();
@@ -101,7 +96,7 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
         processor.work.sent(message);
         if (message instanceof ClientReply reply) {
             noteReply(reply);
-            network.sendAnnounced(index, to, reply.bytes(), reply, 0);
+            network.sendAnnounced(index, to, reply.bytes(), reply);
         } else {
             sendNow(to, (Message) message);
         }
@@ -113,7 +108,7 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
     }
 
     private void sendNow(int to, Message message) {
-        network.sendAnnounced(index, to, message.bytes(), message, 0);
+        network.sendAnnounced(index, to, message.bytes(), message);
         if (steps.waits != null) {
             steps.waits.sends(
                     message,
@@ -131,47 +126,20 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
     @Override
     public void reply(RequestId request, Reply reply) {
         ClientReply message = new ClientReply(request, reply);
-        if (steps.outbox != null) {
-            int site = network.site(request.session());
-            if (steps.outbox.add(site, message, message.bytes(), 0)) {
-                network.announce(index, site, message);
-                return;
-            }
-        }
-        noteReply(message);
-        if (processor.mayStayBlocked() || (processor.blockedFor() > 0 && node.is(Hold.CUT_OFF))) {
-            processor.whenUnblocked(NodeInbox.REPLY, message);
-            return;
-        }
-        long blocked = processor.blockedFor();
-        send(message, blocked);
-        if (blocked > 0) {
-            late = late == null ? new LateReplies(simulation, network) : late;
-            late.add(message, blocked);
+        if (steps.applies == null || !(reply instanceof Reply.Answered) || !steps.applies.holds(message)) {
+            replyNow(message);
         }
     }
 
-    /** Lets the replies that have not left follow the processor, which has just been stopped or slowed. */
-    void recallReplies() {
-        if (late != null) {
-            late.recall((reply, work) -> {
-                if (node.isUp()) {
-                    processor.after(work, NodeInbox.REPLY, reply);
-                }
-            });
+    /** Sends a reply that does not wait for the state machine. */
+    void replyNow(ClientReply message) {
+        int site = network.site(message.request().session());
+        if (steps.outbox != null && steps.outbox.add(site, message, message.bytes(), 0)) {
+            network.announce(index, site, message);
+        } else {
+            noteReply(message);
+            network.send(index, site, message.bytes(), message);
         }
-    }
-
-    /** Sends a reply that has waited for the state machine, and this much longer for lack of processor time. */
-    void sendLate(ClientReply message, long lost) {
-        if (steps.waits != null) {
-            steps.waits.observer.heldBack(message.request(), lost, steps.waits);
-        }
-        send(message, 0);
-    }
-
-    private void send(ClientReply message, long delayNanos) {
-        network.send(index, network.site(message.request().session()), message.bytes(), message, delayNanos);
     }
 
     @Override
@@ -201,12 +169,21 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
 
     @Override
     public void applying(long index, ClientRequest request) {
+        node.events().applying(index, request);
+        replicas.reaches(this.index, index);
+        if (processor.chargesApplying) {
+            steps.applies.add(index, request, processor.drawApplying());
+        } else {
+            applied(index, request);
+        }
+    }
+
+    /** Notes that the processor has done the work for an entry. */
+    void applied(long index, ClientRequest request) {
         if (tracing.on()) {
             tracing.tell(What.APPLY, node.name(), "-", new DetailListener.Applied(index, request));
         }
-        node.events().applying(index, request);
         replicas.applies(this.index, index);
-        processor.apply();
         processor.work.applies();
     }
 

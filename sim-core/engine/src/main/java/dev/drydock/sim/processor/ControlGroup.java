@@ -142,11 +142,6 @@ public final class ControlGroup {
         return throttled;
     }
 
-    /** Returns true if it has never lost any time, and is not about to within this time unless its use or its neighbours' changes. */
-    public boolean runsFreely(long nanos) {
-        return throttledNanos == 0 && starvedNanos == 0 && keepsFullSpeed(nanos);
-    }
-
     /** See {@link CpuUse#usedNanos}. */
     public double usedNanos() {
         return usedNanos + cores * (simulation.now() - settled);
