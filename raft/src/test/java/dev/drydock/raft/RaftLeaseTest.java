@@ -135,9 +135,18 @@ class RaftLeaseTest {
         assertThat(fromLeader(later.state(), new ReadIndexReply(3, List.of(read(9).id()), 1)))
                 .as("the answer to another question")
                 .isEqualTo(new Outcome(later.state(), List.of()));
-        Outcome told = fromLeader(later.state(), new ReadIndexReply(3, question.reads(), 2));
-        assertThat(told.effects()).isEmpty();
-        Outcome applied = fromLeader(told.state(), append(3, 2, 3, 2));
+        assertThat(fromLeader(later.state(), new ReadIndexReply(3, question.reads(), 3))
+                        .effects())
+                .as("it lacks that entry")
+                .isEmpty();
+        RaftState stale = step(FOLLOWERS, follower(3, 1, 2), new Input.Receive<>(N2, append(3, 1, 1, 1)))
+                .state();
+        RaftState asking = step(FOLLOWERS, stale, new Input.Request<>(read(1))).state();
+        assertThat(fromLeader(asking, new ReadIndexReply(3, question.reads(), 2))
+                        .effects())
+                .as("its entry there is another leader's")
+                .isEmpty();
+        Outcome applied = fromLeader(later.state(), new ReadIndexReply(3, question.reads(), 2));
         assertThat(applied.effects())
                 .contains(new Effect.Read<>(read(1)), new Effect.Send<>(N2, new ReadIndex(3, List.of(read(2).id()))));
     }

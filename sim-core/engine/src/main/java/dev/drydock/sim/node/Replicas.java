@@ -65,6 +65,7 @@ public final class Replicas {
             // A node is furthest behind just before it advances.
             noteLag(node);
             applied[node] = index;
+            reaches(node, index);
             highest = Math.max(highest, index);
         }
     }
@@ -79,9 +80,7 @@ public final class Replicas {
             sent++;
             beforeReceived.accept(node);
         }
-        long index = snapshots.getOrDefault(snapshot.hashCode(), 0L);
-        reaches(node, index);
-        applies(node, index);
+        applies(node, snapshots.getOrDefault(snapshot.hashCode(), 0L));
     }
 
     void forgets(int node) {

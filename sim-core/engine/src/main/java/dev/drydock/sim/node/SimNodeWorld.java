@@ -170,8 +170,8 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
     @Override
     public void applying(long index, ClientRequest request) {
         node.events().applying(index, request);
-        replicas.reaches(this.index, index);
         if (processor.chargesApplying) {
+            replicas.reaches(this.index, index);
             steps.applies.add(index, request, processor.drawApplying());
         } else {
             applied(index, request);

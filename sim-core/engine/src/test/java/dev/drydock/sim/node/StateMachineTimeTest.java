@@ -39,7 +39,7 @@ class StateMachineTimeTest {
     }
 
     @Test
-    void applyingDelaysTheAnswerAndAllInputsButAReadingOfTheClock() {
+    void inputsWaitOnlyForTheEntryThatIsBeingApplied() {
         script.onInput = (input, effects) -> {
             if (input instanceof Input.Request<Text>) {
                 effects.setTimer(Timer.A, 50 * MICRO, 50 * MICRO);
@@ -52,7 +52,7 @@ class StateMachineTimeTest {
         script.request(0, PUT);
         script.receive(10 * MICRO, "a");
         script.simulation.run();
-        assertThat(script.inputs).containsExactly("0 us: request", "0 us: clock 0", "200 us: a", "200 us: A");
+        assertThat(script.inputs).containsExactly("0 us: request", "0 us: clock 0", "100 us: a", "100 us: A");
         assertThat(script.heard).singleElement().asString().startsWith("100 us: ");
     }
 
