@@ -160,7 +160,8 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
                 .toList();
         return delay.time().ofOutage() && parts.size() > 1
                 ? Stream.of((run.variants().size() == 1 ? "" : new SettingWords(run).with(List.of(delay.variant())))
-                        + (delay.variant().trialsDone() > 1 ? "on average, " : "") + "the parts of the outage were: "
+                        + (delay.variant().trialsDone() > 1 ? "on average, " : "") + "the parts of the "
+                        + (Variants.isBehindService(run, delay.time().of()) ? "group's " : "") + "outage were: "
                         + String.join(", ", parts))
                 : Stream.empty();
     }

@@ -53,6 +53,7 @@ final class MeasureWords {
     static String andWorst(MeasureSummary summary) {
         Measure measure = summary.measure();
         boolean tells = Means.isExtreme(measure)
+                && !Quantities.format(worstValue(summary), measure.unit()).equals(value(summary))
                 && summary.min() < summary.max()
                 && measure.better() != Measure.Better.NEITHER
                 && !summary.hasLowerBounds();

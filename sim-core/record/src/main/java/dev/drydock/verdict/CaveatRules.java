@@ -238,7 +238,7 @@ record CaveatRules(Question question, VariantRecord variant) {
         boolean ofUsers = stated().anyMatch(each -> each.measure().name().equals(Measures.OUTAGE_REQUESTS));
         List<String> tails = ofUsers ? List.of(Measures.SOJOURN + ".p99") : List.of("write.p99", "read.p99");
         return Variants.summary(variant, ofUsers ? Measures.OUTAGE_REQUESTS : Measures.OUTAGE)
-                .filter(any -> isOfOutages())
+                .filter(outage -> isOfOutages() && !outage.hasLowerBounds())
                 .stream()
                 .flatMap(outage -> unstated()
                         .filter(each -> tails.contains(each.measure().name())

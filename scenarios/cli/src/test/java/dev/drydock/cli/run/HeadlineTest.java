@@ -312,7 +312,10 @@ class HeadlineTest {
 
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.answer())
-                .contains("of the operations were given up", "and one lasted to the end", "Not checked: progress.");
+                .contains(
+                        "of the operations were given up",
+                        "and one had not ended with the trial",
+                        "Not checked: progress.");
     }
 
     @Test
@@ -400,7 +403,7 @@ class HeadlineTest {
         Answered dead = run(scenario + "faults: [ { at: 2s, crash: all } ]");
 
         assertThat(healed.mean("outage")).isBetween(6e9, 7.5e9);
-        assertThat(dead.answer()).matches("The longest outage was .* or more, and one lasted to the end.*");
+        assertThat(dead.answer()).matches("The longest outage was .* or more, and one had not ended with the trial.*");
     }
 
     @Test

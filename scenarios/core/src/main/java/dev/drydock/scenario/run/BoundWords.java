@@ -86,8 +86,8 @@ record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
             case VALUE ->
                 seen(samples)
                         + (ruling.status() == Status.UNDECIDED
-                                ? "; the percentile is within its rounding of the bound, so move that by 0.1 %"
-                                : doubt(ruling));
+                                ? "; the percentile is within its rounding of the bound, so loosen the bound by 0.1 %"
+                                : doubt(ruling) + onAverage(ruling));
             case UNANSWERED ->
                 (bound.measure().unit() == Unit.NANOSECONDS ? "more than " : "")
                         + Quantities.format(
@@ -118,6 +118,17 @@ record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
                 .map(pooled ->
                         ", but " + Means.pooled(pooled) + ", which would " + (held ? "break" : "meet") + " the bound")
                 .orElse(close(ruling));
+    }
+
+    /** A bound on a longest or largest value is easily taken for one on every trial. */
+    private String onAverage(Ruling ruling) {
+        MeasureSummary all = ruling.samples().orElseThrow();
+        long beyond = all.samples().stream()
+                .filter(value -> !ruling.bound().isMetBy(value))
+                .count();
+        return ruling.status() == Status.HELD && Means.isExtreme(all.measure()) && beyond > 0
+                ? "; met on average, but not in " + beyond + " of " + CountText.grouped(trials(), "trial")
+                : "";
     }
 
     private static String close(Ruling ruling) {
@@ -165,7 +176,13 @@ record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
     }
 
     private static String allowed(Ruling ruling) {
-        return ", and the bound allows " + (ruling.limit() == 0 ? "none" : Quantities.percent(ruling.limit()));
+        boolean looksEqual = ruling.status() == Status.BROKEN
+                && Quantities.format(ruling.limit(), Unit.SHARE)
+                        .equals(Quantities.format(
+                                ruling.samples().orElseThrow().mean().value(), Unit.SHARE));
+        return looksEqual
+                ? ", just over what the bound allows"
+                : ", and the bound allows " + (ruling.limit() == 0 ? "none" : Quantities.percent(ruling.limit()));
     }
 
     /** Names the requests that the measure leaves out, unless the ruling is about them. */

@@ -347,7 +347,7 @@ public final class Leadership {
                                                 "Leaderless time, mean",
                                                 "Mean time without a leader per loss of a leader, including the warm-up.")
                                         .phrased("mean leaderless time")
-                                        .stated("each change of leader took %s")
+                                        .stated("a period without a leader lasted %s")
                                         .ranked(320)
                                         .tolerating(0.2),
                                 Measure.count(

@@ -88,15 +88,16 @@ public final class OperationMeasures {
                         .ranked(290)
                         .answering(50)
                         .tolerating(0.25)
-                        .with(traits ->
-                                traits.ifUnended("the longest outage was %s or more, and one lasted to the end")),
+                        .with(traits -> traits.ifUnended(
+                                "the longest outage was %s or more, and one had not ended with the trial")),
                 Measure.period(
                                 Measures.UNAVAILABILITY,
                                 "Unavailability",
                                 "Longest period without a successful operation. The last one counts up to the end of the load, or like an outage until a waiting operation succeeds.")
                         .phrased("longest gap between successes")
-                        .with(traits -> traits.ifUnended(
-                                "the longest gap between successes was %s or more, and one lasted to the end"))
+                        .with(
+                                traits -> traits.ifUnended(
+                                        "the longest gap between successes was %s or more, and one had not ended with the trial"))
                         .ranked(295)
                         .answering(95)
                         .tolerating(0.25),

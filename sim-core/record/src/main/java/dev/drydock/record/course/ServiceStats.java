@@ -452,7 +452,7 @@ public final class ServiceStats {
                         .answering(5)
                         .tolerating(0.25)
                         .with(traits -> traits.ifUnended(
-                                "the longest outage for users was %s or more, and one lasted to the end")),
+                                "the longest outage for users was %s or more, and one had not ended with the trial")),
                 Measure.count(Measures.IN_SYSTEM, "Requests in progress", "Mean number of requests under way.")
                         .phrased("number of requests in progress")
                         .tolerating(0.25),

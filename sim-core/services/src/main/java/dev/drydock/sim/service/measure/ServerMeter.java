@@ -153,7 +153,7 @@ public final class ServerMeter {
                                 "Servers down",
                                 "Share of time in which servers were down, if crashes are planned.")
                         .preferring(Better.NEITHER)
-                        .phrased("share of time in which servers were down"),
+                        .phrased("mean share of servers that were down"),
                 Measure.count(
                                 Measures.IMBALANCE,
                                 "Busiest server / mean",

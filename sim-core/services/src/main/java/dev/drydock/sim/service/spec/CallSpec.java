@@ -74,7 +74,7 @@ public record CallSpec(
 
     /** Returns the number of requests that must succeed. */
     public int needed() {
-        return need.orElse(count);
+        return need.isPresent() ? need.get() : count;
     }
 
     /** Returns the number of answers needed, empty if that is all of them. */
