@@ -69,7 +69,7 @@ public record CureJson(
             @Json("The faults, updates and spikes that the failure is due to.")
             List<Event> blamed,
 
-            @Json("The change that helped most, if there is no cure.")
+            @Json("The change that helped most, if there is no cure, or none without more capacity.")
             Optional<Miss> closest,
 
             @Json("The keys that were changed.") List<String> tried,

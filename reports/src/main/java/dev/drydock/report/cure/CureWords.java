@@ -48,8 +48,12 @@ public final class CureWords {
                 : "Reruns of the variant " + VariantNames.labels(run).get(found.variant()) + ":";
     }
 
-    /** Names the events that the failure is due to; nothing if there are none. */
+    /** Names the events that the failure is due to, and says why all cures add capacity; nothing if neither applies. */
     public String blame() {
+        return joined(events(), found.cures().isEmpty() ? "" : closest());
+    }
+
+    private String events() {
         List<Cures.Event> events = found.blamed();
         if (events.isEmpty()) {
             return "";
@@ -137,7 +141,8 @@ public final class CureWords {
         if (miss == null) {
             return "";
         }
-        return "Closest: " + change(miss.set()) + ", " + effect(miss.shift(), "but")
+        return (found.cures().isEmpty() ? "Closest: " : "Closest without more capacity: ") + change(miss.set()) + ", "
+                + effect(miss.shift(), "but")
                 + switch (miss.flaw()) {
                     case FAILS -> "the run still failed.";
                     case UNCONFIRMED -> "further trials did not confirm a pass.";

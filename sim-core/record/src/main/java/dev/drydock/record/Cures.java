@@ -11,7 +11,7 @@ import java.util.List;
  * @param blamed the events that the failure is due to
  * @param harmless the events that made no difference; an event in neither list was not tried, or its effect is unclear
  * @param cures the confirmed ones, best first
- * @param closest the change that helped most without being a cure; null if there is a cure, or nothing helped
+ * @param closest the change that helped most without being a cure; null if nothing helped, or a cure needs no more capacity
  * @param tried the keys that were changed, in that order
  * @param reruns number of changed scenarios that were simulated
  * @param events what they took of the budget

@@ -145,11 +145,12 @@ final class ChangeSearch {
         }
         Rerun rerun = result.get();
         moves.forEach(move -> findings.tried.add(move.candidate().key()));
+        Lead lead = new Lead(moves, rerun);
         boolean loses = SideEffects.losesMany(screen.failure(), rerun);
         if (loses == rerun.passes()) {
-            findings.missed(screen, set, rerun, loses ? Cures.Flaw.LOSES : Cures.Flaw.FAILS);
+            findings.missed(screen, set, lead.addsCapacity(), rerun, loses ? Cures.Flaw.LOSES : Cures.Flaw.FAILS);
         }
-        return loses ? Optional.empty() : Optional.of(new Lead(moves, rerun));
+        return loses ? Optional.empty() : Optional.of(lead);
     }
 
     private int rank(Lead lead) {
@@ -206,7 +207,7 @@ final class ChangeSearch {
             Rerun rerun = result.rerun();
             result.flaw()
                     .ifPresentOrElse(
-                            flaw -> findings.missed(screen, set, rerun, flaw),
+                            flaw -> findings.missed(screen, set, lead.addsCapacity(), rerun, flaw),
                             () -> findings.cures.add(new Cures.Cure(
                                     screen.reruns().selected(set),
                                     lead.addsCapacity(),

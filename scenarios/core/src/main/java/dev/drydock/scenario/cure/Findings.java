@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -21,10 +22,10 @@ final class Findings {
     /** The changes that helped, by their settings. */
     private final Map<List<String>, Near> misses = new LinkedHashMap<>();
 
-    private record Near(Cures.Miss miss, double distance) {}
+    private record Near(Cures.Miss miss, double distance, boolean capacity) {}
 
     /** Notes a change that is no cure, in place of what fewer trials said about it. */
-    void missed(Screen screen, List<String> set, Rerun rerun, Cures.Flaw flaw) {
+    void missed(Screen screen, List<String> set, boolean capacity, Rerun rerun, Cures.Flaw flaw) {
         Failure failure = screen.failure();
         boolean mayBeChance = failure.valueIn(failure.record())
                 .flatMap(before -> failure.valueIn(rerun.record())
@@ -33,7 +34,7 @@ final class Findings {
         misses.remove(set);
         if (rerun.gainOver(screen.base()) >= Screen.LEAST_GAIN && !mayBeChance) {
             Cures.Miss miss = new Cures.Miss(screen.reruns().selected(set), failure.shiftTo(rerun), flaw);
-            misses.put(set, new Near(miss, flaw == Cures.Flaw.LOSES ? Double.MAX_VALUE : rerun.distance()));
+            misses.put(set, new Near(miss, flaw == Cures.Flaw.LOSES ? Double.MAX_VALUE : rerun.distance(), capacity));
         }
     }
 
@@ -56,16 +57,19 @@ final class Findings {
 
     /** Returns the settings of the cures and of the closest miss. */
     Stream<String> shownSettings() {
-        Cures.Miss miss = closest();
-        return miss == null
-                ? cures.stream().flatMap(cure -> cure.set().stream()).distinct()
-                : miss.set().stream();
+        return Stream.concat(
+                        cures.stream().map(Cures.Cure::set),
+                        Optional.ofNullable(closest()).map(Cures.Miss::set).stream())
+                .flatMap(List::stream)
+                .distinct();
     }
 
-    /** Returns null if there is a cure, or nothing helped. */
+    /** Returns null if nothing helped, or a setting cures. Beside more capacity, only a setting that passed at first counts. */
     Cures.Miss closest() {
         return misses.values().stream()
-                .filter(any -> cures.isEmpty())
+                .filter(near -> cures.stream()
+                        .allMatch(cure ->
+                                cure.capacity() && !near.capacity && near.miss.flaw() == Cures.Flaw.UNCONFIRMED))
                 .min(Comparator.comparingDouble(Near::distance))
                 .map(Near::miss)
                 .orElse(null);
