@@ -19,16 +19,21 @@ public record HotMachineWords(HotMachine found, boolean stated) {
         String some = found.trials().size() < found.judged()
                 ? "in " + found.trials().size() + " of " + found.judged() + " trials, "
                 : "";
+        long lost = found.lostMachines();
         return some
+                + (lost > 0 ? "with " + CountText.grouped(lost, "machine") + " down, " : "")
                 + switch (found.reason()) {
                     case EVEN ->
                         "the machines were about even: the busiest " + did(found.heat()) + average(found.heat());
                     case ALL_FULL ->
-                        "all machines were about full" + when() + ", " + percent(found.usual(Quantity.BUSY))
-                                + " busy on average" + resource();
+                        (lost > 0 ? "all others" : "all machines") + " were about full" + when() + ", "
+                                + percent(found.usual(Quantity.BUSY)) + " busy on average" + resource();
                     case FULL_REPLICA ->
-                        "a replica filled the one core that it can use, although the busiest machine was only "
-                                + percent(found.hot(Quantity.BUSY)) + " busy";
+                        found.hasHotShard()
+                                ? found.shard().map(number -> "shard " + number).orElse("one shard") + hottest()
+                                        + ", and a replica filled the one core that it can use"
+                                : "a replica filled the one core that it can use, although the busiest machine was only "
+                                        + percent(found.hot(Quantity.BUSY)) + " busy";
                     case MANY_REPLICAS -> because(Quantity.REPLICAS);
                     case HEARTBEATS ->
                         "heartbeats were most of the work: the shards sent "
@@ -39,14 +44,18 @@ public record HotMachineWords(HotMachine found, boolean stated) {
                                 + found.relativeSize()
                                         .map(share -> percent(share) + " of")
                                         .orElse("less than") + " the average processing power";
+                    case SLOWED ->
+                        "the busiest machine " + did(found.heat()) + when() + " because of "
+                                + found.slowFault()
+                                        .map(what -> "the fault " + what)
+                                        .orElse("faults that slowed CPUs");
                     case OTHER_WORK ->
                         hot() + average(found.heat()) + ", which neither its leaders nor its size explain";
                     case HOT_SHARD ->
                         subject() + " led "
                                 + found.shard()
                                         .map(number -> "shard " + number + ", which")
-                                        .orElse("a shard that") + " got " + percent(found.mean(ShardMeasures.HOTTEST))
-                                + " of all operations" + oneCore();
+                                        .orElse("a shard that") + hottest() + oneCore();
                     case FEW_SHARDS -> hot() + ": there were fewer leaders than machines" + oneCore();
                     case MOVING ->
                         "leaders kept moving, and the busiest machine " + did(found.heat()) + average(found.heat());
@@ -62,6 +71,10 @@ public record HotMachineWords(HotMachine found, boolean stated) {
                 };
     }
 
+    private String hottest() {
+        return " got " + percent(found.mean(ShardMeasures.HOTTEST)) + " of all operations";
+    }
+
     private String name() {
         return found.machine().map(name -> "machine " + name).orElse("the busiest machine (which varies)");
     }
@@ -72,7 +85,7 @@ public record HotMachineWords(HotMachine found, boolean stated) {
 
     /** Returns the words up to the verb of a cause. */
     private String subject() {
-        return stated ? name() : hot() + ": it";
+        return stated ? name() : (found.areAllFull() ? name() + " filled up before the others" : hot()) + ": it";
     }
 
     private String because(Quantity cause) {

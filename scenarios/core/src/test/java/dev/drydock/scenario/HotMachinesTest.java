@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.drydock.record.Block;
+import dev.drydock.record.ModelLimit;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShardMeasures;
 import dev.drydock.report.answer.Answer;
@@ -61,7 +62,7 @@ class HotMachinesTest {
                 SPREAD + COSTLY
                         + "machines={groups: [{count: 2, cpu: 4}, {count: 1, cpu: 1}]}; answer=shards.busy.max | 33 % of the average processing power",
                 SPREAD + COSTLY
-                        + "faults=[{at: 1s, slow: m2, factor: 3}]; answer=shards.busy.max | neither its leaders nor its size explain",
+                        + "faults=[{at: 1s, slow: m2, factor: 3}]; answer=shards.busy.max | because of the fault slow m2",
                 SPREAD
                         + "machines={groups: [{count: 1, cpu: 1, zone: a}, {count: 3, cpu: 1, zone: b}, {count: 3, cpu: 1, zone: c}]}; nodes.cpu.perMessage=500us; answer=shards.busy.max | m1 held 12 replicas, against 5.1",
                 "workload.arrivals={closed: {clients: 30}}; nodes.disk={sync: 5ms, groupCommit: false}; answer=throughput | waited for disks",
@@ -91,6 +92,25 @@ class HotMachinesTest {
                 .contains("Heartbeats were most");
         assertThat(Answer.of(run(idle + "nodes.cpu.perApply=10ms")).orElseThrow())
                 .contains("about even");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "nodes.cpu.perRequest=60ms | ",
+                "nodes.cpu={perRequest: 60ms, perMessage: 1us} | ",
+                "nodes.cpu.perMessage=5ms | shards-send-own-heartbeats",
+                "nodes.cpu.perRequest=30ms; workload.keys={conflicts: 80%} | ",
+                "nodes.cpu.perRequest=30ms; workload.keys={zipf: {count: 1200, exponent: 1}} | shards-never-split",
+            })
+    void aLimitIsShownOnlyIfItCouldChangeTheAnswer(String settings, String limit) {
+        RunRecord run = run(SPREAD + "workload.arrivals={constant: 40/s}; answer=write.p99; " + settings);
+
+        assertThat(run.limits())
+                .map(ModelLimit::name)
+                .filteredOn(name -> name.startsWith("shards-"))
+                .isEqualTo(limit == null ? List.of() : List.of(limit));
     }
 
     @Test

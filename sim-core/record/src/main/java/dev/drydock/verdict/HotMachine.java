@@ -2,6 +2,7 @@ package dev.drydock.verdict;
 
 import static dev.drydock.record.course.MachineLoads.average;
 
+import dev.drydock.record.FaultBand;
 import dev.drydock.record.Measures;
 import dev.drydock.record.NodeResource;
 import dev.drydock.record.RunRecord;
@@ -14,7 +15,9 @@ import dev.drydock.record.course.MachineLoads;
 import dev.drydock.record.course.MachineLoads.Period;
 import dev.drydock.record.course.OperationCause;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -41,6 +44,9 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
     /** Chance alone lifts the busiest machine almost this far above the average. */
     private static final double UNEVEN = 1.25;
 
+    /** A shard is hot above this multiple of the average shard's operations. */
+    private static final double HOT = 2;
+
     /** A machine is named if it is the busiest for this share of the time. */
     private static final double MOSTLY = 0.8;
 
@@ -61,6 +67,8 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
         HEARTBEATS,
         /** It has fewer or slower cores. */
         SMALLER,
+        /** A fault slows its CPU. */
+        SLOWED,
         MANY_REPLICAS,
         /** Neither its size, its replicas nor its load explains its utilisation. */
         OTHER_WORK,
@@ -144,7 +152,22 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
 
     /** Returns true if a machine, or the one core of a hot shard's replica, could take no more. */
     public boolean isSaturated() {
-        return hot(Quantity.BUSY) >= FULL || isOneCoreFull();
+        return hot(Quantity.BUSY) >= FULL || reason == Reason.FULL_REPLICA || isOneCoreFull();
+    }
+
+    /** Returns true if the average machine could take no more. */
+    public boolean areAllFull() {
+        return heat() == Quantity.BUSY && usual(Quantity.BUSY) >= FULL;
+    }
+
+    /** Returns how many machines were down for most of the time in which it was full, in the trial with the fewest. */
+    public long lostMachines() {
+        return trials.stream().mapToLong(InTrial::lostMachines).min().orElseThrow();
+    }
+
+    /** Returns true if one shard had over twice the usual load, in all its trials. */
+    public boolean hasHotShard() {
+        return trials.stream().allMatch(each -> each.hottestShard() > HOT);
     }
 
     /** Returns true if a single replica was at its limit while its machine was not, for a reason that this explains. */
@@ -157,6 +180,17 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
     /** Returns its name; empty unless it is the same machine in all its trials, and for most of their time. */
     public Optional<String> machine() {
         return common(InTrial::machine).flatMap(name -> name);
+    }
+
+    /** Describes the fault that slowed CPUs; empty if there were several. */
+    public Optional<String> slowFault() {
+        return common(each -> each.trial.faults().stream()
+                        .filter(band -> band.disruption().kind().equals("slow"))
+                        .map(FaultBand::what)
+                        .distinct()
+                        .toList())
+                .filter(all -> all.size() == 1)
+                .map(List::getFirst);
     }
 
     /** Returns the number of the hottest shard; empty if that differs between its trials. */
@@ -193,7 +227,7 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
         /** The periods that are explained. */
         private final List<Period> periods;
 
-        /** The busiest machine over the whole measured time. */
+        /** The busiest machine over the whole measured time; of several full ones, the busiest with the warm-up. */
         private final int overall;
 
         private final Reason reason;
@@ -204,7 +238,13 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
             this.heat = heat;
             this.all = all;
             this.periods = periods;
-            this.overall = loads.measured().highest(heat);
+            Period whole = loads.measured();
+            this.overall = IntStream.range(0, loads.names().size())
+                    .filter(machine -> heat == Quantity.BUSY && whole.of(heat, machine) >= FULL)
+                    .boxed()
+                    .max(Comparator.comparingDouble(
+                            machine -> loads.withWarmup().of(heat, machine)))
+                    .orElse(whole.highest(heat));
             this.reason = judge();
         }
 
@@ -244,43 +284,111 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
             return average(periods, period -> period.mean(quantity));
         }
 
-        private double excess(Quantity quantity) {
-            return hot(quantity) - usual(quantity);
-        }
-
         private double factor(Quantity quantity) {
             return usual(quantity) > 0 ? hot(quantity) / usual(quantity) : 1;
         }
 
-        /** A factor explains another if it is at least its square root, and so larger than all the rest together. */
+        private boolean isFull() {
+            return heat == Quantity.BUSY && hot(heat) >= FULL;
+        }
+
+        private long lostMachines() {
+            return IntStream.range(0, loads.names().size())
+                    .filter(machine -> isFull() && average(periods, period -> period.of(Quantity.DOWN, machine)) > 0.5)
+                    .count();
+        }
+
+        /** The largest factor is the reason, unless the machines hardly differ. */
         private Reason judge() {
-            boolean full = heat == Quantity.BUSY && hot(heat) >= FULL;
+            if (heat == Quantity.BUSY && lostMostTo(OperationCause.SLOW_PROCESSOR)) {
+                return Reason.SLOWED;
+            }
+            Map<Reason, Double> factors = factors();
+            double together = factors.values().stream().reduce(1.0, (one, other) -> one * other);
+            // Resends from a full machine can fill the others, so what counts is whether they had room before.
+            boolean filledAlone = loads.firstBusy(overall, FULL)
+                    .filter(first -> first.mean(heat) < FULL)
+                    .isPresent();
+            double rest = Math.max(factor(heat) / together, slowdown());
+            boolean even = isFull()
+                    ? usual(heat) >= NEARLY_FULL && (!filledAlone || Math.max(together, slowdown()) < UNEVEN)
+                    : Math.max(factor(heat), slowdown()) < UNEVEN;
             boolean fullReplica = heat == Quantity.BUSY
                     && hot(heat) < NEARLY_FULL
                     && trial.measures().getOrDefault(NodeResource.CPU.measure(NodeResource.MAX), 0.0) >= FULL;
-            if (full && usual(heat) >= NEARLY_FULL) {
-                return isMostlyHeartbeats() ? Reason.HEARTBEATS : Reason.ALL_FULL;
-            } else if (!full && factor(heat) < UNEVEN) {
-                return isMostlyHeartbeats() ? Reason.HEARTBEATS : fullReplica ? Reason.FULL_REPLICA : Reason.EVEN;
+            if (even && isMostlyHeartbeats()) {
+                return Reason.HEARTBEATS;
+            } else if (even) {
+                return isFull() ? Reason.ALL_FULL : fullReplica ? Reason.FULL_REPLICA : Reason.EVEN;
             }
-            Quantity work = heat != Quantity.LEADERS && loads.has(Quantity.LOAD) ? Quantity.LOAD : Quantity.LEADERS;
-            boolean byLeaders = loads.has(Quantity.LEADERS) && factor(Quantity.LEADERS) >= Math.sqrt(factor(work));
-            if (heat == Quantity.BUSY && 1 / factor(Quantity.SIZE) >= Math.sqrt(factor(heat))) {
-                return Reason.SMALLER;
-            } else if (factor(work) < Math.sqrt(factor(heat))) {
-                return fullReplica
-                        ? Reason.FULL_REPLICA
-                        : factor(Quantity.REPLICAS) >= Math.sqrt(factor(heat))
+            if (slowdown() > Math.sqrt(Math.max(UNEVEN, rest))) {
+                factors.put(Reason.SLOWED, rest);
+            } else if (fullReplica) {
+                // Its machine has room, so the other leaders there do not matter.
+                factors.keySet().retainAll(List.of(Reason.SMALLER, Reason.FEW_SHARDS));
+                factors.put(Reason.FULL_REPLICA, Math.max(UNEVEN, Math.max(rest, hottestShard())));
+            } else {
+                factors.put(
+                        factor(Quantity.REPLICAS) > Math.sqrt(Math.max(1, rest))
                                 ? Reason.MANY_REPLICAS
-                                : Reason.OTHER_WORK;
-            } else if (work == Quantity.LOAD && hasHotShard()) {
-                return Reason.HOT_SHARD;
-            } else if (byLeaders && hot(Quantity.LEADERS) <= 1) {
-                return Reason.FEW_SHARDS;
-            } else if (leadersKeepMoving()) {
-                return Reason.MOVING;
+                                : Reason.OTHER_WORK,
+                        rest);
             }
-            return byLeaders ? Reason.MANY_LEADERS : Reason.MORE_OPERATIONS;
+            Reason largest = factors.keySet().stream()
+                    .max(Comparator.comparingDouble(factors::get))
+                    .orElseThrow();
+            return (largest == Reason.MANY_LEADERS || largest == Reason.MORE_OPERATIONS) && leadersKeepMoving()
+                    ? Reason.MOVING
+                    : largest;
+        }
+
+        /** Returns by what factor its size, its leaders and their shards each lift the machine above the average. */
+        private Map<Reason, Double> factors() {
+            Map<Reason, Double> factors = new EnumMap<>(Reason.class);
+            factors.put(Reason.SMALLER, heat == Quantity.BUSY ? 1 / factor(Quantity.SIZE) : 1);
+            double leaders = hot(Quantity.LEADERS) > 0 ? factor(Quantity.LEADERS) : 1;
+            double asked = leaders * skew(hot(Quantity.LEADERS));
+            double shard = skew(usual(Quantity.LEADERS));
+            factors.put(Reason.HOT_SHARD, shard);
+            factors.put(hot(Quantity.LEADERS) <= 1 ? Reason.FEW_SHARDS : Reason.MANY_LEADERS, asked / shard);
+            if (heat != Quantity.LEADERS && hot(Quantity.LOAD) > 0 && !(isFull() && usual(heat) >= FULL)) {
+                // A full machine answers less than it is asked; if all are full, their answers tell nothing.
+                factors.put(Reason.MORE_OPERATIONS, Math.max(factor(Quantity.LOAD) / asked, isFull() ? 1 : 0));
+            }
+            return factors;
+        }
+
+        /** Returns the operations of the hottest shard, as a multiple of the average shard's. */
+        private double hottestShard() {
+            return trial.measures().getOrDefault(ShardMeasures.HOTTEST, 0.0)
+                    * usual(Quantity.LEADERS)
+                    * (double) (loads.names().size() - lostMachines());
+        }
+
+        /** Returns the factor by which a hot shard raises its operations, if it has this many leaders. */
+        private double skew(double leaders) {
+            if (heat == Quantity.LEADERS
+                    || hottestShard() <= HOT
+                    || hot(Quantity.TOP_SHARD) <= usual(Quantity.TOP_SHARD)) {
+                return 1;
+            }
+            double share = trial.measures().get(ShardMeasures.HOTTEST);
+            double otherShard = (1 - share) / (1 - share / hottestShard());
+            return otherShard + (hottestShard() - otherShard) / Math.max(1, leaders);
+        }
+
+        /** Returns the factor by which faults stretched the operations' time on CPUs; 0 if none did. */
+        private double slowdown() {
+            double slowed = heat == Quantity.BUSY ? secondsEach(OperationCause.SLOW_PROCESSOR.id()::equals) : 0;
+            return slowed > 0 ? 1 + slowed / secondsEach(OperationCause.PROCESSOR.id()::equals) : 0;
+        }
+
+        private boolean lostMostTo(OperationCause cause) {
+            return trial.causes().stream()
+                    .filter(each -> each.fate().isLoss())
+                    .max(Comparator.comparingDouble(each -> (double) each.count()))
+                    .filter(most -> most.cause().name().equals(cause.id()))
+                    .isPresent();
         }
 
         /** Returns the mean time that an operation spent on the causes with some names. */
@@ -302,13 +410,6 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
                             .allMatch(other -> trial.measures().getOrDefault(other, 0.0) == 0)
                     && trial.measures().getOrDefault(Measures.MESSAGES_PER_OPERATION, 0.0) >= MANY_MESSAGES
                     && usual(Quantity.LOAD) * secondsEach < LITTLE_WORK * usual(heat) * usual(Quantity.SIZE);
-        }
-
-        /** Returns true if one shard has twice the usual load, and accounts for half of the machine's excess. */
-        private boolean hasHotShard() {
-            double shards = usual(Quantity.LEADERS) * loads.names().size();
-            return trial.measures().getOrDefault(ShardMeasures.HOTTEST, 0.0) * shards > 2
-                    && excess(Quantity.TOP_SHARD) >= excess(Quantity.LOAD) / 2;
         }
 
         /** Compares how far the counts of leaders travel, apart from faults, with how far they get. */
@@ -333,7 +434,8 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
             for (double change : net) {
                 needed += Math.abs(change);
             }
-            return machine().isEmpty() && travelled > 2 * needed + 4 * Math.max(1, excess(Quantity.LEADERS));
+            return machine().isEmpty()
+                    && travelled > 2 * needed + 4 * Math.max(1, hot(Quantity.LEADERS) - usual(Quantity.LEADERS));
         }
 
         private Optional<String> machine() {

@@ -206,6 +206,11 @@ public final class MachineLoads {
         return new Period(window.warmupNanos(), window.endNanos());
     }
 
+    /** Returns the time from the start to the end of the load. */
+    public Period withWarmup() {
+        return new Period(0, window.endNanos());
+    }
+
     /** Returns the last interval. */
     public Period last() {
         return new Period(window.endNanos() - 1, window.endNanos());
@@ -225,6 +230,15 @@ public final class MachineLoads {
                 .mapToObj(i -> new Period(from + span / count * i, from + span / count * (i + 1)))
                 .filter(period -> period.running.length > 0)
                 .toList();
+    }
+
+    /** Returns the first second or so in which a machine was at least this busy; it may be in the warm-up. */
+    public Optional<Period> firstBusy(int machine, double share) {
+        return IntStream.range(0, intervals())
+                .mapToLong(i -> i * window.intervalNanos())
+                .mapToObj(from -> new Period(from, Math.min(window.endNanos(), from + (long) PERIOD_NANOS)))
+                .filter(period -> period.of(Quantity.BUSY, machine) >= share)
+                .findFirst();
     }
 
     /** A stretch of time. Machines are compared only if they ran for most of it. */
