@@ -25,7 +25,7 @@ for system in etcd zookeeper; do
   done
   holds "$(verdict complete held)"
   holds '.variants[0].measures | .throughput.min > 0 and .["leaderless.total"].min > 0 and (has("elections") | not)'
-  holds ".notes | any(test(\"^This run measured $system [0-9]\"; \"i\"))"
+  holds ".measuredSystem | test(\"^$system [0-9]\"; \"i\")"
   holds '[.variants[0].trials[0].timeline[] | select(.kind == "LEADER") | .term] | unique | length >= 3' real/run.json
   holds '[.sampled[] | select(.kind == "DELAY_ADDED") | .quantiles[0]] | length >= 6 and all(. > 4.9e6)' real/live.json
 done

@@ -99,6 +99,9 @@ final class ClientProcess extends StoreClient {
 
     @Override
     protected int first() {
+        if (!asked.anyNode()) {
+            clients.keepBusyLeader();
+        }
         return clients.firstProcess > 0 ? firstThatAnswers() : super.first();
     }
 

@@ -85,6 +85,19 @@ final class StoreClients {
         }
     }
 
+    /** Keeps the clients at a real leader that answers too late. Its timeouts would make each of them search for another. */
+    void keepBusyLeader() {
+        if (!search.knowsLeader()) {
+            // A leader that has stopped may have answered just after the first attempt that now times out was sent.
+            long recently = loop.now() - part.patience().timeoutNanos() / 2;
+            system.forEach((number, node) -> {
+                if (node.leadsAndAnswered(recently)) {
+                    search.answered(number - 1, false);
+                }
+            });
+        }
+    }
+
     /** Returns the number of operations in progress. */
     int outstanding() {
         return outstanding;
@@ -115,7 +128,7 @@ final class StoreClients {
     /**
      * Sends a request to a node and passes on its reply, unless either is lost.
      *
-     * @param onSilence is called with the reason if it is known that no reply will come, or only after a retransmission
+     * @param onSilence is called with the reason if it is known that no reply will come, or that it is held up
      */
     void send(int process, int node, Attempt attempt, Consumer<Reply> onReply, Consumer<How> onSilence) {
         int number = node + 1;
@@ -125,7 +138,11 @@ final class StoreClients {
             if (system.isEmpty()) {
                 sendToOwn(part.nodes().get(number), attempt, back, onSilence);
             } else {
-                long timeoutAt = loop.now() + part.patience().timeoutNanos();
+                if (system.get(number).isFull()) {
+                    onSilence.accept(How.QUEUED);
+                }
+                long timeoutAt = Math.min(
+                        attempt.giveUpAt(), loop.now() + part.patience().timeoutNanos());
                 system.get(number).send(new SystemCalls.Call(attempt, timeoutAt, back, closed));
             }
         });

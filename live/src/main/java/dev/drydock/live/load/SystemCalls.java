@@ -33,6 +33,7 @@ import java.util.function.Supplier;
  * was certainly without effect. Its nodes also forward requests instead of naming their leader. So that requests take
  * the way that they take in the model, the node is first asked whether it leads. Its answer holds for a second, or until
  * a call fails. All attempts share one such question, and a busy leader is asked early, so that none has to wait.
+ * An overloaded leader may fail to answer the question in time; it gets attempts for as long as it answers those.
  */
 final class SystemCalls {
     private static final long LEADER_KNOWN_NANOS = 1_000_000_000L;
@@ -45,6 +46,7 @@ final class SystemCalls {
     private final Queue<Call> awaitingTurn = new ArrayDeque<>();
     private int inProgress;
     private long leadsUntil = Long.MIN_VALUE;
+    private long answeredAt = Long.MIN_VALUE;
     private boolean asking;
     private boolean refused;
 
@@ -81,12 +83,22 @@ final class SystemCalls {
         return client;
     }
 
+    /** Returns true if the node last said that it leads, and has answered an operation after this time, however late. */
+    boolean leadsAndAnswered(long after) {
+        return leadsUntil != Long.MIN_VALUE && answeredAt > after;
+    }
+
+    /** Returns true if a further attempt has to wait until one at the node ends. */
+    boolean isFull() {
+        return inProgress >= client.maxCalls();
+    }
+
     /** Sends an attempt. If it fails in another way than by a refusal or a closed connection, it times out. */
     void send(Call call) {
         long now = clock.getAsLong();
         boolean needsLeader = !call.attempt().anyNode();
         // Clients repeat a refused attempt at the same node, and would stay there unless they learn that it is down.
-        if (refused || (needsLeader && now >= leadsUntil)) {
+        if (refused || (needsLeader && now >= leadsUntil && !leadsAndAnswered(now - LEADER_KNOWN_NANOS / 2))) {
             awaitingRole.add(call);
             askRole();
             return;
@@ -103,7 +115,7 @@ final class SystemCalls {
         if (!asking) {
             asking = true;
             when(leads.get(), this::learnRole, failure -> {
-                leadsUntil = Long.MIN_VALUE;
+                leadsUntil = Math.min(leadsUntil, clock.getAsLong());
                 endQuestion().forEach(call -> failed(call, failure));
             });
         }
@@ -133,7 +145,7 @@ final class SystemCalls {
         while (!awaitingTurn.isEmpty()) {
             if (clock.getAsLong() >= awaitingTurn.element().timeoutAt()) {
                 awaitingTurn.remove();
-            } else if (inProgress < client.maxCalls()) {
+            } else if (!isFull()) {
                 start(awaitingTurn.remove());
             } else {
                 return;
@@ -150,6 +162,7 @@ final class SystemCalls {
         when(
                 result(attempt.request()),
                 result -> {
+                    answeredAt = clock.getAsLong();
                     call.onReply().accept(new Reply.Answered(result));
                     ended();
                 },

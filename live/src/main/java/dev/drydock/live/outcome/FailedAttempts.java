@@ -22,7 +22,9 @@ public record FailedAttempts(How how, int node, long untilNanos, int retries) {
         REDIRECTED,
         REFUSED,
         /** The connection to a real system was refused or reset, and the client went on at once. */
-        CLOSED;
+        CLOSED,
+        /** It timed out after waiting in the load generator, because the node of a real system had too many others. */
+        QUEUED;
 
         /** Returns true if the client waited for its timeout. */
         public boolean isTimeout() {

@@ -103,6 +103,38 @@ class SystemCallsTest {
     }
 
     @Test
+    void aLeaderThatAnswersOnlyOperationsKeepsGettingThem() {
+        make(1, attempt(Kind.WRITE, false));
+        down = 1;
+        for (int i = 0; i < 9; i++) {
+            now += TIMEOUT / 2;
+            make(1, attempt(Kind.WRITE, false));
+        }
+
+        assertThat(received).hasSize(10);
+    }
+
+    @Test
+    void aLateAnswerShowsThatAFullLeaderStillServes() {
+        make(2, attempt(Kind.WRITE, true));
+        for (int i = 0; i < 128; i++) {
+            send(1, attempt(Kind.WRITE, false));
+        }
+        calls.removeFirst().run();
+        SystemCalls busy = nodes.get(1);
+        assertThat(busy.isFull()).isTrue();
+        assertThat(busy.leadsAndAnswered(-1)).isFalse();
+
+        now += 2 * TIMEOUT;
+        finishAfter(0);
+
+        assertThat(busy.isFull()).isFalse();
+        assertThat(busy.leadsAndAnswered(now - 1)).isTrue();
+        assertThat(busy.leadsAndAnswered(now)).isFalse();
+        assertThat(nodes.get(2).leadsAndAnswered(-1)).isFalse();
+    }
+
+    @Test
     void aBurstSharesOneQuestionAndLosesNoAttempt() {
         for (int i = 0; i < 500; i++) {
             send(1, attempt(Kind.WRITE, false));

@@ -125,6 +125,7 @@ class LiveCausesTest {
         "FAULT, -, network, LOST, message-lost",
         "REMARK, -, nothing, BROKEN, no-connection",
         "REMARK, -, nothing, TIMED_OUT, answer",
+        "REMARK, -, nothing, QUEUED, answer",
         "REMARK, -, nothing, REFUSED, refused"
     })
     void aLostOperationHasTheCauseOfItsTime(

@@ -238,11 +238,14 @@ final class LiveTrialPlan {
 
     /** Sentences about the real system, which belong beside the answer. */
     List<String> systemNotes(RunResults collected) {
-        return store.map(each -> each.notes(collected.version()))
+        return store.map(StoreMembers::notes)
                 .or(() -> proxy().map(each -> each.notes(collected.version())))
-                .or(() -> registry.map(
-                        each -> List.of("The registry of this run was " + each.measured(collected.version()) + ".")))
                 .orElse(List.of());
+    }
+
+    /** Sentences about what the load generator did to the results of a real store. */
+    List<String> loadWarnings(ClientReports reports) {
+        return store.map(each -> each.warnings(reports.operations)).orElse(List.of());
     }
 
     /** Sentences about processors and containers that differ from the simulated ones. */

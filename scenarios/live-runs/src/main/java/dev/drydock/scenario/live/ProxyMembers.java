@@ -196,7 +196,7 @@ final class ProxyMembers {
 
     /** Returns the sentences that name the proxy, and say where it differs from the scenario. */
     List<String> notes(String version) {
-        return Stream.of(List.of(choice.note(measured(version))), notes, system.notes(unplaced, version))
+        return Stream.of(choice.note().stream().toList(), notes, system.notes(unplaced, version))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -3,6 +3,8 @@ package dev.drydock.scenario.live;
 import dev.drydock.live.conduct.Member;
 import dev.drydock.live.fleet.Installation;
 import dev.drydock.live.fleet.ProcessAddress;
+import dev.drydock.live.outcome.FailedAttempts;
+import dev.drydock.live.outcome.TrialData.Attempted;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.StorePlan;
 import dev.drydock.live.plan.StreamLinks;
@@ -17,6 +19,7 @@ import dev.drydock.sim.cluster.ClusterSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A scenario's group as the nodes of a real store, such as etcd, which serve its workload. */
 final class StoreMembers {
@@ -81,15 +84,31 @@ final class StoreMembers {
         return (nodes.name() + " " + version).strip();
     }
 
-    /** Returns the sentences that name the real system, and say how it differs from the scenario. */
-    List<String> notes(String version) {
-        return List.of(
-                choice.note(measured(version)),
-                "Of the settings under nodes, " + nodes.name() + " got the count and the timeouts; the others"
-                        + (proxied ? "" : ", and the latency between nodes,")
-                        + " apply only to the simulation. Its elections and messages are not measured.",
-                "Clients of " + nodes.name()
-                        + " give up a write whose outcome is unknown; simulated clients repeat it.");
+    /** Returns the sentences that say how the real system ran, and how it differs from the scenario. */
+    List<String> notes() {
+        return Stream.concat(
+                        choice.note().stream(),
+                        Stream.of(
+                                "Of the settings under nodes, " + nodes.name()
+                                        + " got the count and the timeouts; the others"
+                                        + (proxied ? "" : ", and the latency between nodes,")
+                                        + " apply only to the simulation. Its elections and messages are not measured.",
+                                "Clients of " + nodes.name()
+                                        + " give up a write whose outcome is unknown; simulated clients repeat it."
+                                        + " Any redirects are their own search for the leader."))
+                .toList();
+    }
+
+    /** Returns a warning if the load generator's queue had a part in timeouts. */
+    List<String> warnings(List<Attempted> operations) {
+        boolean queued = operations.stream()
+                .flatMap(each -> each.failures().stream())
+                .anyMatch(each -> each.how() == FailedAttempts.How.QUEUED);
+        return queued
+                ? List.of(nodes.name() + " fell behind, so operations queued in the load generator and timed out."
+                        + " Late answers do not count as throughput. To measure the capacity, use workload.arrivals.closed"
+                        + " with at most a few hundred clients.")
+                : List.of();
     }
 
     /** Places the nodes at the first of the run's addresses. */

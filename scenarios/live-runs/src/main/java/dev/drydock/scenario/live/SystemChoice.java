@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -76,12 +75,12 @@ public record SystemChoice(
         return Optional.ofNullable(Proxies.all(plugins).get(name));
     }
 
-    /** Returns the note that names the system, such as {@code etcd 3.4.23}, with its image and options. */
-    String note(String system) {
+    /** Returns a sentence with the image and the options; empty if neither was given. */
+    Optional<String> note() {
         Stream<String> given = options.entrySet().stream().map(each -> "with " + each.getKey() + "=" + each.getValue());
         return Stream.concat(image.map(each -> "from the image " + each).stream(), given)
-                .map(detail -> ", " + detail)
-                .collect(Collectors.joining("", "This run measured " + system, "."));
+                .reduce((first, second) -> first + ", " + second)
+                .map(details -> name + " ran " + details + ".");
     }
 
     /** Returns the files of the system: those in the image if one is named, else those on this machine. */

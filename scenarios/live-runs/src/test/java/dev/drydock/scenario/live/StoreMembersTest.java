@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.drydock.live.conduct.Member;
 import dev.drydock.live.conduct.RunPlan;
 import dev.drydock.live.fleet.ProcessAddress;
+import dev.drydock.live.outcome.FailedAttempts;
+import dev.drydock.live.outcome.TrialData.Attempted;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.Plans;
 import dev.drydock.live.plan.ProcessPart;
@@ -18,6 +20,9 @@ import dev.drydock.live.system.RealSystem;
 import dev.drydock.live.system.StoreSystem;
 import dev.drydock.live.system.Systems;
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.Action;
+import dev.drydock.record.Operation;
+import dev.drydock.record.Outcome;
 import dev.drydock.sim.random.RandomStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,6 +69,26 @@ class StoreMembersTest {
     private static List<String> command(RunPlan plan) throws IOException {
         SystemPart part = (SystemPart) plan.members().get(1).part();
         return Systems.of(part.system()).command(part, Path.of("/programs"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"QUEUED, 1", "TIMED_OUT, 0"})
+    void warnsOfTimeoutsInTheGeneratorsQueue(FailedAttempts.How how, int warnings) {
+        StoreMembers etcd = new StoreMembers(
+                LiveTrialPlans.spec(NODES, WORKLOAD).cluster().orElseThrow(),
+                Systems.store("etcd"),
+                options("etcd", Map.of(), false));
+        Operation write = new Operation(0, new Action.Write("k", "v"), 0, 0, Long.MAX_VALUE, Outcome.INFO);
+
+        assertThat(etcd.warnings(List.of(new Attempted(write, 9, 1, List.of(new FailedAttempts(how, 0, 9, 0))))))
+                .hasSize(warnings);
+    }
+
+    @Test
+    void aNoteNamesTheSystemAgainOnlyForItsImageOrOptions() {
+        assertThat(new SystemChoice("etcd", Optional.empty(), Map.of()).note()).isEmpty();
+        assertThat(new SystemChoice("etcd", Optional.of("own:1"), Map.of("reads", "serializable")).note())
+                .contains("etcd ran from the image own:1, with reads=serializable.");
     }
 
     @Test
