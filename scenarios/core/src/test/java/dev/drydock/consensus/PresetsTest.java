@@ -47,9 +47,23 @@ class PresetsTest {
     }
 
     @Test
+    void followersServeReadsWithoutARedirect() throws Mistakes {
+        String reads =
+                "workload={ operations: { read: 100% }, arrivals: { constant: 5/s }, clients: { reads: nearest } }";
+
+        assertThat(measured(Measures.RETRIES, 1, reads, "faults=[]")).containsExactly(0.0);
+        assertThat(measured(Measures.RETRIES, 1, reads, "faults=[]", ZOOKEEPER)).containsExactly(0.0);
+        assertThat(measured(Measures.RETRIES, 1, reads, "faults=[]", "nodes.raft.followerReads=false"))
+                .allMatch(retries -> retries > 0);
+    }
+
+    @Test
     void aResolvedSweepOfPresetsReadsBackToTheSameVariants() throws Mistakes {
         ScenarioLoader loader = new ScenarioLoader(PROTOCOLS);
-        ScenarioLoader.Loaded swept = load("sweep.nodes.like=[etcd, zookeeper]");
+        ScenarioLoader.Loaded swept = load(
+                "sweep.nodes.like=[etcd, zookeeper]",
+                "workload.arrivals={ constant: 5/s }",
+                "sweep.workload.clients.reads=[leader, nearest]");
         assertThat(loader.load(new ScenarioText("resolved.yaml", loader.print(swept)), List.of())
                         .variants())
                 .isEqualTo(swept.variants());

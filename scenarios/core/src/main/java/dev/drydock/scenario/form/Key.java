@@ -72,7 +72,8 @@ public record Key<R, T>(
     Key<R, T> defaulting(Object value) {
         if (value instanceof Map<?, ?> defaults && form() instanceof RecordForm<T> map) {
             RecordForm<T> other = map.defaulting(defaults);
-            return new Key<>(name, other, presence, Optional.of(other.byDefault()), about, example, part, role);
+            return new Key<>(
+                    name, other, presence, whenAbsent.map(any -> other.byDefault()), about, example, part, role);
         }
         return new Key<>(name, form, presence, Optional.of((T) value), about, example, part, role);
     }

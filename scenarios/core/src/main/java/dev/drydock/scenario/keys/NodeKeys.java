@@ -90,17 +90,24 @@ final class NodeKeys {
                         "Each node's processor. Default: everything takes no time.",
                         Nodes::cpu)
                 .key("clock", CLOCK, ClockSpec.TRUE, "Each node's clock.", Nodes::clock)
-                .build(map -> nodes(map, protocols))
-                .presetting(NodeKeys::preset);
+                .build(map -> nodes(map, protocols));
     }
 
-    private static Map<String, ?> preset(YamlValue nodes) {
-        Optional<String> like = nodes.under("like").flatMap(YamlValue::text);
+    /** Returns the defaults that a scenario's {@code nodes.like} gives to the keys under {@code nodes}. */
+    static Optional<Map<String, ?>> preset(YamlValue scenario) {
+        Optional<String> like = text(scenario.under("nodes"), "like");
+        Optional<YamlValue> clients = scenario.under("workload").flatMap(workload -> workload.under("clients"));
+        boolean askFollowers =
+                text(clients, "reads").or(() -> text(clients, "contact")).equals(Optional.of("nearest"))
+                        || text(clients, "stay").equals(Optional.of("true"));
         return Stream.of(Preset.values())
                 .filter(preset -> like.equals(Optional.of(preset.word())))
                 .findFirst()
-                .map(Preset::defaults)
-                .orElse(Map.of());
+                .map(preset -> preset.defaults(askFollowers));
+    }
+
+    private static Optional<String> text(Optional<YamlValue> map, String key) {
+        return map.flatMap(each -> each.under(key)).flatMap(YamlValue::text);
     }
 
     private static Nodes nodes(MapOf map, Protocols protocols) {

@@ -78,7 +78,11 @@ final class GroupConditions {
     }
 
     static boolean overloadsPreset(Situation at) {
-        return PresetCosts.applyTo(at.scenario()) && at.mean(Measures.OVERLOADED) > 0;
+        return PresetCosts.applyTo(at.scenario()) && isOverloaded(at);
+    }
+
+    static boolean isOverloaded(Situation at) {
+        return at.mean(Measures.OVERLOADED) > 0 || at.mean(Measures.OVERLOADED_OPERATIONS) > 0;
     }
 
     static boolean disconnectsClients(Situation at) {
@@ -113,7 +117,7 @@ final class GroupConditions {
                 && outage - at.mean(Measures.LEADERLESS_LONGEST) > Situation.NOTICEABLE * outage;
     }
 
-    private static boolean hadCrash(Situation at) {
+    static boolean hadCrash(Situation at) {
         return at.results().trials().stream()
                 .flatMap(trial -> trial.timeline().stream())
                 .anyMatch(event -> event.kind() == TimelineEvent.Kind.CRASHED);

@@ -150,6 +150,44 @@ public enum Limit {
             "A container that hangs sends no heartbeats here. A real one whose client has a thread of its own may stay listed.",
             DiscoveryConditions::hangsWithHeartbeats),
 
+    @ShownIf("an operator adds a spare to a group like etcd that has faults or only one member")
+    ETCD_MEMBER_ADD(
+            GROUPS,
+            "A new member catches up before it votes here. In etcd it raises the quorum at once, and is refused while another member is down.",
+            PresetConditions::addsToEtcd),
+
+    @ShownIf("an operator adds a spare to a group like ZooKeeper that has faults or only one member")
+    ZOOKEEPER_MEMBER_ADD(
+            GROUPS,
+            "A new member catches up before it votes here. ZooKeeper counts it at once, even if it is down, provided that a quorum remains.",
+            PresetConditions::addsToZooKeeper),
+
+    @ShownIf(
+            "an operator removes a member of a group with `nodes.like` and faults, and it has no leader for longer than two elections take")
+    PRESET_MEMBER_REMOVE(
+            GROUPS,
+            "Removing a member can cost the quorum here. etcd and ZooKeeper refuse a removal that leaves too few running members.",
+            PresetConditions::removesQuorum),
+
+    @ShownIf(
+            "the answer is about latency, throughput or losses, with `nodes.like` and clients that write to the nearest node or stay with one")
+    PRESET_REDIRECTS(
+            GROUPS,
+            "Followers redirect writes here. Those of etcd and ZooKeeper forward them, and take the work for those clients off the leader.",
+            PresetConditions::redirectsWrites),
+
+    @ShownIf("a group like etcd has learners, and clients send linearizable reads to the nearest node")
+    ETCD_LEARNER_READS(
+            GROUPS,
+            "Learners serve linearizable reads here. Those of etcd serve only serializable ones, as with nodes.raft.reads: stale.",
+            PresetConditions::readsAtLearner),
+
+    @ShownIf("a group with `nodes.like` is overloaded, and its clients resend writes")
+    PRESET_RESENDS(
+            GROUPS,
+            "Clients resend timed-out writes here, which adds to the overload. Those of etcd and ZooKeeper do not: set workload.resend to false.",
+            PresetConditions::resendsInOverload),
+
     @ShownIf(
             "a latency of the answer is below 40 ms, with `nodes.like` and times under `nodes.cpu`, but none under `nodes.disk`")
     PRESET_WITHOUT_DISK(
@@ -167,7 +205,7 @@ public enum Limit {
     @ShownIf("a group with `nodes.like` and no costs of your own is overloaded")
     PRESET_OVERLOAD(
             GROUPS,
-            "Overloaded nodes queue every request here, at costs from our machine. A real store may carry far more; use a closed loop.",
+            "This overload begins at costs from our machine; yours may be far faster. Fit them with drydock calibrate and a closed loop.",
             GroupConditions::overloadsPreset),
 
     @ShownIf("the answer is about latency or throughput, with `nodes.like` and no costs of your own")

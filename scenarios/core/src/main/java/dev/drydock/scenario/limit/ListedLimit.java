@@ -166,6 +166,18 @@ public record ListedLimit(Topic topic, String text) {
                     "etcd shortens its first timeout after a start, and counts no ticks while it is paused; the model does neither."),
             new ListedLimit(
                     GROUPS,
+                    "etcd refuses writes while over 5,000 committed entries wait to be applied, and ZooKeeper throttles clients at `globalOutstandingLimit`. The model has only `maxPending`."),
+            new ListedLimit(
+                    GROUPS,
+                    "etcd allows 512 unanswered appends per follower. Its preset keeps `maxInflightAppends` at 128, because its costs were fitted with that."),
+            new ListedLimit(
+                    GROUPS,
+                    "The presets have no size limits. etcd's database has a quota of 2 GiB, and a request to ZooKeeper must be smaller than 1 MiB."),
+            new ListedLimit(
+                    GROUPS,
+                    "An etcd leader that is stopped gracefully hands over first. Here that takes a `transfer` by the operator."),
+            new ListedLimit(
+                    GROUPS,
                     "A group like ZooKeeper replicates with Raft, not Zab. The sessions of its workload never expire, and end only when a node closes them."),
             new ListedLimit(
                     GROUPS,

@@ -56,6 +56,8 @@ class OneModelOfElectionsTest {
                 leaderless(preset, fault + ": leader", seconds, trials).getAverage();
 
         assertThat(cluster(registry).group().protocol().options())
+                .usingRecursiveComparison()
+                .ignoringFields("snapshotEvery", "maxBytesPerAppend")
                 .isEqualTo(cluster(preset).group().protocol().options());
         assertThat(cluster(registry).disk()).isEqualTo(cluster(preset).disk());
         assertThat(asRegistry).isCloseTo(asPreset, within(tolerance)).isCloseTo(mean, within(tolerance));

@@ -78,6 +78,26 @@ final class LimitCases {
                 """.formatted(system, answer);
     }
 
+    private static String changed(String system, String group, String task) {
+        return """
+                duration: 14s
+                nodes: { like: %s, group: { protocol: raft, %s } }
+                workload: { arrivals: { constant: 5/s } }
+                faults: [ { at: 1s, for: 10s, crash: n2 } ]
+                operator: [ { at: 4s, %s } ]
+                answer: outage
+                """.formatted(system, group, task);
+    }
+
+    private static String nearest(String key) {
+        return """
+                duration: 1s
+                nodes: { like: etcd, group: { protocol: raft, count: 3, learners: n3 } }
+                workload: { arrivals: { constant: 20/s }, clients: { %s: nearest } }
+                answer: throughput
+                """.formatted(key);
+    }
+
     private static final String HUNG =
             "rabbitmq: { type: classic, prefetch: 1, consumer_timeout: 1m }, publish: { constant: 1/s },"
                     + " consumers: { count: 2, work: 50ms, faults: [ { at: 5s, blackHole: s1 } ] }";
@@ -323,6 +343,57 @@ final class LimitCases {
                     nodes: { like: zookeeper, group: { protocol: raft }, cpu: { sharedCores: 0.05 } }
                     workload: { operations: { write: 100% }, arrivals: { poisson: 200/s } }
                     """, "200/s", "10/s", "like: zookeeper, ", ""),
+            of(
+                    Limit.PRESET_RESENDS,
+                    """
+                    duration: 4s
+                    measure: { warmup: 1s, trials: 1 }
+                    nodes: { like: etcd, group: { protocol: raft }, cpu: { perRequest: 10ms } }
+                    workload: { operations: { write: 100% }, arrivals: { poisson: 150/s }, timeout: 1s }
+                    """,
+                    "150/s",
+                    "10/s",
+                    "like: etcd, ",
+                    "",
+                    "timeout: 1s",
+                    "timeout: 1s, resend: false"),
+            of(
+                    Limit.ETCD_MEMBER_ADD,
+                    changed("etcd", "count: 2, spares: n2", "add: n2"),
+                    "spares",
+                    "learners",
+                    "etcd",
+                    "zookeeper",
+                    "operator:",
+                    "#",
+                    "outage",
+                    "messages"),
+            of(
+                    Limit.ZOOKEEPER_MEMBER_ADD,
+                    changed("zookeeper", "count: 4, spares: n2", "add: n2"),
+                    "faults:",
+                    "#",
+                    "like: zookeeper, ",
+                    ""),
+            of(
+                    Limit.PRESET_MEMBER_REMOVE,
+                    changed("etcd", "count: 3, leader: n1", "remove: n3"),
+                    "remove: n3",
+                    "remove: n2",
+                    "like: etcd, ",
+                    ""),
+            of(Limit.PRESET_REDIRECTS, nearest("contact"), "contact", "reads", "like: etcd, ", ""),
+            of(
+                    Limit.ETCD_LEARNER_READS,
+                    nearest("reads"),
+                    "nearest",
+                    "leader",
+                    ", learners: n3",
+                    "",
+                    "etcd",
+                    "zookeeper",
+                    "etcd",
+                    "etcd, raft: { reads: stale }"),
             of(
                     Limit.PRESET_COSTS,
                     like("etcd", "write.p50"),
