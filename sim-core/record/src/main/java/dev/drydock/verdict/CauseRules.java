@@ -107,7 +107,11 @@ record CauseRules(Question question) {
                                     && (Overload.isOfGroup(worst)
                                             || !measure.traits().ownable())
                                     && (Overload.isAnywhere(worst) || isLosing(worst))
-                                    && Variants.faults(worst).isEmpty());
+                                    && (Variants.faults(worst).isEmpty()
+                                            || Blame.ofLosses(List.of(worst))
+                                                    .filter(blame -> Bottleneck.isWaitForMachine(
+                                                            blame.cause().cause()))
+                                                    .isPresent()));
         }
         return variant
                 .filter(some -> HotMachine.of(question.run(), some, subject)
