@@ -65,9 +65,12 @@ public final class PeakSection implements SectionProvider {
         List<Block> blocks = new ArrayList<>(List.of(Tables.withoutEmptyColumns(columns, rows)));
         blocks.add(new Block.Note(RunOutcome.capital(latency.phrase()) + ", at the lightest load within "
                 + Math.round(100 * Peak.NEAR) + " % of the peak."
-                + (curves.peaks().stream().allMatch(peak -> peak.shape() == Peak.Shape.LEVEL)
-                        ? ""
-                        : " ≥: the curve did not level off, so the group may carry more.")));
+                + (curves.peaks().stream().anyMatch(PeakSection::mayRise)
+                        ? " ≥: the curve did not level off, so the group may carry more."
+                        : "")
+                + (curves.peaks().stream().anyMatch(peak -> peak.shape() == Peak.Shape.FELL)
+                        ? " Where the throughput fell again, its peak may lie between two loads."
+                        : "")));
         blocks.addAll(Cells.notes(Means.notesOfAll(
                 run.withVariants(curves.peaks().stream().map(Peak::variant).toList()), List.of(latency))));
         return blocks;
@@ -75,6 +78,10 @@ public final class PeakSection implements SectionProvider {
 
     private static Cell throughput(Peak peak) {
         Cell cell = Cells.rounded(peak.variant(), Measures.THROUGHPUT);
-        return peak.shape() == Peak.Shape.LEVEL ? cell : cell.shownAs("≥ " + cell.text());
+        return mayRise(peak) ? cell.shownAs("≥ " + cell.text()) : cell;
+    }
+
+    private static boolean mayRise(Peak peak) {
+        return peak.shape() == Peak.Shape.OPEN || peak.shape() == Peak.Shape.OVERLOADED;
     }
 }

@@ -8,6 +8,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.record.cause.RequestKind;
 import dev.drydock.record.course.QueueMeasures;
 import dev.drydock.record.workload.WorkloadMeasures;
 import dev.drydock.verdict.Harmless;
@@ -121,9 +122,19 @@ public final class ShownMeasures {
                         .isPresent());
     }
 
+    /** Only an answer ends the group's outage, so it then measures the breaker. */
+    private static boolean breakerKeptCallsFromGroup(RunRecord run) {
+        return run.variants().stream()
+                .flatMap(variant -> variant.causes().stream())
+                .map(each -> each.cause().term())
+                .anyMatch(term -> term != null
+                        && term.argumentsOf(RequestKind.KEPT_FROM_GROUP).contains(RequestKind.BREAKER.of()));
+    }
+
     private static boolean isInformative(RunRecord run, Measure measure) {
         return switch (measure.name()) {
             case Measures.LASTING_LEADER -> firstLeadersFell(run);
+            case Measures.OUTAGE -> !breakerKeptCallsFromGroup(run);
             case Measures.LEADERLESS_MEAN -> run.variants().stream().allMatch(ShownMeasures::leaderlessTimesAgree);
             case Measures.UNAVAILABILITY ->
                 run.variants().stream()

@@ -244,6 +244,18 @@ class BottlenecksTest {
     }
 
     @Test
+    void aTargetLagsWhileItsDiskCatchesUp() {
+        RunRecord run = run(
+                6000,
+                "write.max",
+                RAFT + "raft: { electionTimeout: 1s..2s }, disk: { sync: 1ms, bandwidth: 200KB/s }",
+                "arrivals: { constant: 100/s }, valueSize: 1KiB",
+                "faults: [ { at: 1s, crash: n3, for: 2s } ]\noperator: [ { at: 3.3s, transfer: n3 } ]");
+
+        assertThat(cause(run)).isEqualTo("lagging-target operator");
+    }
+
+    @Test
     void aLaggingTargetHoldsUpATransfer() {
         RunRecord run = run(
                 4000,

@@ -114,6 +114,7 @@ record CauseRules(Question question) {
                                                     .isPresent()));
         }
         return variant
+                .filter(some -> asked || !hasStorm(some))
                 .filter(some -> HotMachine.of(question.run(), some, subject)
                         .filter(hot -> asked || (hot.isSaturated() && hot.reason() != HotMachine.Reason.OTHER_WORK))
                         .isPresent())

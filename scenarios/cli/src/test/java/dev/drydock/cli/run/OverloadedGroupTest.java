@@ -47,6 +47,59 @@ class OverloadedGroupTest {
     }
 
     @Test
+    @Tag("simulation")
+    void aStormOfResendsIsNamedAndCured() {
+        Answered run = Answered.by(folder, "run", """
+            duration: 40s
+            measure: { warmup: 30s, trials: 2 }
+            nodes: { cpu: { perRequest: 100ms }, group: { protocol: raft, count: 1 } }
+            workload: { arrivals: { spike: { rate: 5/s, peak: 60/s, at: 2s, for: 1s } }, operations: { write: 100% } }
+            expect: [ lost.operations < 50% ]
+            """, "--cure");
+
+        assertThat(run.answer()).contains("retry storm").doesNotContain("bottleneck");
+        assertThat(run.json().toString()).contains("workload.resend=false");
+    }
+
+    @Test
+    @Tag("simulation")
+    void aCollapseIsAnOverloadBeyondThePeak() {
+        Answered run = Answered.by(folder, "run", """
+            duration: 20s
+            measure: { warmup: 10s, trials: 1 }
+            nodes: { cpu: { perRequest: 100ms }, group: { protocol: raft, count: 1 } }
+            workload: { arrivals: { constant: 4/s }, giveUp: 4s }
+            sweep: { workload.arrivals.constant: [4/s, 8/s, 30/s] }
+            answer: throughput
+            """);
+
+        assertThat(run.text())
+                .containsPattern("growing backlog +0 % +0 % +100 %")
+                .contains("Highest throughput")
+                .doesNotContain("storm", "≥: the");
+    }
+
+    @Test
+    @Tag("simulation")
+    void anOpenBreakerIsNotShownAsAnOutageOfTheGroup() {
+        String system = """
+            duration: 5s
+            measure: { trials: 1 }
+            nodes: { group: { protocol: raft, count: 3 } }
+            faults: [ { at: 1s, crash: leader } ]
+            """
+                + Answered.service(
+                        "100/s",
+                        "work: 1ms, balancer: { policy: random }, calls: [ { service: group, caller: { timeout: 20ms@ } } ]");
+
+        assertThat(Answered.by(folder, "run", system.replace("@", "")).text()).contains("group: Longest outage");
+        assertThat(Answered.by(folder, "run", system.replace("@", ", breaker: { calls: 4, minimum: 4, wait: 3s }"))
+                        .text())
+                .contains("Leaderless time")
+                .doesNotContain("group: Longest outage");
+    }
+
+    @Test
     void anOverloadedServiceDoesNotMarkTheGroupBesideIt() {
         Answered run = Answered.by(
                 folder,

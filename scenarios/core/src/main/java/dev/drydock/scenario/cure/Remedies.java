@@ -227,6 +227,7 @@ final class Remedies {
             case NODE_DOWN, NODE_FROZEN, NODE_CUT_OFF, NODE_STALLED, NODE_DEPOSED, MESSAGE_LOST ->
                 "workload.timeout down";
             case SHORT_TIMEOUT -> "workload.timeout up";
+            case STORM -> "workload.resend=false; workload.timeout up";
             case PEER_LOSS -> "heartbeat down";
             case RECOVERY -> "recoveryTimeout down";
             case REFUSED -> "maxPending up";

@@ -5,6 +5,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShortStory;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Violation;
+import dev.drydock.record.cause.CauseTrait;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.run.ScenarioRun;
@@ -49,8 +50,7 @@ public final class ShortStories {
                 continue;
             }
             TrialSpec spec = spec(run, failed.variant());
-            if (spec.cluster().isPresent()
-                    && (failed.isOfHistory() || failed.what().equals(Checks.PROGRESS) || isLaw(spec, failed.what()))) {
+            if (spec.cluster().isPresent() && (failed.isOfHistory() || isStuck(failed) || isLaw(spec, failed.what()))) {
                 TrialRecord first = failed.first().orElseThrow();
                 String name = name(run, failed.variant(), first.number());
                 int shard = Math.max(1, failed.violation().map(Violation::shard).orElse(0));
@@ -107,6 +107,13 @@ public final class ShortStories {
     private static TrialSpec spec(ScenarioRun run, int variant) {
         Variant chosen = run.loaded().variants().get(variant);
         return chosen.scenario().trial(run.protocols());
+    }
+
+    /** A retry storm stops a correct protocol too, so it needs a cure and not a counterexample. */
+    private static boolean isStuck(Failure failed) {
+        return failed.what().equals(Checks.PROGRESS)
+                && failed.first().orElseThrow().causes().stream()
+                        .noneMatch(each -> each.cause().is(CauseTrait.STORM));
     }
 
     private static boolean isLaw(TrialSpec spec, String check) {

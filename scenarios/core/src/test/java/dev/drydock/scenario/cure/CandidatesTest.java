@@ -111,6 +111,7 @@ class CandidatesTest {
                         "retry.maxAttempts up",
                         "delivery-limit up 20",
                         "deliveryTimeout up",
+                        "workload.resend=false",
                         // Together, these keep a poison message in a queue of its own.
                         "maxAttempts=3",
                         "deadLetterTopic=parked",

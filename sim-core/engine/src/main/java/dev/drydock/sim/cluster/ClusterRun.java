@@ -357,12 +357,35 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, S
         }
         List<FaultBand> faults = bands();
         store.recorder.operations.measureOverload(faults, measures);
+        boolean storm = hadStorm();
+        if (storm) {
+            store.causes.blameStorm();
+        }
+        if (store.causes.load.endsCollapsed()
+                && (storm || faults.stream().allMatch(fault -> fault.untilNanos() <= end / 2))) {
+            measures.put(Measures.OVERLOADED, 1.0);
+        }
         boolean oneNodeDidAll = store.groups.size() == 1
                 && cluster.destination.answeringNodes() == 1
                 && measures.getOrDefault(Measures.LOST_OPERATIONS, 1.0) == 0;
         if (oneNodeDidAll && faults.isEmpty() && !runsInContainers() && saturatesOneNode(arrivals)) {
             measures.put(Measures.OVERLOADED, 1.0);
         }
+    }
+
+    /**
+     * The load of calling services depends on the answers. The capacity is not known for containers, slowed nodes, and
+     * proposers that all compete for each slot.
+     */
+    private boolean hadStorm() {
+        return store.causes.load.hasFutileResends()
+                && spec.callers().isEmpty()
+                && !runsInContainers()
+                && (store.causes.condition().hasLeaders()
+                        || store.protocol.tuning().conflicts())
+                && store.groups.stream()
+                        .noneMatch(group -> group.destination.diagnosis().wasSlowedAfter(end - 1))
+                && store.causes.load.isStorm(OperationCost.of(store), store.lastDisturbance());
     }
 
     /** Returns true if the requests and their replies alone use up the processor of one node. */

@@ -65,14 +65,18 @@ final class Laggards {
     }
 
     private boolean targetLags() {
-        return target >= 0
-                && condition.leads(leader)
+        if (target < 0) {
+            return false;
+        }
+        long usual = ROUNDS
+                * (cluster.network.longestRoundTrip(leader)
+                        + cluster.nodes.get(leader).disk().meanNanos());
+        // A node can have applied entries that its disk has yet to write.
+        return condition.leads(leader)
                 && condition.hasQuorum(target)
-                && cluster.replicas.applied(target) < cluster.replicas.highest()
-                && cluster.simulation.now() - askedAt
-                        > ROUNDS
-                                * (cluster.network.longestRoundTrip(leader)
-                                        + cluster.nodes.get(leader).disk().meanNanos());
+                && (cluster.replicas.applied(target) < cluster.replicas.highest()
+                        || cluster.nodes.get(target).waits().unwritten() > usual)
+                && cluster.simulation.now() - askedAt > usual;
     }
 
     /** Adds the snapshots that were part of a loop, with the option that cures it. */

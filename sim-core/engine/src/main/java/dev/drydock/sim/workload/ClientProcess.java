@@ -62,6 +62,9 @@ final class ClientProcess extends StoreClient implements GroupEntry.Started {
     private final Supplier<String> delay = this::delay;
     private ClientRequest request;
 
+    /** True until a node answers the request, even after it was given up. */
+    private boolean unanswered;
+
     /** Waits for the operation, or did for the last one; null for a process of the workload. */
     private GroupEntry.Listener caller;
 
@@ -157,6 +160,7 @@ final class ClientProcess extends StoreClient implements GroupEntry.Started {
         request = new ClientRequest(new RequestId(number(), nextSequence(command.readOnly())), command);
         began = world().now();
         attempts = 0;
+        unanswered = true;
         trace.begin(group.diagnosis, action, began);
     }
 
@@ -246,6 +250,13 @@ final class ClientProcess extends StoreClient implements GroupEntry.Started {
             trace.closed(world().now());
             closed(reset);
         }
+    }
+
+    /** Notes that a node answers a request. Returns true for the first answer to the latest one. */
+    boolean takesFirstAnswer(RequestId id) {
+        boolean first = unanswered && request.id().sequence() == id.sequence();
+        unanswered &= !first;
+        return first;
     }
 
     /** Returns true if a request is that of the operation in progress. */

@@ -21,6 +21,9 @@ import java.util.function.ObjIntConsumer;
 
 /** One group or shard as its clients see it: what they know of its leader, and the way of their requests and its replies. */
 public final class Destination implements Network.Receiver, RequestObserver {
+    /** What its nodes have done for clients. */
+    public final RequestCounts counts;
+
     final Network network;
     final LeaderSearch search;
     final Diagnosis diagnosis;
@@ -56,6 +59,7 @@ public final class Destination implements Network.Receiver, RequestObserver {
         this.network = around.network();
         this.tracing = around.tracing();
         this.diagnosis = diagnosis;
+        this.counts = new RequestCounts(around.nodes().size());
         this.nodeNames = around.nodes().stream().map(tracing.naming()::of).toList();
         this.sessions = sessions;
         this.resets = resets;
@@ -141,6 +145,8 @@ public final class Destination implements Network.Receiver, RequestObserver {
     @Override
     public void handled(RequestId request, NodeWaits node) {
         diagnosis.accounts.holds.requested(node.node());
+        counts.requests[node.node()] +=
+                diagnosis.slow.processors.factor(node.node(), simulation.now(), simulation.now());
         OperationTrace trace = traceOf(request);
         if (trace != null) {
             trace.handled(node, simulation.now());
@@ -149,6 +155,13 @@ public final class Destination implements Network.Receiver, RequestObserver {
 
     @Override
     public void replied(RequestId request, Reply reply, NodeWaits node) {
+        ClientProcess process = request.sequence() != 0 ? clients.processes.get(request.session()) : null;
+        if (reply instanceof Reply.Answered
+                && process != null
+                && equals(process.group)
+                && process.takesFirstAnswer(request)) {
+            counts.answers[node.node()]++;
+        }
         OperationTrace trace = traceOf(request);
         if (trace != null) {
             trace.replied(reply, node, simulation.now());

@@ -115,6 +115,11 @@ public final class Diagnosis {
         controlsNodes = false;
     }
 
+    /** Returns true if a fault slowed a CPU, a disk or the network after this time. */
+    public boolean wasSlowedAfter(long time) {
+        return !slow.isCalmSince(time);
+    }
+
     /** Adds the next node. */
     public void add(NodeWaits node) {
         nodes.add(node);

@@ -48,6 +48,7 @@ final class OperationTrace {
         diagnosis = ofGroup;
         condition = ofGroup.condition;
         began = now;
+        ofGroup.causes.load.begins(ofGroup.shard, now);
         writes = !(action instanceof Action.Read);
         answerer = -1;
         earlier = null;
@@ -163,6 +164,11 @@ final class OperationTrace {
         diagnosis.hadSilence |= setback == Setback.TIMED_OUT || setback == Setback.CLOSED;
         if (setback != Setback.TIMED_OUT) {
             OperationCause slow = diagnosis.ofRefusal(current, now);
+            if (slow != null && slow.isOverload()) {
+                // A queue made the reply late, but the reply is why the request is sent again.
+                setbacks().spend(slow, now);
+                slow = null;
+            }
             setbacks().turnedAway(slow == null ? refusal : slow, trouble, now);
             return;
         }

@@ -214,6 +214,12 @@ public enum GroupKind implements CauseKind {
             "operations that waited for a batch|filling a batch",
             "the leader waited to fill a batch|waiting for a batch to fill",
             ""),
+    STORM(
+            "storm",
+            "operations in a retry storm",
+            "a retry storm kept the group overloaded: clients resend after each workload.timeout",
+            "workload.resend",
+            CauseTrait.STORM),
     SNAPSHOT_LOOP(
             "snapshot-loop",
             "snapshots in a loop",

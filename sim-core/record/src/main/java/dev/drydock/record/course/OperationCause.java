@@ -69,7 +69,7 @@ public enum OperationCause {
     }
 
     /** Returns true for a wait for a processor, a disk or a link that has too much to do. */
-    boolean isOverload() {
+    public boolean isOverload() {
         return switch (this) {
             case PROCESSOR, SLOW_PROCESSOR, CORES_SHARED, THROTTLED, DISK, SLOW_DISK, BANDWIDTH -> true;
             default -> false;

@@ -10,6 +10,7 @@ import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.Population;
 import dev.drydock.record.TimeSpent;
 import dev.drydock.record.cause.CommonKind;
+import dev.drydock.record.cause.GroupKind;
 import dev.drydock.record.cause.Term;
 import dev.drydock.record.cause.TermText;
 import java.util.Arrays;
@@ -24,6 +25,9 @@ import java.util.stream.IntStream;
 /** Why the operations of a trial were lost or retried, and where their time went. {@link Setbacks} supplies each one. */
 public final class OperationCauses {
     static final Population OPERATIONS = new Population("", "operation");
+
+    /** When operations began, and which were lost to overload. */
+    public final LoadCourse load;
 
     private final List<GroupCondition> conditions;
     private final OperationRules rules;
@@ -41,6 +45,7 @@ public final class OperationCauses {
     private final CauseCounter unknown = new CauseCounter(Fate.UNANSWERED);
     private final CauseCounter retries = new CauseCounter(Fate.REPEATED);
     private boolean resends = true;
+    private boolean storm;
     private int outageShard;
 
     /** Working space for {@link Setbacks#trouble}. */
@@ -71,6 +76,7 @@ public final class OperationCauses {
     public OperationCauses(Window window, List<GroupCondition> conditions, long timeoutNanos, long giveUpNanos) {
         this.warmup = window.warmupNanos();
         this.conditions = conditions;
+        this.load = new LoadCourse(window, conditions.size());
         this.overloadLead = new int[conditions.size()];
         this.rules = condition().rules();
         this.ofLosses = new ShardWeights(conditions.size());
@@ -165,11 +171,17 @@ public final class OperationCauses {
                 && !OperationStats.isRefused(operation);
     }
 
-    void lost(int shard, Operation operation, OperationCause cause) {
+    void lost(int shard, Operation operation, OperationCause cause, int resent) {
+        load.lost(shard, operation.intendedNanos(), cause, resent);
         ofLosses.add(cause.number(), shard, 1);
         int lead = overloadLead[shard] + (cause.isOverload() ? 1 : -1);
         overloadLead[shard] = Math.max(-ClientProgress.STALLED, Math.min(ClientProgress.STALLED, lead));
         (operation.outcome() == Outcome.FAIL ? failed : unknown).count(cause.number(), operation.intendedNanos());
+    }
+
+    /** Notes that the overload was a retry storm, which then is the cause of its losses and repeats. */
+    public void blameStorm() {
+        storm = true;
     }
 
     /** Notes which shard had the longest outage. */
@@ -186,7 +198,7 @@ public final class OperationCauses {
                 OPERATIONS,
                 Measures.RETRIES,
                 stats.ended(),
-                cause -> Cause.of(ofRetries.located(cause, term(cause))),
+                cause -> Cause.of(ofRetries.located(cause, stormOr(cause))),
                 recording);
         Map<Integer, Cause> known = new TreeMap<>();
         IntFunction<Cause> parts = part ->
@@ -221,9 +233,13 @@ public final class OperationCauses {
         return kind.equals("all") ? OPERATIONS : new Population("", kind.equals("cas") ? "compare-and-set" : kind);
     }
 
+    private Term stormOr(int cause) {
+        return storm && OperationCause.ALL[cause].isOverload() ? GroupKind.STORM.of() : term(cause);
+    }
+
     private Cause ofLoss(int cause) {
         boolean givenUp = resends && callerNanos < 0 && cause == OperationCause.SHORT_TIMEOUT.number();
-        Term term = ofLosses.counted(cause, term(cause));
+        Term term = ofLosses.counted(cause, stormOr(cause));
         return Cause.of(givenUp ? term.keyed("workload.giveUp", Term.time(giveUpNanos)) : term);
     }
 

@@ -461,7 +461,7 @@ public final class ServiceStats {
                                 "Trials with a growing backlog",
                                 "1 if there is no steady state: the load is at least the capacity, here or at a service that this one"
                                         + " waits for, or the backlog kept growing in the second half of the load; otherwise 0. Without"
-                                        + " services, it is about the operations of a group with open-loop clients.")
+                                        + " services, it is about the operations of a group with open-loop clients, where a collapse counts too.")
                         .phrased("share of trials with a growing backlog")
                         .ranked(74)
                         .with(traits -> traits.ifOne("the backlog kept growing")),

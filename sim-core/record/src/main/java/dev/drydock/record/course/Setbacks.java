@@ -23,6 +23,10 @@ public final class Setbacks {
 
     private int timeouts;
     private int retried;
+
+    /** The attempts after the first timeout. */
+    private int resends;
+
     private OperationCause ofLastTimeout;
 
     /** What a pause is spent on, and why the attempt after it is needed; null before the first setback. */
@@ -56,6 +60,7 @@ public final class Setbacks {
         since = intended;
         timeouts = 0;
         retried = 0;
+        resends = 0;
         pause = null;
     }
 
@@ -87,7 +92,8 @@ public final class Setbacks {
         retry = cause == OperationCause.REDIRECT && retried > 0 ? retry : cause;
         retry = trouble == null ? retry : trouble;
         // Clients back off because the handover turned them away, even once it is over.
-        pause = cause == OperationCause.REDIRECT && retry == OperationCause.HANDOVER ? retry : cause;
+        boolean handedOver = retry == OperationCause.HANDOVER || retry == OperationCause.LAGGING_TARGET;
+        pause = cause == OperationCause.REDIRECT && handedOver ? retry : cause;
         spend(pause, now);
     }
 
@@ -96,6 +102,7 @@ public final class Setbacks {
         spend(pause, now);
         retries[retry.number()]++;
         retried++;
+        resends += timeouts > 0 ? 1 : 0;
     }
 
     /** Records that the operation is given up during a pause, or with an attempt that the client could not follow. */
@@ -159,7 +166,7 @@ public final class Setbacks {
         // Redirects and pauses mostly follow from something else, which is then the cause.
         long redirected = nanos[OperationCause.REDIRECT.number()];
         add(OperationCause.REDIRECT, redirected / REDIRECTS_WEIGH_LESS - redirected);
-        causes.lost(shard, operation, largest(nanos));
+        causes.lost(shard, operation, largest(nanos), resends);
         nanos[OperationCause.REDIRECT.number()] = redirected;
     }
 
