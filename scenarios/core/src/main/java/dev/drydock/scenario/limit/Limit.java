@@ -248,14 +248,14 @@ public enum Limit {
             GroupConditions::countsSmallMessages),
 
     @ShownIf(
-            "more shards than machines have under 5 operations a second each, and all machines are half busy, or the answer is about messages or utilisation")
+            "more shards than machines have under 5 operations a second each, and the answer is about messages, or these are a fifth of the work that matters to it")
     SHARDS_SEND_OWN_HEARTBEATS(
             GROUPS,
             "Every shard sends its own heartbeats here. A store that merges them, or lets idle shards sleep, does far less work.",
             ShardConditions::paysForHeartbeats),
 
     @ShownIf(
-            "one shard has more than a machine's share of the operations, and a replica is half busy or the answer is about the load")
+            "one shard has more than a machine's share of the operations, and a replica is half busy with more than one key, or the answer is about the load")
     SHARDS_NEVER_SPLIT(
             GROUPS,
             "A hot shard is never split here. A store that splits by load spreads it better, unless a single key is hot.",

@@ -98,13 +98,13 @@ final class ApplyQueue {
         beginTurn();
     }
 
-    /** Returns the processor time for the entries that have not had their turn. */
+    /** Returns the processor time for the entries that have not had their turn, as far as a lack of cores does not explain them. */
     long backlog() {
-        return processor.durationOf(waitingNanos);
+        return Math.min(processor.durationOf(waitingNanos), processor.isHosted() ? ownBacklog() : Long.MAX_VALUE);
     }
 
     /** Returns how long the rest would take if the node had always had a core of its own. */
-    long ownBacklog() {
+    private long ownBacklog() {
         return Math.max(0, idealAt - simulation.now());
     }
 

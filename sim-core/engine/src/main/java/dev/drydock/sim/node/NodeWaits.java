@@ -15,6 +15,8 @@ public final class NodeWaits extends Wait {
     private final Simulation simulation;
     private final SimNode<?, ?> node;
     private final NodeProcessor cpu;
+    /** Null if the state machine takes no time. */
+    private final ApplyQueue applies;
 
     /** When the first message in the processor's queue arrived, and how many it has. */
     private long firstQueuedAt;
@@ -54,7 +56,13 @@ public final class NodeWaits extends Wait {
     /** How long ago the message that the node handles now arrived. */
     private long sinceArrival;
 
-    NodeWaits(Simulation simulation, SimNode<?, ?> node, NodeProcessor cpu, RequestObserver observer) {
+    NodeWaits(
+            Simulation simulation,
+            SimNode<?, ?> node,
+            NodeProcessor cpu,
+            ApplyQueue applies,
+            RequestObserver observer) {
+        this.applies = applies;
         this.simulation = simulation;
         this.node = node;
         this.cpu = cpu;
@@ -79,6 +87,11 @@ public final class NodeWaits extends Wait {
     /** Returns the time until the processor has done all work so far, if it always had a core of its own. */
     public long backlog() {
         return cpu.ownBacklog();
+    }
+
+    /** Returns the further time for the entries that it has yet to apply. Only replies wait for these. */
+    public long unapplied() {
+        return applies == null ? 0 : applies.backlog();
     }
 
     /** Returns by how much throttling or waiting for a core delays the node's work now, or has done within this time. */
@@ -124,7 +137,7 @@ public final class NodeWaits extends Wait {
         return cpu.worked();
     }
 
-    /** Returns the time until the state machine has done its work, for which replies wait. */
+    /** Returns the time for which a snapshot still blocks the node. */
     public long blocked() {
         return cpu.blockedFor();
     }

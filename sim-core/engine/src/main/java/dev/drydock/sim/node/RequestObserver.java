@@ -10,7 +10,4 @@ public interface RequestObserver {
 
     /** Called when a node replies. */
     void replied(RequestId request, Reply reply, NodeWaits node);
-
-    /** Called when a reply leaves, which a lack of processor time may have delayed by this much since {@link #replied}. */
-    void heldBack(RequestId request, long nanos, NodeWaits node);
 }

@@ -170,7 +170,7 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
 
     /** Starts to follow the requests of clients, before the node boots. */
     public NodeWaits observe(RequestObserver observer) {
-        steps.waits = new NodeWaits(simulation, this, processor, observer);
+        steps.waits = new NodeWaits(simulation, this, processor, steps.applies, observer);
         return steps.waits;
     }
 

@@ -79,8 +79,7 @@ final class AttemptSplit {
             setbacks.add(among, left);
         }
         long back = setbacks.skip(now);
-        back -= takeProcessor(setbacks, attempt, nodes.get(attempt.answerer), attempt.blocked, back);
-        back -= takeLost(setbacks, attempt, nodes.get(attempt.answerer), attempt.blockedLost, back);
+
         back -= take(setbacks, OperationCause.MESSAGE_LOST, attempt.replyResent, back);
         long sending = Bandwidth.of(network).cardBusyNanos(attempt.answerer) - attempt.cardBusy;
         addWay(setbacks, attempt, attempt.answerer, attempt.site, back, sending, now - back);

@@ -40,18 +40,14 @@ final class AttemptTrace {
     /** Once it is turned away: how long after handling it the node sent that reply. */
     long withheld;
 
-    /** When the node had the answer, and for how much longer its state machine held that back. */
+    /** When the node sent the answer. */
     long answered;
-
-    long blocked;
 
     /** How long the request waited for the processor. */
     long queued;
 
-    /** What throttling and waiting for a core took: a part of {@link #queued}, and on top of {@link #blocked}. */
+    /** What throttling and waiting for a core took: a part of {@link #queued}. */
     long queuedLost;
-
-    long blockedLost;
 
     /** How long the node's network card needed for earlier messages, when the node handled it and when it replied. */
     long ahead;
@@ -105,8 +101,7 @@ final class AttemptTrace {
         delayed = holds.delayed(node) - delayed;
         worked = diagnosis.nodes.get(node).worked() - worked;
         answered = now;
-        blocked = at.blocked();
-        blockedLost = 0;
+
         last.set(at);
     }
 

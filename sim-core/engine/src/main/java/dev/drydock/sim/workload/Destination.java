@@ -170,14 +170,6 @@ public final class Destination implements Network.Receiver, RequestObserver {
         }
     }
 
-    @Override
-    public void heldBack(RequestId request, long nanos, NodeWaits node) {
-        OperationTrace trace = traceOf(request);
-        if (trace != null) {
-            trace.heldBack(node.node(), nanos);
-        }
-    }
-
     /** Returns null for a request of the operator or a registry, for {@link Clients#SET_UP}, and for one whose operation has ended. */
     private OperationTrace traceOf(RequestId request) {
         ClientProcess process = request.sequence() != 0 ? clients.processes.get(request.session()) : null;

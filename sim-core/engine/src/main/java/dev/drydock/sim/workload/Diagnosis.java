@@ -206,7 +206,14 @@ public final class Diagnosis {
         long age = now - attempt.sent;
         if (cause == OperationCause.PROCESSOR) {
             return ofProcessor(
-                    holder(attempt, age, node -> Math.max(node.backlog(), node.longestBlock(age))), attempt, now);
+                    holder(
+                            attempt,
+                            age,
+                            node -> Math.max(
+                                    node.backlog() + (node.node() == attempt.node ? node.unapplied() : 0),
+                                    node.longestBlock(age))),
+                    attempt,
+                    now);
         } else if (cause == OperationCause.DISK) {
             return ofDisk(holder(attempt, age, node -> Math.max(node.unwritten(), node.held(age))), attempt, now);
         }
@@ -256,7 +263,7 @@ public final class Diagnosis {
         boolean vague = cause == OperationCause.SHORT_TIMEOUT
                 || cause == OperationCause.STALLED
                 || cause == OperationCause.PROCESSOR;
-        // Entries that are yet to be applied wait in no queue, so a node can be far behind without a backlog.
+        // Entries that are yet to be applied have their own queue, so a node can be far behind without a backlog.
         if (vague && lost <= 0) {
             return isBehind(attempt, now) ? OperationCause.PROCESSOR : cause;
         } else if (!vague || lost + node.worked() - attempt.workedBefore < SATURATED * age) {
@@ -278,7 +285,7 @@ public final class Diagnosis {
         }
         long worked = attempt.answered < 0
                 ? node.worked() - attempt.worked + ofMajority(attempt.node, peer -> peer.longestBlock(age))
-                : attempt.worked + Math.min(attempt.blocked, now - attempt.answered);
+                : attempt.worked;
         // The node and its peers may take turns: each idles while it waits for the state machine of the other.
         boolean inTurns = !condition.lacksPeer(attempt.sent) && nodes.stream().anyMatch(each -> each.blocked() > 0);
         return attempt.queued + worked >= (inTurns ? SATURATED / 2 : SATURATED) * age;
@@ -287,7 +294,9 @@ public final class Diagnosis {
     private OperationCause ofWaits(AttemptTrace attempt, long now) {
         NodeWaits node = nodes.get(attempt.node);
         long age = now - attempt.sent;
-        long processor = attempt.handled < 0 ? node.backlog() : attempt.queued - attempt.queuedLost + node.backlog();
+        long processor = attempt.handled < 0
+                ? node.backlog()
+                : attempt.queued - attempt.queuedLost + node.backlog() + node.unapplied();
         long lost = attempt.handled < 0 ? node.shortage(age) : Math.max(attempt.queuedLost, node.shortage(age));
         NodeWaits lacking = node;
         long disk = Math.max(node.unwritten(), node.held(age));

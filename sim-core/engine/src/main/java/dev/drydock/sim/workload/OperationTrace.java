@@ -111,14 +111,6 @@ final class OperationTrace {
         }
     }
 
-    /** Notes that a lack of processor time has delayed a node's answer by this much. */
-    void heldBack(int node, long nanos) {
-        AttemptTrace attempt = earlier != null && earlier.answerer == node && earlier.answered >= 0 ? earlier : current;
-        if (attempt.answerer == node && attempt.answered >= 0 && attempt.blockedLost == 0) {
-            attempt.blockedLost = nanos;
-        }
-    }
-
     private void turnedAway(Reply reply, int node, long now) {
         if (earlier != null && earlier.waitsAt(node) && !current.waitsAt(node)) {
             earlier = null;

@@ -35,8 +35,8 @@ public final class SlowFaults {
 
     /** Notes the factor by which a node's processor is slowed from now on. */
     public void slowProcessor(NodeWaits node, double factor) {
-        long lingering = node.backlog() + (node.sharesMachine() ? node.shortage(0) : 0);
-        processors.set(node.node(), factor, lingering, node.worked() + node.backlog());
+        long lingering = node.backlog() + node.unapplied() + (node.sharesMachine() ? node.shortage(0) : 0);
+        processors.set(node.node(), factor, lingering, node.worked() + node.backlog() + node.unapplied());
     }
 
     /** Notes the factor by which a node's disk is slowed from now on. */

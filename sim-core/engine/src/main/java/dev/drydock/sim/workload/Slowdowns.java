@@ -105,7 +105,8 @@ final class Slowdowns {
             return 0;
         }
         Spell spell = worst(node.node(), from, until);
-        double load = (node.worked() + node.backlog() - spell.givenBefore) / (simulation.now() - spell.from + 1.0);
+        double load = (node.worked() + node.backlog() + node.unapplied() - spell.givenBefore)
+                / (simulation.now() - spell.from + 1.0);
         boolean saturates = load >= Diagnosis.SATURATED
                 && load / spell.factor < Diagnosis.SATURATED
                 && spell.givenBefore <= Diagnosis.SATURATED * spell.from;
