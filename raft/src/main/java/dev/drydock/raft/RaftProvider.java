@@ -129,6 +129,11 @@ public final class RaftProvider implements ProtocolProvider<RaftState, RaftMessa
     }
 
     @Override
+    public int maxPending(RaftOptions options) {
+        return options.maxPending();
+    }
+
+    @Override
     public Optional<Hold> hold(RaftOptions options, RaftState state) {
         return Holds.of(options, state);
     }

@@ -62,6 +62,11 @@ public final class EPaxosProvider implements ProtocolProvider<EPaxosState, EPaxo
     }
 
     @Override
+    public int maxPending(EPaxosOptions options) {
+        return options.maxPending();
+    }
+
+    @Override
     public boolean replicatesLog() {
         return true;
     }

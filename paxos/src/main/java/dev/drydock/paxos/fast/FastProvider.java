@@ -74,6 +74,11 @@ public final class FastProvider implements ProtocolProvider<FastState, FastMessa
     }
 
     @Override
+    public int maxPending(FastOptions options) {
+        return options.maxPending();
+    }
+
+    @Override
     public boolean replicatesLog() {
         return true;
     }

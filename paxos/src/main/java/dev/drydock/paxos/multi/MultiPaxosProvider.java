@@ -84,6 +84,11 @@ public final class MultiPaxosProvider
     }
 
     @Override
+    public int maxPending(MultiPaxosOptions options) {
+        return options.maxPending();
+    }
+
+    @Override
     public boolean inspectsCommands() {
         return false;
     }

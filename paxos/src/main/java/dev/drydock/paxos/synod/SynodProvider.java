@@ -59,6 +59,11 @@ public final class SynodProvider implements ProtocolProvider<SynodState, SynodMe
     }
 
     @Override
+    public int maxPending(SynodOptions options) {
+        return options.maxPending();
+    }
+
+    @Override
     public boolean replicatesLog() {
         return true;
     }

@@ -175,6 +175,37 @@ class NodeCostsTest {
         assertThat(result.get("follower.lagAtEnd")).isCloseTo(2 * (37 - 20), withinPercentage(10));
     }
 
+    /** 200 writes take 4 s to apply, whatever happens to the nodes. */
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "multi-paxos"})
+    void aSnapshotAndACrashSaveNoWork(String protocol) {
+        Result result = run(
+                "nodes.group.protocol=%s; nodes.%<s.snapshotEvery=5; nodes.cpu.perApply=20ms".formatted(protocol),
+                "workload.arrivals.constant=100/s; faults=[{ at: 1s, crash: follower, for: 1ms }]");
+
+        assertThat(result.get("follower.lag")).isLessThan(10);
+        assertThat(result.nodes()).allMatch(node -> node.waits().worked() > 3.8e9);
+    }
+
+    @Test
+    void aReceivedSnapshotReplacesTheBacklog() {
+        Result result = run(
+                "duration=5s; nodes.group.leader=n1; nodes.raft={ snapshotEvery: 5, snapshotTrailing: 0 }; nodes.cpu.perApply=20ms",
+                "faults=[{ at: 0s, slow: n2, factor: 5, for: 3s }, { at: 2500ms, isolate: n2, for: 500ms }]; operator=[{ at: 3500ms, transfer: n2 }]");
+
+        assertThat(result.get("write.max")).isLessThan(200e6);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "multi-paxos", "epaxos"})
+    void maxPendingBoundsTheBacklogOfApplying(String protocol) {
+        Result result = run(
+                "nodes.group.protocol=%s; nodes.%<s.maxPending=5; nodes.cpu.perApply=20ms".formatted(protocol),
+                "workload.arrivals.constant=100/s; workload.giveUp=1s; workload.timeout=1s; duration=6s; measure.warmup=4s");
+
+        assertThat(result.get("throughput")).isGreaterThan(20);
+    }
+
     @ParameterizedTest
     @CsvSource({"lease, 400", "read-index, 600"})
     void aReadAtAFollowerDoesNotWaitForAHeartbeat(String reads, double micros) {

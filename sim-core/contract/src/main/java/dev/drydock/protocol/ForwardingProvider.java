@@ -136,6 +136,11 @@ public abstract class ForwardingProvider<S, M extends Message, O extends Record>
     }
 
     @Override
+    public int maxPending(O options) {
+        return provider.maxPending(options);
+    }
+
+    @Override
     public boolean readsMayBeStale(O options) {
         return provider.readsMayBeStale(options);
     }

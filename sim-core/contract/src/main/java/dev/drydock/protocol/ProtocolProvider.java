@@ -158,6 +158,11 @@ public interface ProtocolProvider<S, M extends Message, O extends Record> {
         return Tuning.NONE;
     }
 
+    /** Returns how many requests a node accepts. The simulator also applies this to those that wait for a slow state machine. */
+    default int maxPending(O options) {
+        return Integer.MAX_VALUE;
+    }
+
     /**
      * Returns true if, with these options, any node answers reads from its own state, which may be out of date. Such a
      * read need only return a value that was written, and trials measure how stale it was. Writes and compare-and-sets

@@ -47,6 +47,7 @@ final class ReplicationRecount implements Recount {
         private final long[] applied;
 
         private final long[] position;
+        private final long[] committed;
         private long highest;
         private long received;
         private long largest;
@@ -57,6 +58,7 @@ final class ReplicationRecount implements Recount {
             members = GroupModel.read(trial.nodes.getFirst(), "membership");
             applied = new long[trial.nodes.size()];
             position = applied.clone();
+            committed = applied.clone();
         }
 
         void count(Map<String, Long> counts) {
@@ -84,13 +86,19 @@ final class ReplicationRecount implements Recount {
             switch (event.kind()) {
                 case "START" -> booting.add(node);
                 case "stepped" -> booting.remove(node);
-                case "applying" -> position[node] = (Long) event.detail();
+                case "applying" -> {
+                    position[node] = (Long) event.detail();
+                    committed[node] = Math.max(committed[node], position[node]);
+                }
                 case "APPLY" -> reach(node, ((DetailListener.Applied) event.detail()).index());
                 case "took" -> snapshots.put(event.detail(), position[node]);
                 case "restored" -> {
                     received += trial.isMeasured(event) && !booting.contains(node) ? 1 : 0;
                     position[node] = snapshots.getOrDefault(event.detail(), 0L);
-                    reach(node, position[node]);
+                    // Its own snapshot may have entries that it has yet to apply.
+                    if (!booting.contains(node) || committed[node] <= applied[node]) {
+                        reach(node, position[node]);
+                    }
                 }
                 default -> {}
             }
@@ -98,6 +106,7 @@ final class ReplicationRecount implements Recount {
                     || (event.is("REMARK")
                             && TimelineEvent.Mark.LOST_WRITES.text().equals(event.detail()))) {
                 applied[node] = 0;
+                committed[node] = 0;
             }
             lag = -1;
             for (SimNode<?, ?> each : trial.nodes) {

@@ -217,6 +217,7 @@ final class Cluster<S, M extends Message> {
                     ? shared
                     : store.watched(new HeadStart<>(shared, group.leaders().getFirst()));
             SimNode<S, M> node = new SimNode<>(number, own, around, observer, replicas);
+            node.limitPending(protocol.maxPending());
             node.checkEffects(
                     recorder.invariants.intact(),
                     (seen, state) -> recorder.invariants.acted(simulation.now(), node.index(), seen, state));

@@ -71,6 +71,10 @@ public record ProtocolSpec<S, M extends Message, O extends Record>(ProtocolProvi
         return provider.tuning(options);
     }
 
+    int maxPending() {
+        return provider.maxPending(options);
+    }
+
     /**
      * Checks that a group with this number of members can run the protocol.
      *

@@ -5,6 +5,7 @@ import dev.drydock.protocol.ClientRequest;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.random.Distribution;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Queue;
 
 /**
@@ -28,6 +29,9 @@ final class ApplyQueue {
     private final Queue<Entry> waiting = new ArrayDeque<>(0);
     private final Queue<Entry> inTurn = new ArrayDeque<>(0);
     private final Queue<Held> replies = new ArrayDeque<>(0);
+
+    /** What the last crash interrupted, until the node has booted. */
+    private final Queue<Entry> interrupted = new ArrayDeque<>(0);
 
     private long added;
     private long done;
@@ -108,8 +112,37 @@ final class ApplyQueue {
         return Math.max(0, idealAt - simulation.now());
     }
 
+    int heldReplies() {
+        return replies.size();
+    }
+
+    /** Skips the work that waits, because the snapshot of another node replaces it. */
+    void skipAll() {
+        int count = waiting.size();
+        waiting.clear();
+        waiting.addAll(Collections.nCopies(count, new Entry(NO_ENTRY, null, 0)));
+        waitingNanos = 0;
+        idealAt = 0;
+    }
+
+    /** Queues the interrupted entries up to the index of the node's own snapshot, which was taken before their work was done. */
+    void resumeUpTo(long index) {
+        for (Entry entry : interrupted) {
+            if (entry.index() <= index) {
+                add(entry.index(), entry.request(), entry.nanos());
+            }
+        }
+        interrupted.clear();
+    }
+
+    void booted() {
+        interrupted.clear();
+    }
+
     /** Drops everything, because the node has gone down. */
     void clear() {
+        interrupted.addAll(inTurn);
+        interrupted.addAll(waiting);
         waiting.clear();
         inTurn.clear();
         replies.clear();

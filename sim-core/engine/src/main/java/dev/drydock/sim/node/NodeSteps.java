@@ -3,12 +3,14 @@ package dev.drydock.sim.node;
 import dev.drydock.engine.node.NodeEffects;
 import dev.drydock.engine.node.SeenEffects;
 import dev.drydock.engine.node.guest.GuestMessage;
+import dev.drydock.protocol.Administration;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Input;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Protocol;
+import dev.drydock.protocol.Reply;
 import dev.drydock.protocol.Start;
 import dev.drydock.protocol.StateMachine;
 import dev.drydock.record.TraceEvent.What;
@@ -31,6 +33,8 @@ final class NodeSteps<S, M extends Message> {
 
     /** Null unless requests are followed. */
     NodeWaits waits;
+
+    int maxPending = Integer.MAX_VALUE;
 
     private final Simulation simulation;
     private final SimNode<S, M> node;
@@ -110,6 +114,9 @@ final class NodeSteps<S, M extends Message> {
     void boot(Start start) {
         booting = true;
         state = protocol.start(start, effects);
+        if (applies != null) {
+            applies.booted();
+        }
         booting = false;
         String reason = endStep();
         events.booted(start, state, reason != null);
@@ -158,7 +165,17 @@ final class NodeSteps<S, M extends Message> {
             if (waits != null) {
                 waits.observer.handled(request.id(), waits);
             }
-            step(new Input.Request<>(request));
+            if (applies != null
+                    && applies.heldReplies() >= maxPending
+                    && !(request.command() instanceof Administration)) {
+                // The protocol takes them for finished, and never sees this one.
+                events.dropped(from, request);
+                world.reply(
+                        request.id(),
+                        new Reply.Refused("the node has " + maxPending + " requests to apply (maxPending)"));
+            } else {
+                step(new Input.Request<>(request));
+            }
         } else {
             NodeId sender = nodes[from];
             if (tracing.on()) {

@@ -80,7 +80,13 @@ public final class Replicas {
             sent++;
             beforeReceived.accept(node);
         }
-        applies(node, snapshots.getOrDefault(snapshot.hashCode(), 0L));
+        if (received || applied[node] == reached[node]) {
+            applies(node, lastIndexOf(snapshot));
+        }
+    }
+
+    long lastIndexOf(Bytes snapshot) {
+        return snapshots.getOrDefault(snapshot.hashCode(), 0L);
     }
 
     void forgets(int node) {

@@ -392,6 +392,11 @@ public final class SimNode<S, M extends Message> extends Entity implements Netwo
         processor.slow(factor, inbox);
     }
 
+    /** Refuses clients while this many replies wait for the state machine. */
+    public void limitPending(int most) {
+        steps.maxPending = most;
+    }
+
     /** Lets some of the timers that are set fire now, which is as safe for a protocol as a clock that runs fast. */
     public void expireTimers(Predicate<TimerName> which) {
         timers.expire(which);

@@ -197,6 +197,11 @@ final class SimNodeWorld<M extends Message> implements NodeWorld<M> {
     public void restored(Bytes snapshot) {
         replicas.restores(index, snapshot, !steps.isBooting());
         processor.restore(snapshot);
+        if (steps.applies != null && steps.isBooting()) {
+            steps.applies.resumeUpTo(replicas.lastIndexOf(snapshot));
+        } else if (steps.applies != null) {
+            steps.applies.skipAll();
+        }
     }
 
     @Override
