@@ -55,7 +55,7 @@ final class QueueNeeds implements RemarkRule {
         MessageRoutes routes = new MessageRoutes(view.scenario().services());
         for (ServiceSpec written : view.scenario().services()) {
             checkRoutes(written, routes, view);
-            ServiceSpec service = withPoisonOfSources(written, routes);
+            ServiceSpec service = written.queue().isPresent() ? withPoisonOfSources(written, routes) : written;
             if (service.traffic().isEmpty()
                     && view.scenario().services().stream()
                             .noneMatch(each ->
@@ -78,7 +78,7 @@ final class QueueNeeds implements RemarkRule {
         if (!service.isConsumed() && !routes.isDelayQueue(service)) {
             view.remark(service.key() + ".poison", "the queue has no consumers", "add consumers");
         }
-        if (routes.deadLetterSources(service).size() == 1) {
+        if (service.queue().isPresent() && routes.deadLetterSources(service).size() == 1) {
             view.remark(service.key() + ".parking", "no queue sends dead letters to it", "name it in retry.parkIn");
         }
         service.routing()

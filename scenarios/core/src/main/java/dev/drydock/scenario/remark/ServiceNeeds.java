@@ -15,8 +15,10 @@ import dev.drydock.sim.service.spec.MessageRoutes;
 import dev.drydock.sim.service.spec.PolicySpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.ServicesSpec;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -119,7 +121,7 @@ final class ServiceNeeds implements RemarkRule {
                     "add calls"));
 
     /** A service among all those of its scenario. */
-    private record Part(ServiceSpec service, List<ServiceSpec> all) {
+    private record Part(ServiceSpec service, List<ServiceSpec> all, MessageRoutes routes) {
         boolean hears(Hears signal) {
             PolicySpec<?> policy = service.balancer().policy();
             // A plug-in that declares nothing may still use it.
@@ -146,7 +148,7 @@ final class ServiceNeeds implements RemarkRule {
 
         /** True if this service, or one that it calls directly or through others, satisfies the condition. */
         boolean reachesAny(Predicate<ServiceSpec> condition) {
-            return new MessageRoutes(all).reachedFrom(service).stream().anyMatch(condition);
+            return routes.reachedFrom(service).stream().anyMatch(condition);
         }
     }
 
@@ -154,16 +156,22 @@ final class ServiceNeeds implements RemarkRule {
     public void check(VariantView view) {
         List<ServiceSpec> all =
                 view.trial().services().map(ServicesSpec::services).orElse(List.of());
+        MessageRoutes routes = new MessageRoutes(all);
+        Set<String> reached = new HashSet<>();
+        all.stream()
+                .filter(each -> each.traffic().isPresent())
+                .flatMap(each -> routes.reachedFrom(each).stream())
+                .forEach(each -> reached.add(each.name()));
         for (ServiceSpec service : all) {
             String key = service.key();
-            if (!getsRequests(service, all)) {
+            if (!reached.contains(service.name())) {
                 String own = service.queue().isPresent() ? "publish" : "traffic";
                 view.remark(
                         key,
                         "it has no " + own + ", and no service with traffic calls it",
                         "add " + own + ", or a call to it");
             }
-            NEEDS.forEach(need -> need.check(new Part(service, all), key + ".", view));
+            NEEDS.forEach(need -> need.check(new Part(service, all, routes), key + ".", view));
             checkDecay(
                     view,
                     key + ".balancer.policy."
@@ -181,13 +189,6 @@ final class ServiceNeeds implements RemarkRule {
                     "the metric is no moving average",
                     "set metric to " + Nearest.oneOf(AVERAGES) + ", or remove the key");
         }
-    }
-
-    private static boolean getsRequests(ServiceSpec service, List<ServiceSpec> all) {
-        return all.stream()
-                .filter(each -> each.traffic().isPresent())
-                .anyMatch(each ->
-                        new Part(each, all).reachesAny(other -> other.name().equals(service.name())));
     }
 
     /** Policies do not declare whether they use keys, so one of a plug-in is assumed to. */

@@ -39,6 +39,7 @@ public final class Draft {
     /** Returns true if another service calls this one. */
     public boolean isCalled(DraftService service) {
         return services.values().stream()
+                .filter(each -> !each.calls().isEmpty())
                 .flatMap(each -> each.calls().stream())
                 .anyMatch(call -> call.service().equals(service.name()));
     }

@@ -32,6 +32,7 @@ public final class DraftText {
     private static final Map<String, String> USUAL_SERVER = Map.of("weight", "1", "priority", "0", "backup", "false");
 
     private final Map<String, Optional<Object>> meanings = new HashMap<>();
+    private final Map<String, Boolean> needless = new HashMap<>();
     private String proxy = "";
 
     private DraftText() {}
@@ -57,17 +58,31 @@ public final class DraftText {
         fill(top, draft.settings().all());
         StringBuilder text = new StringBuilder(top.block("")).append("services:\n");
         for (DraftService service : draft.services()) {
-            Outline keys = outline(service);
-            if (pruned) {
-                Outline part = keys.only(PRUNED);
-                meaning(part).ifPresent(whole -> part.prune(() -> meaning(part).equals(Optional.of(whole))));
-            }
+            Outline keys = pruned ? pruned(service) : outline(service);
             text.append("  ")
                     .append(YamlPrinter.flow(service.name()))
                     .append(":\n")
                     .append(keys.block("    "));
         }
         return text.toString();
+    }
+
+    /** Reuses what was needless in earlier services, because asking the loader is slow. Starts over if that changes this one. */
+    private Outline pruned(DraftService service) {
+        Outline keys = outline(service);
+        Outline part = keys.only(PRUNED);
+        Optional<Object> whole = meaning(part);
+        if (whole.isPresent()) {
+            part.prune(
+                    "",
+                    setting -> needless.computeIfAbsent(
+                            setting, any -> meaning(part).equals(whole)));
+        }
+        if (meaning(part).equals(whole)) {
+            return keys;
+        }
+        needless.clear();
+        return pruned(service);
     }
 
     /** Asks the loader, because some defaults depend on other keys. Empty if the keys are not valid. */

@@ -8,7 +8,7 @@ import dev.drydock.scenario.text.YamlValue;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -62,13 +62,14 @@ final class Outline {
                 .orElse(value.isList() ? "[]" : "{}");
     }
 
-    /** Leaves out each key, from the leaves up, without which the tree means the same. Guesses stay. */
-    void prune(BooleanSupplier meansTheSame) {
-        for (Outline child : isList() ? List.<Outline>of() : children.values()) {
-            child.prune(meansTheSame);
+    /** Leaves out each key, from the leaves up, that is needless. The test gets its path and value while it is hidden. Guesses stay. */
+    void prune(String path, Predicate<String> needless) {
+        for (String key : isList() ? List.<String>of() : children.keySet()) {
+            Outline child = children.get(key);
+            child.prune(path + "." + key, needless);
             if (child.comments().noneMatch(each -> each.startsWith(GUESS))) {
                 child.hidden = true;
-                child.hidden = meansTheSame.getAsBoolean();
+                child.hidden = needless.test(path + "." + key + "=" + child.flow());
             }
         }
     }
