@@ -5,6 +5,7 @@ import dev.drydock.imports.draft.DraftService;
 import dev.drydock.imports.draft.DraftText;
 import dev.drydock.imports.draft.Source;
 import dev.drydock.protocol.InputException;
+import dev.drydock.scenario.form.Quantity;
 import dev.drydock.scenario.text.Nearest;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.Setting;
@@ -61,6 +62,15 @@ final class Facts {
         return OptionalDouble.of(share);
     }
 
+    /** Returns a unit in nanoseconds. It may be written as in a scenario: {@code 1ms}. */
+    static long unit(String typed) {
+        String word = typed.replaceFirst("^1", "");
+        if (!ImportChoices.UNITS.contains(word)) {
+            throw new InputException("--unit must be " + Nearest.oneOf(ImportChoices.UNITS) + ", not " + typed);
+        }
+        return Quantity.DURATION.parse("1" + word);
+    }
+
     /** Sets rates. Without a sampling rate, the first rate of a traced service scales those of the others too. */
     static void rates(Draft draft, ImportChoices choices) {
         boolean scaled = choices.sampling().isPresent();
@@ -112,6 +122,9 @@ final class Facts {
 
     /** Sets keys, which may be as short as those of {@code drydock run --set}. */
     static void settings(Draft draft, List<String> typed) {
+        if (typed.isEmpty()) {
+            return;
+        }
         ScenarioText text = new ScenarioText("import", DraftText.of(draft));
         for (String each : typed) {
             set(

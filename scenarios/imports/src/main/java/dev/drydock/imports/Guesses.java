@@ -37,6 +37,11 @@ final class Guesses {
     /** An entry that causes a smaller share of the known requests would make trials three times as long. */
     private static final double RARE = FEWEST_REQUESTS / (3.0 * REQUESTS_PER_TRIAL);
 
+    /** The manual's fault at 20 s must come after the warm-up, and leave time for its effects. */
+    private static final int SHORTEST_SECONDS = 40;
+
+    private static final int WARMUP_SECONDS = 10;
+
     private Guesses() {}
 
     /** Adds what every service needs. */
@@ -97,9 +102,10 @@ final class Guesses {
                     .min()
                     .orElse(1);
             double seconds = Math.max(REQUESTS_PER_TRIAL / requests, Math.max(FEWEST_REQUESTS / rarest, 100 * slowest));
-            long warmup = Math.clamp(Math.round(seconds / 10), 1, 360);
+            long tenth = Math.clamp(Math.round(seconds / 10), SHORTEST_SECONDS / 10, 360);
+            long warmup = Math.min(tenth, Math.max(WARMUP_SECONDS, Math.round(10 * slowest)));
             draft.settings()
-                    .set("duration", 10 * warmup + "s", Source.MEASURED)
+                    .set("duration", 10 * tenth + "s", Source.MEASURED)
                     .set("measure.warmup", warmup + "s", Source.MEASURED);
         }
         draft.settings().set("measure.trials", "10", Source.MEASURED);

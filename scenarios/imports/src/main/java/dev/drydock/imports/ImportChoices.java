@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param joins each {@code SERVICE=NAME}, with the name of a traced service or of a file
  * @param settings each {@code key=value}
  * @param only the services to keep; empty for all
+ * @param unit of latencies in files that give none, one of {@link #UNITS}
  */
 public record ImportChoices(
         Optional<String> sampling,
@@ -19,7 +20,10 @@ public record ImportChoices(
         List<String> joins,
         List<String> settings,
         Map<String, String> variables,
-        List<String> only) {
+        List<String> only,
+        Optional<String> unit) {
+    public static final List<String> UNITS = List.of("s", "ms", "us", "ns");
+
     public static final ImportChoices NONE =
             new ImportChoices(Optional.empty(), List.of(), List.of(), List.of(), Map.of());
 
@@ -30,6 +34,6 @@ public record ImportChoices(
             List<String> joins,
             List<String> settings,
             Map<String, String> variables) {
-        this(sampling, rates, joins, settings, variables, List.of());
+        this(sampling, rates, joins, settings, variables, List.of(), Optional.empty());
     }
 }

@@ -19,6 +19,7 @@ import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.text.Mistake;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.scenario.text.YamlKind;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -41,6 +42,10 @@ public final class Importer {
     private static final Pattern MANIFEST = Pattern.compile(
             "(?m)^(- )?['\"]?(apiVersion|kind|services|configs|scenario|x-[\\w-]+)['\"]? ?:|\"apiVersion\" ?:|^[{ \\t]{1,4}\"services\" ?:");
 
+    /** Keys that even a broken Compose file or manifest is likely to have. */
+    private static final Pattern WORKLOAD = Pattern.compile(
+            "(?m)(^|[{,])[ \\t]*+['\"]?(services|image|build|include|volumes|networks|apiVersion)['\"]? ?:");
+
     private Importer() {}
 
     /**
@@ -61,6 +66,20 @@ public final class Importer {
         return ISTIO.recognises(InputFile.of(file));
     }
 
+    /** Refuses a file that no reader accepted, unless the reader of manifests can say better what is wrong with it. */
+    public static void refuseUnknown(Path path) {
+        InputFile file = InputFile.of(path);
+        if (!file.start().isBlank()
+                && !path.toString().matches("(?i).*compose[^/]*\\.ya?ml")
+                && !MANIFEST.matcher(file.start()).find()
+                && !WORKLOAD.matcher(file.start()).find()
+                && YamlKind.inPlaceOfManifest(new ScenarioText(path.toString(), file.start()))
+                        .filter(kind -> kind != YamlKind.TABLE_OF_VALUES && kind != YamlKind.PROXY)
+                        .isEmpty()) {
+            throw unknown(file);
+        }
+    }
+
     private static Optional<ImportReader> readerOf(InputFile file) {
         return file.start().isBlank() || MANIFEST.matcher(file.start()).find()
                 ? Optional.empty()
@@ -74,7 +93,8 @@ public final class Importer {
         ImportReader.Load load = new ImportReader.Load(
                 choices.sampling().map(Facts::sampling).orElse(OptionalDouble.empty()),
                 !choices.rates().isEmpty(),
-                choices.variables());
+                choices.variables(),
+                choices.unit().map(Facts::unit));
         Map<InputFile, ImportReader> files = new LinkedHashMap<>();
         paths.stream()
                 .map(InputFile::of)
@@ -113,6 +133,9 @@ public final class Importer {
                         Source.MEASURED);
         if (load.sampling().isPresent() && files.values().stream().noneMatch(TraceReader.class::isInstance)) {
             throw new InputException("--sampling applies only to traces: remove it, or give the load with --rate");
+        }
+        if (load.unit().isPresent() && files.values().stream().noneMatch(LatencyReader.class::isInstance)) {
+            throw new InputException("--unit applies only to histograms, logs and tables: remove it");
         }
         Facts.only(draft, choices.only());
         Facts.rates(draft, choices);
@@ -153,7 +176,7 @@ public final class Importer {
                 .error(
                         MANIFEST.matcher(file.start()).find()
                                 ? "manifests, Compose files and scenarios cannot be combined with proxies, traces or latency; import them separately, and copy traffic and work from one scenario into the other"
-                                : "it must be a configuration of HAProxy, nginx or Envoy, traces, a histogram or a log, but looks like none of them");
+                                : "it must be a configuration of HAProxy, nginx or Envoy, traces (JSON of OTLP or Jaeger), a histogram, a log, a table (.csv or .tsv), a Compose file or a Kubernetes manifest, but looks like none of them");
     }
 
     /** Points to where the value came from, because the user has not seen the scenario. */

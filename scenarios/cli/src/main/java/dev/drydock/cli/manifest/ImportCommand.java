@@ -16,6 +16,7 @@ import java.io.PrintWriter;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -69,6 +70,13 @@ public final class ImportCommand implements Callable<Integer> {
     private List<String> rates = new ArrayList<>();
 
     @Option(
+            names = "--unit",
+            paramLabel = "UNIT",
+            completionCandidates = Units.class,
+            description = "Unit of latencies in files that give none: s, ms, us or ns.")
+    private String unit;
+
+    @Option(
             names = "--join",
             paramLabel = "SERVICE=NAME",
             description =
@@ -94,10 +102,23 @@ public final class ImportCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
+    static final class Units implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return ImportChoices.UNITS.iterator();
+        }
+    }
+
     @Override
     public Integer call() {
-        ImportChoices choices =
-                new ImportChoices(Optional.ofNullable(sampling), rates, joins, settings, compose.environment(), only);
+        ImportChoices choices = new ImportChoices(
+                Optional.ofNullable(sampling),
+                rates,
+                joins,
+                settings,
+                compose.environment(),
+                only,
+                Optional.ofNullable(unit));
         return files.stream().anyMatch(file -> Importer.formatOf(file).isPresent())
                 ? setup(choices)
                 : manifests(choices);
@@ -136,7 +157,12 @@ public final class ImportCommand implements Callable<Integer> {
                     && files.stream().allMatch(Importer::hasMesh)) {
                 return setup(choices);
             }
-            refuse("proxies, traces and latency", "--sampling", "--rate", "--join", "--set", "--only");
+            refuse("proxies, traces and latency", "--sampling", "--rate", "--unit", "--join", "--set", "--only");
+        } else {
+            files.stream()
+                    .filter(file -> imported.errors().stream()
+                            .anyMatch(each -> each.file().equals(file.toString())))
+                    .forEach(Importer::refuseUnknown);
         }
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();

@@ -16,12 +16,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Imports proxies, traces and latency together. Every file holds a password, an address and a host name. */
 class ImportSetupTest {
@@ -227,6 +230,82 @@ class ImportSetupTest {
         refused("--set services.static.servers.cores", "import", proxy, "--set=static.servers.cores=0");
         refused("finite mean above 0", "import", proxy, "--set=static.work=0s");
         refused("import them separately", "import", proxy, file("services: { web: { image: nginx } }"));
+    }
+
+    @Test
+    void anUnknownFileIsNotJudgedAsCompose() throws IOException {
+        for (String text : List.of("[1, 2]", "hunter2: 7", "{\"hunter2\" 7", "a,b\n1,2\n")) {
+            refused("looks like none of them", "import", file(text));
+        }
+        refused("OTLP or Jaeger, not of Zipkin", "import", file("[[{\"localEndpoint\":{\"ipv4\":\"198.18.7.7\"}}]]"));
+        refused("services", "import", file("service:\n  web: { image: a }\n"));
+        refused("it is a Dockerfile", "import", file("FROM scratch\n"));
+    }
+
+    /** Keys with default values are left out, but some defaults depend on other keys. */
+    @Test
+    void aBackendMeansTheSameAloneAndAmongOthers() throws IOException {
+        List<String> options = List.of(
+                "mode tcp",
+                "option httpchk",
+                "default-server inter 1s",
+                "timeout check 1s",
+                "balance leastconn",
+                "http-reuse never");
+        Path proxy = file("defaults\n mode http\n"
+                + IntStream.range(0, options.size())
+                        .mapToObj(i -> "backend b" + i + "\n " + options.get(i)
+                                + "\n server-template s 2 127.0.0.1:81 check\n")
+                        .collect(Collectors.joining()));
+        for (ServiceSpec service :
+                ScenarioRun.of(imported(proxy)).loaded().scenario().services()) {
+            assertThat(ScenarioRun.of(imported(proxy, "--only", service.name()))
+                            .loaded()
+                            .scenario()
+                            .services())
+                    .singleElement()
+                    .extracting(ServiceSpec::servers, ServiceSpec::balancer, ServiceSpec::caller)
+                    .containsExactly(service.servers(), service.balancer(), service.caller());
+        }
+    }
+
+    @Test
+    void theUnitIsForLatencies() throws IOException {
+        Path table = Files.writeString(folder.resolve("a.csv"), "latency\n18\n26\n");
+        assertThat(imported(table, "--rate=1/s", "--unit=ms", "--set=work=22ms").text())
+                .contains("mean: 22ms");
+        refused("--unit must be s, ms, us or ns, not kg", "import", table, "--unit=kg");
+        refused("--unit applies only to", "import", file(HAPROXY), "--unit=ms");
+    }
+
+    /** A high load makes a trial short, and a low one makes its warm-up long. */
+    @ParameterizedTest
+    @CsvSource({"12,--only=api", "2,--rate=30/s"})
+    @Tag("simulation")
+    void theExamplesOfTheManualWorkOnWhatIsWritten(int servers, String option) throws IOException {
+        List<String> examples = Pattern.compile("(?m)^\\|.*`--set '?(.*?)'?`")
+                .matcher(Files.readString(Path.of("../../docs/import.md")))
+                .results()
+                .map(each -> "--set=" + each.group(1))
+                .toList();
+        assertThat(examples).hasSize(3);
+        Path scenario = Files.writeString(
+                folder.resolve("shop.yaml"),
+                imported(
+                                file("listen api\n mode http\n balance roundrobin\n server-template s " + servers
+                                        + " 127.0.0.1:81 check\n"),
+                                option)
+                        .text());
+        assertThat(status(scenario, examples.get(0), "--set=duration=15s")).isZero();
+        assertThat(status(scenario, examples.get(2))).isZero();
+        assertThat(status(scenario, examples.get(1), examples.get(2))).isEqualTo(1);
+    }
+
+    private int status(Path scenario, String... settings) {
+        List<Object> words = new ArrayList<>(List.of(
+                "run", scenario, "--trials=1", "--no-report", "--no-cure", "--out", folder.resolve("run" + ++files)));
+        words.addAll(List.of(settings));
+        return drydock(words.toArray()).status();
     }
 
     @Test

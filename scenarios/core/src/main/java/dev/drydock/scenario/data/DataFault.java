@@ -15,6 +15,16 @@ public final class DataFault extends IllegalArgumentException {
         this.reason = reason;
     }
 
+    /** An error in a cell, whose line the table adds. */
+    DataFault(String message, String reason) {
+        this(message, 0, reason);
+    }
+
+    /** An error in a cell whose message quotes nothing, and names no key. */
+    DataFault(String message) {
+        this(message, message);
+    }
+
     /** Counted from 1; 0 for the whole file. */
     public int line() {
         return line;

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The text of a data file, and notes on what its reader ignored or assumed. A large file is not kept in memory, but
@@ -33,6 +34,7 @@ public final class DataFile {
     private final Optional<Source> large;
     private final List<Unclear> notes = new ArrayList<>();
     private Optional<WideBuckets> wideBuckets = Optional.empty();
+    private boolean lacksUnit;
 
     /** Receives lines, numbered from 1. */
     interface LineVisitor {
@@ -98,6 +100,14 @@ public final class DataFile {
         return new DataFile(name, text, large);
     }
 
+    /** Runs a reader, and drops the notes that it adds. */
+    <T> T withoutNotes(Supplier<T> reader) {
+        int before = notes.size();
+        T result = reader.get();
+        notes.subList(before, notes.size()).clear();
+        return result;
+    }
+
     String name() {
         return name;
     }
@@ -145,7 +155,7 @@ public final class DataFile {
             }
             visitor.visit(number + 1, line.toString().strip());
         } catch (IOException e) {
-            throw wrong("cannot be read: " + e.getMessage());
+            throw refused("cannot be read: " + e.getMessage());
         }
     }
 
@@ -166,6 +176,23 @@ public final class DataFile {
     /** The buckets over which its times were spread, if they are wide. */
     Optional<WideBuckets> wideBuckets() {
         return wideBuckets;
+    }
+
+    /** Returns true if the times were refused, or taken for seconds, because they have no unit. */
+    public boolean lacksUnit() {
+        return lacksUnit;
+    }
+
+    /** Records that the times have no unit, and gives an error that reason. */
+    DataFault withoutUnit(DataFault fault) {
+        lacksUnit = true;
+        return fault.because("the latencies must have a unit");
+    }
+
+    /** Notes that bounds without a unit are taken for seconds. */
+    void assumeSeconds() {
+        lacksUnit = true;
+        note("takes the bounds in " + quoted() + " for seconds", "add 'unit: 1s' beside 'file:', or their true unit");
     }
 
     /** What was ignored or assumed so far. */
@@ -225,7 +252,7 @@ public final class DataFile {
             begun = true;
             sinceRow += read;
             if (sinceRow > longest) {
-                throw wrong(
+                throw refused(
                         lastLine + 1,
                         "a row must have at most " + (longest >> 20) + " MiB: look for a quote that is not closed");
             }

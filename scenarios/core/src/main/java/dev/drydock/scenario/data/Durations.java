@@ -8,6 +8,7 @@ import java.util.Optional;
 final class Durations {
     private static final BigDecimal LARGEST = BigDecimal.valueOf(Long.MAX_VALUE / 4);
 
+    private final DataFile file;
     private final Column column;
     private final Optional<Long> unit;
     private final DecimalSign sign;
@@ -18,6 +19,7 @@ final class Durations {
      * @param hint tells the user how to state the unit
      */
     Durations(Table table, Column column, Optional<Long> unit, String hint) {
+        this.file = table.data();
         this.column = column;
         this.hint = hint(table, column, hint);
         this.unit = unit.or(column::unit);
@@ -53,23 +55,24 @@ final class Durations {
         String cell = row.of(column);
         BigDecimal nanos = exact(cell);
         if (nanos.signum() < 0) {
-            throw new IllegalArgumentException("a duration must not be negative: " + Cells.shown(cell));
+            throw new DataFault(
+                    "a duration must not be negative: " + Cells.shown(cell), "a latency must not be negative");
         }
         if (nanos.compareTo(LARGEST) > 0) {
-            throw new IllegalArgumentException(Cells.shown(cell) + " is too large to simulate");
+            throw new DataFault(
+                    Cells.shown(cell) + " is too large to simulate",
+                    "a latency is too large to simulate: check its unit");
         }
         return nanos.setScale(0, RoundingMode.HALF_EVEN).longValueExact();
     }
 
     private BigDecimal exact(String cell) {
-        Numeral numeral = Numeral.of(present(cell, column))
-                .orElseThrow(() ->
-                        new IllegalArgumentException("expected a duration such as 12.5ms, found " + Cells.shown(cell)));
+        Numeral numeral = Numeral.of(present(cell, column)).orElseThrow(() -> noDuration(cell));
         String rest = numeral.rest();
         if (rest.isEmpty()) {
             BigDecimal value = numeral.value(sign);
             if (unit.isEmpty() && value.signum() != 0) {
-                throw new IllegalArgumentException("the time " + Cells.shown(cell) + " needs a unit: " + hint);
+                throw file.withoutUnit(new DataFault("the time " + Cells.shown(cell) + " needs a unit: " + hint, ""));
             }
             return value.multiply(BigDecimal.valueOf(unit.orElse(1L)));
         }
@@ -81,8 +84,13 @@ final class Durations {
                 .or(() -> Moment.of(cell)
                         .filter(moment -> moment.kind() == Moment.Kind.CLOCK)
                         .map(moment -> BigDecimal.valueOf(moment.nanos())))
-                .orElseThrow(() ->
-                        new IllegalArgumentException("expected a duration such as 12.5ms, found " + Cells.shown(cell)));
+                .orElseThrow(() -> noDuration(cell));
+    }
+
+    private static DataFault noDuration(String cell) {
+        return new DataFault(
+                "expected a duration such as 12.5ms, found " + Cells.shown(cell),
+                "a latency must be a number such as 12.5 or 12.5ms");
     }
 
     /** Returns the amount in a row, at least 0. */
@@ -99,19 +107,24 @@ final class Durations {
         String cell = row.of(column);
         BigDecimal value = Numeral.of(present(cell, column))
                 .filter(numeral -> numeral.rest().isEmpty() || numeral.rest().equals(sign))
-                .orElseThrow(() -> new IllegalArgumentException("expected a number, found " + Cells.shown(cell)))
+                .orElseThrow(() ->
+                        new DataFault("expected a number, found " + Cells.shown(cell), "a count must be a number"))
                 .value(this.sign);
         if (value.signum() < 0) {
-            throw new IllegalArgumentException("an amount must not be negative: " + Cells.shown(cell));
+            throw new DataFault("an amount must not be negative: " + Cells.shown(cell), "a count must not be negative");
         }
         return value;
     }
 
     static String present(String cell, Column column) {
         if (Cells.isMissing(cell)) {
-            throw new IllegalArgumentException(column.called()
-                    + (cell.isEmpty() ? " has no value here" : " must have a value here, not " + Cells.shown(cell))
-                    + ": add it, or delete the line");
+            throw new DataFault(
+                    column.called()
+                            + (cell.isEmpty()
+                                    ? " has no value here"
+                                    : " must have a value here, not " + Cells.shown(cell))
+                            + ": add it, or delete the line",
+                    "column " + (column.index() + 1) + " must have a value: add it, or delete the line");
         }
         return cell;
     }

@@ -63,8 +63,9 @@ public final class Formats {
     /** Rejects JSON of another form, before any of it is taken for a row. */
     static void refuseJson(DataFile file, boolean isLog) {
         if (TRACES.matcher(file.start()).find()) {
-            throw file.wrong(
-                    "has traces: turn them into a scenario with drydock import " + CommandLineText.quoted(file.name()));
+            throw file.wrong("has traces: turn them into a scenario with drydock import "
+                            + CommandLineText.quoted(file.name()))
+                    .because("traces must be plain JSON: delete the text around it");
         }
         if (isLog ? isOneLineWith(file, RECORDS) : JSON.matcher(file.start()).lookingAt()) {
             throw json(file);

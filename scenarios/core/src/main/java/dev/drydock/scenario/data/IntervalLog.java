@@ -42,14 +42,15 @@ final class IntervalLog {
         IntervalLog log = new IntervalLog(file);
         SortedMap<Double, Long> counts = log.counts(log.choose(series));
         long nanos = unit.or(() -> log.own ? Optional.of(1L) : Optional.empty())
-                .orElseThrow(() -> file.wrong("does not say in which unit HdrHistogram recorded its values, of which"
-                        + " the largest is "
-                        + BigDecimal.valueOf(counts.lastKey())
-                                .stripTrailingZeros()
-                                .toPlainString()
-                        + ": add 'unit: 1ns' beside 'file:' if they are nanoseconds, or 'unit: 1us'"));
+                .orElseThrow(() -> file.withoutUnit(
+                        file.wrong("does not say in which unit HdrHistogram recorded its values, of which"
+                                + " the largest is "
+                                + BigDecimal.valueOf(counts.lastKey())
+                                        .stripTrailingZeros()
+                                        .toPlainString()
+                                + ": add 'unit: 1ns' beside 'file:' if they are nanoseconds, or 'unit: 1us'")));
         if (counts.lastKey() * nanos > 0x1p61) {
-            throw file.wrong("has times that are too large to simulate: check their unit");
+            throw file.refused("has times that are too large to simulate: check their unit");
         }
         return new MeasuredTimes(
                 counts.keySet().stream().map(value -> Math.round(value * nanos)).toList(),
@@ -62,12 +63,13 @@ final class IntervalLog {
         each((line, name, histogram) -> {
             found.add(name);
             if (found.size() > MOST_TAGS) {
-                throw file.wrong(line, "a log must have at most " + MOST_TAGS + " tags: keep the lines that you need");
+                throw file.refused(
+                        line, "a log must have at most " + MOST_TAGS + " tags: keep the lines that you need");
             }
         });
         List<String> names = List.copyOf(found);
         if (names.isEmpty()) {
-            throw file.wrong("must have at least one interval with a histogram");
+            throw file.refused("must have at least one interval with a histogram");
         }
         List<String> variants =
                 names.stream().filter(name -> !name.contains("/")).toList();
@@ -102,11 +104,13 @@ final class IntervalLog {
                     });
                 }
             } catch (IllegalArgumentException e) {
-                throw file.wrong(line, String.valueOf(e.getMessage()));
+                throw file.wrong(line, String.valueOf(e.getMessage()))
+                        .because("the histogram of this interval is damaged or too large: delete the line");
             }
         });
         if (counts.isEmpty()) {
-            throw file.wrong("must have a count above 0: all counts of " + Series.listed(List.of(series)) + " are 0");
+            throw file.wrong("must have a count above 0: all counts of " + Series.listed(List.of(series)) + " are 0")
+                    .because("the file must have a count above 0");
         }
         return counts;
     }
@@ -120,8 +124,8 @@ final class IntervalLog {
             }
             int comma = line.indexOf(',');
             if (comma < 0) {
-                throw file.wrong(
-                        number, "expected an interval such as 0.1,1.0,2.7,HIST..., found " + Cells.shown(line));
+                throw file.wrong(number, "expected an interval such as 0.1,1.0,2.7,HIST..., found " + Cells.shown(line))
+                        .because("an interval must look like 0.1,1.0,2.7,HIST...");
             }
             String histogram = line.substring(line.lastIndexOf(',') + 1).strip();
             if (!line.startsWith(TAG)) {

@@ -64,7 +64,8 @@ final class JMeterRows {
                             + (transactions > 0 ? ", or 'series: transactions' to use only those" : ""));
         }
         if (requests == 0) {
-            throw table.wrong("has no " + wanted + ": remove 'series'");
+            throw table.wrong("has no " + wanted + ": remove 'series'")
+                    .because("the results of JMeter must have single requests");
         }
     }
 

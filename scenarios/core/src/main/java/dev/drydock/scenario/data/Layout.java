@@ -70,9 +70,10 @@ record Layout(char separator, boolean escaped) {
                     end + 1,
                     "the quote (\") that begins a value here is not closed before a separator; write a quote inside a"
                             + " value twice (\"\")",
+                    "a quote must be closed before the next separator: write a quote inside a value twice",
                     e);
         } catch (IOException e) {
-            throw file.wrong("cannot be read: " + e.getMessage());
+            throw file.refused("cannot be read: " + e.getMessage());
         }
     }
 

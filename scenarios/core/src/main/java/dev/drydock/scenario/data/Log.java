@@ -116,12 +116,12 @@ final class Log {
                 .filter(column -> DURATION.matcher(column.name()).matches()
                         || MAYBE_DURATION.matcher(column.name()).matches())
                 .toList();
-        Optional<Column> likely = possible.stream()
-                .filter(column -> DURATION.matcher(column.name()).matches())
-                .findFirst();
+        Optional<Column> likely = likelyDurations(filled).stream().findFirst();
         if (likely.isPresent()) {
-            return table.wrong("does not give the unit of " + likely.get().called() + ": write { file: " + table.file()
-                    + ", column: " + likely.get().inScenario() + ", unit: 1s } if it is in seconds");
+            return table.data()
+                    .withoutUnit(table.wrong(
+                            "does not give the unit of " + likely.get().called() + ": write { file: " + table.file()
+                                    + ", column: " + likely.get().inScenario() + ", unit: 1s } if it is in seconds"));
         }
         return table.wrong("does not say how long its requests took: add $request_time (nginx) or %D (Apache) to the"
                         + " format of the log, or use the default format of HAProxy (option httplog) or Envoy. If "
@@ -134,6 +134,13 @@ final class Log {
                         + " is that time, add 'column:' and 'unit:' beside 'file:'")
                 .because(
                         "the log must say how long its requests took: add rt=$request_time (nginx) or option httplog (HAProxy)");
+    }
+
+    /** Returns the fields whose names say that they are durations. */
+    static List<Column> likelyDurations(List<Column> fields) {
+        return fields.stream()
+                .filter(column -> DURATION.matcher(column.name()).matches())
+                .toList();
     }
 
     /** The field of a log with the time of each request: dates with a usual name, or the only dates. */
@@ -150,9 +157,11 @@ final class Log {
                 .or(() -> dates.stream().findFirst().filter(column -> dates.size() == 1))
                 .or(() -> usual.stream().findFirst())
                 .orElseThrow(() -> table.wrong("does not say which field is the time of a request: add 'time:' beside"
-                        + " 'file:' with one of "
-                        + Table.listed(
-                                table.columns().stream().map(Column::called).toList())));
+                                + " 'file:' with one of "
+                                + Table.listed(table.columns().stream()
+                                        .map(Column::called)
+                                        .toList()))
+                        .because("the log must have one field of dates, or one called time"));
     }
 
     /** True if a field has dates, or numbers as large as times since 1970. */

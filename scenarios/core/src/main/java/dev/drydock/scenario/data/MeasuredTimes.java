@@ -68,19 +68,13 @@ public record MeasuredTimes(List<Long> nanos, List<Long> counts) {
                 .orElseGet(() -> Table.read(file, wanted, sign, table -> of(table, named)));
     }
 
-    private static MeasuredTimes of(Table table, Named named) {
+    static MeasuredTimes of(Table table, Named named) {
         Optional<LoadTool> tool = LoadTool.of(table);
         if (named.count().isEmpty() && tool.isEmpty() && !table.isLog()) {
             refuseSummary(table);
         }
-        Column times = named.column()
-                .map(table::column)
-                .or(() -> Log.work(table))
-                .or(() -> tool.map(it -> it.latency(table)))
-                .or(() -> Log.duration(table))
-                .orElseGet(() -> only(table, named.unit().isPresent()));
-        Optional<Column> weights =
-                named.count().map(table::column).or(() -> table.isLog() ? Optional.empty() : counts(table, times));
+        Column times = column(table, named);
+        Optional<Column> weights = named.count().map(table::column).or(() -> counts(table, times));
         Durations durations = new Durations(
                 table,
                 times,
@@ -102,6 +96,16 @@ public record MeasuredTimes(List<Long> nanos, List<Long> counts) {
         return new MeasuredTimes(nanos, whole(table, each));
     }
 
+    /** Finds the column of times. */
+    static Column column(Table table, Named named) {
+        return named.column()
+                .map(table::column)
+                .or(() -> Log.work(table))
+                .or(() -> LoadTool.of(table).map(it -> it.latency(table)))
+                .or(() -> Log.duration(table))
+                .orElseGet(() -> only(table, named.unit().isPresent()));
+    }
+
     /** Finds the only column of times. */
     private static Column only(Table table, boolean hasUnit) {
         List<Column> all = table.columns();
@@ -109,49 +113,68 @@ public record MeasuredTimes(List<Long> nanos, List<Long> counts) {
                 .filter(column -> column.facts().values() > 0 && !(table.isLog() && Log.isOfDates(column)))
                 .filter(column -> all.size() == 1 || !table.hasNames() || !column.numbersRows())
                 .toList();
-        List<Column> times = filled.stream()
-                .filter(column ->
-                        column.facts().count(Kind.DURATION) > 0 || column.unit().isPresent())
-                .toList();
+        List<Column> times = filled.stream().filter(MeasuredTimes::hasOwnUnit).toList();
         if (times.isEmpty() && table.isLog()) {
-            throw Log.withoutDuration(table, filled);
+            times = Log.likelyDurations(filled);
+            if (!hasUnit || times.isEmpty()) {
+                throw Log.withoutDuration(table, filled);
+            }
         }
         if (times.isEmpty() && (hasUnit || filled.size() == 1)) {
             times = filled.stream()
                     .filter(column -> column.facts().count(Kind.NUMBER) > 0 && !isOfCounts(column))
+                    .filter(column -> filled.size() == 1 || !Times.areSinceEpoch(column))
                     .toList();
         }
         if (filled.isEmpty()) {
             return all.getFirst();
         }
         if (!table.hasNames() && filled.size() > 1) {
-            throw table.wrong(
-                    "has " + filled.size() + " columns of numbers without names: add a first line that names them,"
-                            + " such as latency,count, or keep one time per line");
+            throw table.wrong("has " + filled.size()
+                            + " columns of numbers without names: add a first line that names them,"
+                            + " such as latency,count, or keep one time per line")
+                    .because("the columns must have names: add a first line such as timestamp,latency_ms");
         }
         if (times.size() == 1) {
             return times.getFirst();
         }
         List<Column> several = times.isEmpty() ? filled : times;
         String names = Table.listed(several.stream().map(Column::called).toList());
-        throw table.wrong((times.isEmpty()
+        DataFault fault = table.wrong((times.isEmpty()
                         ? "does not say which column contains times, and in which unit"
                         : "has several columns of times")
                 + ": name one of " + names + ", as in { file: " + table.file() + ", column: "
                 + several.getFirst().inScenario() + (times.isEmpty() ? ", unit: 1ms" : "") + " }");
+        throw times.isEmpty() && !hasUnit
+                ? table.data().withoutUnit(fault)
+                : fault.because("the table must have one column of latencies, not " + times.size()
+                        + ": give only that column a unit, as in latency_ms");
+    }
+
+    /** True if a column has durations with a unit. */
+    static boolean hasOwnUnit(Column column) {
+        return column.facts().count(Kind.DURATION) > 0 || (column.unit().isPresent() && !Times.areSinceEpoch(column));
+    }
+
+    /** True if the name of a column suggests counts, but may mean something else. */
+    static boolean mayCount(Column column) {
+        return column.facts().count(Kind.NUMBER) > 0
+                && column.name().length() < 100
+                && MAY_COUNT.matcher(column.name()).matches();
     }
 
     private static boolean isOfCounts(Column column) {
         return COUNTS.contains(column.name().toLowerCase(Locale.ROOT));
     }
 
-    private static Optional<Column> counts(Table table, Column times) {
+    static Optional<Column> counts(Table table, Column times) {
         List<Column> found = table.columns().stream()
-                .filter(column -> column != times && isOfCounts(column))
+                .filter(column -> !table.isLog() && column != times && isOfCounts(column))
                 .toList();
         if (found.size() > 1) {
             throw table.wrong("has several columns that may say how often each time was measured: name one of "
-                    + found.stream().map(Column::called).collect(Collectors.joining(", ")) + " as 'count'");
+                            + found.stream().map(Column::called).collect(Collectors.joining(", ")) + " as 'count'")
+                    .because("the table must have at most one column of counts: delete the others");
         }
         return found.stream().findFirst();
     }
@@ -176,10 +199,12 @@ public record MeasuredTimes(List<Long> nanos, List<Long> counts) {
                 && column.facts().values() >= 100;
     }
 
-    private static IllegalArgumentException summary(Table table, Column column) {
+    static DataFault summary(Table table, Column column) {
         return table.wrong("contains percentiles or other summaries (" + column.called()
-                + "), which do not show how the times are distributed: use the times themselves, times with"
-                + " their counts (latency,count), or { lognormal: { median: 1ms, p99: 8ms } }");
+                        + "), which do not show how the times are distributed: use the times themselves, times with"
+                        + " their counts (latency,count), or { lognormal: { median: 1ms, p99: 8ms } }")
+                .because(
+                        "the rows must be requests, not percentiles or averages: export single requests, or a histogram");
     }
 
     /**
@@ -196,14 +221,13 @@ public record MeasuredTimes(List<Long> nanos, List<Long> counts) {
             if (column != times && column.facts().ascendsInPercent()) {
                 throw summary(table, column);
             }
-            if (column != times
-                    && nanos.size() > 1
-                    && column.facts().count(Kind.NUMBER) > 0
-                    && column.name().length() < 100
-                    && MAY_COUNT.matcher(column.name()).matches()) {
+            if (column != times && nanos.size() > 1 && mayCount(column)) {
                 throw table.wrong("may give in column " + column.called()
-                        + " how often each time was measured: if it does, add" + " 'count: " + column.inScenario()
-                        + "' beside 'file:', if not, 'column: " + times.inScenario() + "'");
+                                + " how often each time was measured: if it does, add" + " 'count: "
+                                + column.inScenario()
+                                + "' beside 'file:', if not, 'column: " + times.inScenario() + "'")
+                        .because("column " + (column.index() + 1)
+                                + " may count requests: call it count if it does, or else delete it");
             }
         }
     }
@@ -219,7 +243,7 @@ public record MeasuredTimes(List<Long> nanos, List<Long> counts) {
                 .orElse(0);
         BigDecimal sum = shares.stream().reduce(BigDecimal.ZERO, BigDecimal::add);
         if (sum.signum() == 0) {
-            throw table.wrong("must have a count above 0: all counts are 0");
+            throw table.data().refused("must have a count above 0: all counts are 0");
         }
         BigDecimal factor = BigDecimal.ONE.movePointRight(Math.max(0, scale));
         BigDecimal most = BigDecimal.valueOf(LARGEST_SUM).divide(sum, MathContext.DECIMAL64);

@@ -6,12 +6,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The name of a series of Prometheus: {@code metric{label="value"}}.
+ * The name of a series of Prometheus: {@code metric{label="value"}} or {@code {"metric","label"="value"}}.
  *
  * @param metric empty in the result of a query
  * @param labels with their values as written, including escapes
  */
 record MetricName(String metric, SortedMap<String, String> labels) {
+    private static final String NAME = "__name__";
+
     /** A name, and the word after it, which may be empty. */
     record Sample(MetricName name, String value) {}
 
@@ -23,6 +25,7 @@ record MetricName(String metric, SortedMap<String, String> labels) {
         at = blank(line, at);
         if (line.startsWith("{", at)) {
             at = labels(line, blank(line, at + 1), labels);
+            metric = labels.containsKey(NAME) ? labels.remove(NAME) : metric;
         }
         if (at <= 0) {
             return Optional.empty();
@@ -39,24 +42,36 @@ record MetricName(String metric, SortedMap<String, String> labels) {
     private static int labels(String line, int from, SortedMap<String, String> labels) {
         int at = from;
         while (!line.startsWith("}", at)) {
-            int end = word(line, at);
-            int equals = blank(line, end);
-            int quote = blank(line, equals + 1);
-            if (end == at || !line.startsWith("=", equals) || !line.startsWith("\"", quote)) {
+            boolean quoted = line.startsWith("\"", at);
+            int end = quoted ? string(line, at) : word(line, at);
+            if (end == at) {
                 return -1;
             }
-            int closing = quote + 1;
-            while (closing < line.length() && line.charAt(closing) != '"') {
-                closing += line.charAt(closing) == '\\' ? 2 : 1;
-            }
-            if (closing >= line.length()) {
+            String name = quoted ? line.substring(at + 1, end - 1) : line.substring(at, end);
+            at = blank(line, end);
+            if (line.startsWith("=", at)) {
+                int value = blank(line, at + 1);
+                end = string(line, value);
+                if (end == value) {
+                    return -1;
+                }
+                labels.put(name, line.substring(value + 1, end - 1));
+                at = blank(line, end);
+            } else if (!quoted || labels.put(NAME, name) != null) {
                 return -1;
             }
-            labels.put(line.substring(at, end), line.substring(quote + 1, closing));
-            at = blank(line, closing + 1);
             at = line.startsWith(",", at) ? blank(line, at + 1) : at;
         }
         return at + 1;
+    }
+
+    /** Returns the position after a text in quotes, or the given one if none starts there. */
+    private static int string(String line, int from) {
+        int at = from + 1;
+        while (at < line.length() && line.charAt(at) != '"') {
+            at += line.charAt(at) == '\\' ? 2 : 1;
+        }
+        return line.startsWith("\"", from) && at < line.length() ? at + 1 : from;
     }
 
     private static int word(String line, int from) {

@@ -135,7 +135,7 @@ final class Numeral {
      */
     BigDecimal value(DecimalSign sign) {
         if (end > LONGEST) {
-            throw new IllegalArgumentException("a number must have at most " + LONGEST + " digits");
+            throw new DataFault("a number must have at most " + LONGEST + " digits");
         }
         StringBuilder plain = new StringBuilder(end);
         char group = sign.other().character();
@@ -147,8 +147,10 @@ final class Numeral {
                 fraction = true;
             } else if (c == group) {
                 if (!hasGroup(i + 1) || fraction) {
-                    throw new IllegalArgumentException(Cells.shown(text) + " does not have " + sign.called()
-                            + ", but other values of the file do: use the same decimal sign everywhere");
+                    throw new DataFault(
+                            Cells.shown(text) + " does not have " + sign.called()
+                                    + ", but other values of the file do: use the same decimal sign everywhere",
+                            "all numbers must have the same decimal sign");
                 }
             } else if (c != ' ' && c != '\'' && c != '_') {
                 plain.append(c);
@@ -162,6 +164,6 @@ final class Numeral {
         } catch (NumberFormatException e) {
             // Reported below.
         }
-        throw new IllegalArgumentException("expected a number, found " + Cells.shown(text));
+        throw new DataFault("expected a number, found " + Cells.shown(text), "a number must look like 1234.5");
     }
 }

@@ -79,7 +79,8 @@ final class PercentileOutput {
 
     private void begin(int number, String column, boolean commas) {
         if (sections.size() == 1000) {
-            throw file.wrong(number, "a file must have at most 1000 tables of percentiles: keep the one that you need");
+            throw file.refused(
+                    number, "a file must have at most 1000 tables of percentiles: keep the one that you need");
         }
         Section section = new Section();
         boolean taken = title.isEmpty() || sections.stream().anyMatch(other -> other.name.equals(title));
@@ -106,10 +107,11 @@ final class PercentileOutput {
             if (complete) {
                 return;
             }
-            throw file.wrong(number, "expected a value, a percentile and a count, found " + Cells.shown(line));
+            throw file.wrong(number, "expected a value, a percentile and a count, found " + Cells.shown(line))
+                    .because("a row must have a value, a percentile and a count");
         }
         if (++rows > Buckets.MOST) {
-            throw file.wrong(number, "a file must have at most " + Buckets.MOST + " percentiles: print fewer");
+            throw file.refused(number, "a file must have at most " + Buckets.MOST + " percentiles: print fewer");
         }
         section.steps.add(new Step(
                 number,
@@ -120,18 +122,21 @@ final class PercentileOutput {
 
     private MeasuredTimes times(Section section, Optional<Long> unit) {
         if (section.steps.isEmpty()) {
-            throw file.wrong("must have at least one line with values below the names of its columns");
+            throw file.refused("must have at least one line with values below the names of its columns");
         }
         Buckets buckets = new Buckets(
                 file,
                 unit.or(() -> section.unit)
-                        .orElseThrow(() -> file.wrong("does not say in which unit HdrHistogram printed its values: add"
-                                + " 'unit: 1ms' beside 'file:' if they are milliseconds, as those of wrk2 are")));
+                        .orElseThrow(
+                                () -> file.withoutUnit(
+                                        file.wrong(
+                                                "does not say in which unit HdrHistogram printed its values: add"
+                                                        + " 'unit: 1ms' beside 'file:' if they are milliseconds, as those of wrk2 are"))));
         Step first = section.steps.getFirst();
         Step last = new Step(0, first.percentile() == 0 ? first.value() : 0, 0, 0);
         for (Step step : section.steps) {
             if (step.value() < last.value() || step.count() < last.count()) {
-                throw file.wrong(
+                throw file.refused(
                         step.line(), "Value and TotalCount must not fall: give each table its own line of names");
             }
             buckets.add(last.value(), step.value(), step.count() - last.count());

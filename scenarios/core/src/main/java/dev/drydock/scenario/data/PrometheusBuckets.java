@@ -80,7 +80,9 @@ final class PrometheusBuckets {
         if (found.isEmpty()) {
             if (!line.startsWith("#") && BUCKET.matcher(line).find()) {
                 throw file.wrong(
-                        number, "expected a bucket such as name_bucket{le=\"0.1\"} 7, found " + Cells.shown(line));
+                                number,
+                                "expected a bucket such as name_bucket{le=\"0.1\"} 7, found " + Cells.shown(line))
+                        .because("a bucket must look like name_bucket{le=\"0.1\"} 7");
             }
             return;
         }
@@ -171,8 +173,9 @@ final class PrometheusBuckets {
                 file,
                 unit.or(() -> Units.inName(metric))
                         .or(this::usualUnit)
-                        .orElseThrow(() -> file.wrong("does not give the unit of its buckets, as a name that ends in"
-                                + " _seconds does: add 'unit: 1s' beside 'file:' if they are seconds")));
+                        .orElseThrow(() -> file.withoutUnit(
+                                file.wrong("does not give the unit of its buckets, as a name that ends in"
+                                        + " _seconds does: add 'unit: 1s' beside 'file:' if they are seconds"))));
         List<MetricName> unbounded = new ArrayList<>();
         double sum = 0;
         double count = 0;
@@ -201,9 +204,7 @@ final class PrometheusBuckets {
         if (!QueryResult.isIn(file.start()) && !BucketTable.isIn(file.start())) {
             return Optional.empty();
         }
-        file.note(
-                "takes the bounds in " + file.quoted() + " for seconds",
-                "add 'unit: 1s' beside 'file:', or their true unit");
+        file.assumeSeconds();
         return Optional.of(1_000_000_000L);
     }
 

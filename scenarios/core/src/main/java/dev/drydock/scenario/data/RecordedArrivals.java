@@ -105,16 +105,17 @@ public record RecordedArrivals(List<Long> atNanos, List<Long> workNanos) {
         List<String> wanted = Stream.concat(
                         named.time().stream(), named.work().stream().flatMap(it -> it.columns().stream()))
                 .toList();
-        return Table.read(file, wanted, sign, table -> read(table, named, fromFirst));
+        return Table.read(file, wanted, sign, table -> read(table, named, table.columns(), fromFirst));
     }
 
-    private static RecordedArrivals read(Table table, Named named, boolean fromFirst) {
+    /** Reads a table. Unless its format or the user names the column of times, that is one of the candidates. */
+    static RecordedArrivals read(Table table, Named named, List<Column> candidates, boolean fromFirst) {
         Optional<Work> work = named.work();
         Optional<LoadTool> tool = LoadTool.of(table);
         Column column = named.time()
                 .map(table::column)
                 .or(() -> tool.map(it -> it.time(table)))
-                .orElseGet(() -> table.isLog() ? Log.time(table) : first(table));
+                .orElseGet(() -> table.isLog() ? Log.time(table) : first(table, candidates));
         Times times = new Times(table, column, named.unit().or(() -> tool.flatMap(it -> it.unit(column))));
         List<Part> parts = parts(table, work);
         Optional<ToLongFunction<Row>> took = sinceArrival(table, column);
@@ -129,13 +130,16 @@ public record RecordedArrivals(List<Long> atNanos, List<Long> workNanos) {
         Requests.each(table, named.series(), needed, row -> {
             long nanos = times.nanos(row);
             if (nanos == last[0] && times.isDay(row)) {
-                throw new IllegalArgumentException(
+                throw new DataFault(
                         column.called() + " has dates without times, so the order of arrivals within a day"
-                                + " is unknown: set 'time' to a column with times");
+                                + " is unknown: set 'time' to a column with times",
+                        "a date must have its time of day in the same column");
             }
             if (nanos < last[0] && last[0] - nanos > HALF_A_DAY && times.areClocks(row)) {
-                throw new IllegalArgumentException("times must not go back, as to '" + row.of(column) + "' here:"
-                        + " write times with their dates, such as 2024-03-07 09:15:00");
+                throw new DataFault(
+                        "times must not go back, as to '" + row.of(column) + "' here:"
+                                + " write times with their dates, such as 2024-03-07 09:15:00",
+                        "times that pass midnight must have their dates");
             }
             last[0] = nanos;
             at.add(nanos);
@@ -170,7 +174,7 @@ public record RecordedArrivals(List<Long> atNanos, List<Long> workNanos) {
         int[] order = order(at);
         long start = fromFirst && at.length > 0 ? at[order[0]] : 0;
         if (at.length > 0 && (double) at[order[at.length - 1]] - start > LONGEST) {
-            throw table.wrong("has times too far apart to simulate: look for a wrong date");
+            throw table.data().refused("has times too far apart to simulate: look for a wrong date");
         }
         return new RecordedArrivals(
                 boxed(Arrays.stream(order).mapToLong(row -> at[row] - start)),
@@ -216,8 +220,8 @@ public record RecordedArrivals(List<Long> atNanos, List<Long> workNanos) {
     }
 
     /** The first column with numbers or times that does not number the rows, or one whose name indicates times. */
-    private static Column first(Table table) {
-        List<Column> filled = table.columns().stream()
+    private static Column first(Table table, List<Column> candidates) {
+        List<Column> filled = candidates.stream()
                 .filter(column -> column.facts().mayBeOfValues())
                 .filter(column -> !table.hasNames() || table.columns().size() == 1 || !column.numbersRows())
                 .toList();
@@ -230,7 +234,7 @@ public record RecordedArrivals(List<Long> atNanos, List<Long> workNanos) {
                 .filter(column -> TIME.contains(Cells.key(column.name())))
                 .findFirst()
                 .or(() -> filled.stream().findFirst())
-                .orElse(table.columns().getFirst());
+                .orElse(candidates.getFirst());
     }
 
     private static List<Part> parts(Table table, Optional<Work> work) {

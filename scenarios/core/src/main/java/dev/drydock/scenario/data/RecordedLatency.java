@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
@@ -21,6 +22,10 @@ public record RecordedLatency(String backend, double[] nanos, Optional<Double> p
     /** Number of times that represent a histogram. */
     private static final int POINTS = 20_000;
 
+    /** Words in the name of a column that summarises many requests. In brackets, min is a unit. */
+    private static final Pattern SUMMARY = Pattern.compile("(?i)(?<![a-z\\d])((t?p|q|pct)[(_]?\\d\\d|\\d\\d(th| ?%)"
+            + "|(percentile|quantile|avg|average|mean|median|max|maximum|minimum|min(?![)\\]]))(?![a-z]))");
+
     /** Returns true if a file begins like a histogram or a log. */
     public static boolean isIn(String start) {
         return Histograms.isIn(start) || Log.of(DataFile.of("", start)).isPresent();
@@ -29,29 +34,69 @@ public record RecordedLatency(String backend, double[] nanos, Optional<Double> p
     /**
      * Reads each backend of a proxy's log, or else the whole file; the series of a metric are added up.
      *
+     * @param unit in nanoseconds, for a file that gives none
+     * @param needsRate if false, timestamps that cannot be read are no error
      * @throws IllegalArgumentException with a sentence for the user
      */
-    public static List<RecordedLatency> of(DataFile file) {
-        if (Histograms.isIn(file.start())) {
-            Optional<String> series = Optional.of("{}").filter(all -> PrometheusBuckets.isIn(file.start()));
-            return List.of(new RecordedLatency("", times(file, series), Optional.empty()));
+    public static List<RecordedLatency> of(DataFile file, Optional<Long> unit, boolean needsRate) {
+        if (unit.isPresent() && !lacksUnit(file.withOwnNotes())) {
+            file.note("uses the unit that " + file.quoted() + " gives, not --unit", "remove the option");
+            return read(file, Optional.empty(), needsRate);
         }
-        if (Log.of(file).flatMap(Log::proxy).isPresent()) {
-            return Table.read(file, List.of(), Optional.empty(), RecordedLatency::byBackend);
-        }
-
-        boolean timed = Table.read(file, List.of(), Optional.empty(), table -> {
-            if (table.columns().stream().anyMatch(column -> column.name().matches(BucketTable.BOUND))) {
-                throw file.refused(
-                        "must begin with the names of two columns, such as le,count, if it has cumulative buckets");
-            }
-            return LoadTool.of(table).isPresent() || table.columns().stream().anyMatch(Log::isOfDates);
-        });
-        double[] times = times(file, Optional.empty());
-        return List.of(new RecordedLatency("", times, timed ? rate(file, Optional.empty()) : Optional.empty()));
+        return read(file, unit, needsRate);
     }
 
-    private static List<RecordedLatency> byBackend(Table table) {
+    private static boolean lacksUnit(DataFile file) {
+        try {
+            read(file, Optional.empty(), false);
+        } catch (DataFault e) {
+            if (!file.lacksUnit()) {
+                throw e;
+            }
+        }
+        return file.lacksUnit();
+    }
+
+    private static List<RecordedLatency> read(DataFile file, Optional<Long> unit, boolean needsRate) {
+        Optional<String> series = Optional.of("{}").filter(all -> PrometheusBuckets.isIn(file.start()));
+        MeasuredTimes.Named named = new MeasuredTimes.Named(Optional.empty(), unit, Optional.empty(), series);
+        HaproxyLog.refuseWithoutTimers(file);
+        return Histograms.read(file, List.of(), named)
+                .map(times -> List.of(new RecordedLatency("", points(file, times), Optional.empty())))
+                .orElseGet(() -> Table.read(
+                        file,
+                        List.of(),
+                        Optional.empty(),
+                        table -> table.proxy().isPresent()
+                                ? byBackend(table, needsRate)
+                                : List.of(whole(table, named, needsRate))));
+    }
+
+    private static RecordedLatency whole(Table table, MeasuredTimes.Named named, boolean needsRate) {
+        if (table.columns().stream().anyMatch(column -> column.name().matches(BucketTable.BOUND))) {
+            throw table.data()
+                    .refused(
+                            "must begin with the names of two columns, such as le,count, if it has cumulative buckets");
+        }
+        List<Column> timed =
+                table.columns().stream().filter(MeasuredTimes::hasOwnUnit).toList();
+        if (!timed.isEmpty() && timed.stream().allMatch(RecordedLatency::isSummary)) {
+            throw MeasuredTimes.summary(table, timed.getFirst());
+        }
+        double[] times = points(table.data(), MeasuredTimes.of(table, named));
+        Column latency = MeasuredTimes.column(table, named);
+        if (isSummary(latency)) {
+            throw MeasuredTimes.summary(table, latency);
+        }
+        return new RecordedLatency("", times, RecordedRate.of(table, latency, needsRate));
+    }
+
+    private static boolean isSummary(Column column) {
+        return SUMMARY.matcher(column.name().replaceAll("([a-z])([A-Z])", "$1 $2"))
+                .find();
+    }
+
+    private static List<RecordedLatency> byBackend(Table table, boolean needsRate) {
         Optional<String> all = Optional.of("all");
         Column backend = table.column(ProxyLog.BACKEND);
         Column work = table.column(ProxyLog.WORK);
@@ -70,7 +115,7 @@ public record RecordedLatency(String backend, double[] nanos, Optional<Double> p
         Map<String, Integer> arrived = new TreeMap<>();
         Requests.each(table, all, row -> arrived.merge(row.of(backend), 1, Integer::sum));
         int total = arrived.values().stream().mapToInt(Integer::intValue).sum();
-        Optional<Double> rate = rate(table.data(), all);
+        Optional<Double> rate = RecordedRate.of(table, work, needsRate);
         return times.entrySet().stream()
                 .map(each -> new RecordedLatency(
                         each.getKey(),
@@ -79,20 +124,7 @@ public record RecordedLatency(String backend, double[] nanos, Optional<Double> p
                 .toList();
     }
 
-    private static Optional<Double> rate(DataFile file, Optional<String> series) {
-        RecordedArrivals.Named named = new RecordedArrivals.Named(
-                Optional.empty(), Optional.empty(), Optional.empty(), series, Optional.of(Spread.EVEN));
-        // How arrivals are spread does not matter to their rate.
-        List<Long> at = RecordedArrivals.fromFirst(file.withOwnNotes(), named, Optional.empty())
-                .atNanos();
-        return Optional.of(at.getLast()).filter(span -> span > 0).map(span -> (at.size() - 1) * 1e9 / span);
-    }
-
-    private static double[] times(DataFile file, Optional<String> series) {
-        MeasuredTimes times = MeasuredTimes.of(
-                file,
-                new MeasuredTimes.Named(Optional.empty(), Optional.empty(), Optional.empty(), series),
-                Optional.empty());
+    private static double[] points(DataFile file, MeasuredTimes times) {
         if (times.counts().isEmpty()) {
             return times.nanos().stream().mapToDouble(Long::doubleValue).toArray();
         }

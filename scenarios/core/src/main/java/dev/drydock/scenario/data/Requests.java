@@ -71,10 +71,11 @@ final class Requests {
         boolean unanswered = table.proxy().isPresent() && lacking[0].name().equals(ProxyLog.WORK);
         if (missing[0] == rows[0]) {
             throw table.wrong(
-                    unanswered
-                            ? "has no request that a server completed: name another timer as the column, one of "
-                                    + Log.timers(table, table.proxy().get())
-                            : "has no value of " + lacking[0].called() + ": name another field as 'column'");
+                            unanswered
+                                    ? "has no request that a server completed: name another timer as the column, one of "
+                                            + Log.timers(table, table.proxy().get())
+                                    : "has no value of " + lacking[0].called() + ": name another field as 'column'")
+                    .because("the log must have at least one completed request with its duration");
         }
         table.data()
                 .note(
@@ -88,7 +89,7 @@ final class Requests {
 
     private void add(Row row) {
         if (++count > MOST && table.data().whole().isEmpty()) {
-            throw new IllegalArgumentException("a file of this size must have at most " + MOST
+            throw new DataFault("a file of this size must have at most " + MOST
                     + " requests, and this is one more: keep only the period that you want to simulate");
         }
         reader.accept(row);
@@ -115,7 +116,8 @@ final class Requests {
         });
         if (count == 0) {
             throw table.wrong("has no " + Cells.plain(wanted) + " among its metrics: add 'series:' beside 'file:' with"
-                    + " one of " + Series.listed(List.copyOf(metrics)));
+                            + " one of " + Series.listed(List.copyOf(metrics)))
+                    .because("the results of k6 must have the metric http_req_duration");
         }
         for (String other : OTHER_REQUESTS_OF_K6) {
             if (series.isEmpty() && metrics.contains(other)) {

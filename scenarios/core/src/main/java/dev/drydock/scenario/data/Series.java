@@ -27,7 +27,8 @@ final class Series {
 
     static DataFault several(DataFile file, List<String> names, String more) {
         return file.wrong("has " + names.size() + " series (" + listed(names) + "): choose one, as in { file: "
-                + file.name() + ", series: " + inScenario(names.getFirst()) + " }" + more);
+                        + file.name() + ", series: " + inScenario(names.getFirst()) + " }" + more)
+                .because("the file must have one series, not " + names.size() + ": keep the lines of one");
     }
 
     static String listed(List<String> names) {

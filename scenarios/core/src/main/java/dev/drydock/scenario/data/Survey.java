@@ -59,8 +59,9 @@ final class Survey {
         Layout layout =
                 of(open ? start.substring(0, start.lastIndexOf('\n', start.lastIndexOf('"')) + 1) : start).layout;
         if (layout.separator() == '\t' && start.indexOf('\t') < 0) {
-            throw file.wrong("must have commas, semicolons or tabs between its values, not spaces, because it has more"
-                    + " than " + (DataFile.LARGEST_KEPT >> 20) + " MiB");
+            throw file.refused(
+                    "must have commas, semicolons or tabs between its values, not spaces, because it has more"
+                            + " than " + (DataFile.LARGEST_KEPT >> 20) + " MiB");
         }
         return new Survey(visitor -> layout.each(file, visitor), layout);
     }
@@ -159,6 +160,7 @@ final class Survey {
                     line,
                     "'" + grouped.group().strip() + "' may be one number or several values: name the"
                             + " columns in the first line",
+                    "a row may be one number or several: name the columns in the first line",
                     null);
         }
         boolean named = names.map(row -> row.extent() == survey.width()).orElse(true);

@@ -52,7 +52,7 @@ public final class Table {
         this.heading = heading;
         this.columns = columns(survey, heading);
         if (columns.isEmpty()) {
-            throw wrong("must have at least one line with values");
+            throw file.refused("must have at least one line with values");
         }
         this.totals = isLog ? Set.of() : Totals.atEnd(survey, heading.firstLine());
         this.sign = sign;
@@ -104,14 +104,14 @@ public final class Table {
             Survey survey = Survey.ofLarge(file);
             return new Table(file, survey, Heading.of(survey, wanted), sign, 0);
         } catch (LineFault e) {
-            throw file.wrong(e.line(), String.valueOf(e.getMessage()));
+            throw file.wrong(e.line(), String.valueOf(e.getMessage())).because(e.reason());
         }
     }
 
     private static Table of(DataFile file, String text, List<String> wanted, Optional<DecimalSign> sign) {
         Survey survey = Survey.of(text);
         if (survey.rows() == 0) {
-            throw file.wrong("is empty");
+            throw file.refused("is empty");
         }
         if (survey.rows() == 1 && wanted.isEmpty() && survey.columns().stream().anyMatch(ColumnFacts::isOfValues)) {
             return ofOneRow(file, survey, sign);
@@ -178,10 +178,11 @@ public final class Table {
                 .or(() -> facts.ambiguous(DecimalSign.COMMA))
                 .orElseThrow();
         return file.wrong(
-                example.line(),
-                "'" + example.text()
-                        + "' may be one number with a decimal comma, or two values: name the columns in the first"
-                        + " line");
+                        example.line(),
+                        "'" + example.text()
+                                + "' may be one number with a decimal comma, or two values: name the columns in the first"
+                                + " line")
+                .because("a comma may be a decimal sign or a separator: name the columns in the first line");
     }
 
     private static List<Column> columns(Survey survey, Heading heading) {
@@ -252,10 +253,11 @@ public final class Table {
         }
         if (found.size() > 1) {
             throw wrong("has several columns that match " + name + ": "
-                    + found.stream()
-                            .map(column -> column.called() + " (column " + (column.index() + 1) + ")")
-                            .collect(Collectors.joining(", "))
-                    + ": give each its own name");
+                            + found.stream()
+                                    .map(column -> column.called() + " (column " + (column.index() + 1) + ")")
+                                    .collect(Collectors.joining(", "))
+                            + ": give each its own name")
+                    .because("each column must have its own name");
         }
         if (found.isEmpty()) {
             List<String> names = columns.stream().map(Column::called).toList();
@@ -304,7 +306,10 @@ public final class Table {
         try {
             reader.accept(row);
         } catch (ArithmeticException e) {
-            throw wrong(row.line(), "a number is too large to simulate");
+            throw wrong(row.line(), "a number is too large to simulate").because("a number is too large to simulate");
+        } catch (DataFault e) {
+            throw wrong(row.line(), String.valueOf(e.getMessage()))
+                    .because(e.reason().orElse(""));
         } catch (IllegalArgumentException e) {
             throw wrong(row.line(), String.valueOf(e.getMessage()));
         }
@@ -320,7 +325,7 @@ public final class Table {
             }
         });
         if (read[0] == 0) {
-            throw wrong(
+            throw file.refused(
                     hasNames()
                             ? "must have at least one line with values below the names of its columns"
                             : "must have at least one line with values");
@@ -342,11 +347,13 @@ public final class Table {
     private IllegalArgumentException tooWide(Row row) {
         String separator = survey.layout().called();
         return wrong(
-                row.line(),
-                "there are " + row.extent() + " values, but line "
-                        + heading.row().map(Row::line).orElse(heading.firstLine())
-                        + (hasNames() ? " names " : " has ") + columns.size()
-                        + "; write a value that contains " + separator + " in quotes (\")");
+                        row.line(),
+                        "there are " + row.extent() + " values, but line "
+                                + heading.row().map(Row::line).orElse(heading.firstLine())
+                                + (hasNames() ? " names " : " has ") + columns.size()
+                                + "; write a value that contains " + separator + " in quotes (\")")
+                .because(
+                        "a row must not have more values than columns: put a value that contains the separator in quotes");
     }
 
     /**
@@ -366,10 +373,12 @@ public final class Table {
             Example first = pointLast ? comma.get() : point.get();
             Example last = pointLast ? point.get() : comma.get();
             throw wrong(
-                    last.line(),
-                    Cells.shown(last.text()) + " has " + (pointLast ? DecimalSign.POINT : DecimalSign.COMMA).called()
-                            + ", but " + Cells.shown(first.text()) + " in line " + first.line()
-                            + " does not: use the same decimal sign everywhere");
+                            last.line(),
+                            Cells.shown(last.text()) + " has "
+                                    + (pointLast ? DecimalSign.POINT : DecimalSign.COMMA).called()
+                                    + ", but " + Cells.shown(first.text()) + " in line " + first.line()
+                                    + " does not: use the same decimal sign everywhere")
+                    .because("all numbers must have the same decimal sign");
         }
         return point.map(shown -> DecimalSign.POINT).or(() -> comma.map(shown -> DecimalSign.COMMA));
     }

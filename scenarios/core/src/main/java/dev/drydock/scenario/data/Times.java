@@ -50,6 +50,13 @@ final class Times {
         return Optional.empty();
     }
 
+    /** True if a column has times since 1970, in its own unit if it names one. */
+    static boolean areSinceEpoch(Column column) {
+        return sinceEpoch(column.facts())
+                .filter(unit -> unit.equals(column.unit().orElse(unit)))
+                .isPresent();
+    }
+
     /** True if the origin is arbitrary, so that only differences between times are meaningful. */
     boolean areDates() {
         return column.facts().count(Kind.MOMENT) > 0
@@ -94,8 +101,9 @@ final class Times {
 
     private long ofDuration(String cell, Row row) {
         if (Numeral.of(cell).isEmpty() || column.facts().count(Kind.MOMENT) > 0 || cell.matches(".*\\d[:/-].*")) {
-            throw new IllegalArgumentException(
-                    "expected a time such as 2024-03-07 09:15:00.25 or 12.5ms, found " + Cells.shown(cell));
+            throw new DataFault(
+                    "expected a time such as 2024-03-07 09:15:00.25 or 12.5ms, found " + Cells.shown(cell),
+                    "a timestamp must look like 2024-03-07 09:15:00.25");
         }
         return durations.nanos(row);
     }
@@ -103,26 +111,33 @@ final class Times {
     private long ofNumber(String cell, Numeral numeral) {
         BigDecimal value = numeral.value(sign);
         if (value.scale() < 0 && value.compareTo(BigDecimal.valueOf(YEAR_2010)) > 0) {
-            throw new IllegalArgumentException(
+            throw new DataFault(
                     Cells.shown(cell) + " was rounded, probably by a spreadsheet, which shortens large"
-                            + " numbers: format the column to show all digits, and save it again");
+                            + " numbers: format the column to show all digits, and save it again",
+                    "a timestamp was rounded, probably by a spreadsheet: save all its digits");
         }
         if (unit.isEmpty()
                 && column.facts().least() > YEAR_2010
                 && column.facts().most() > 100 * column.facts().least()) {
-            throw new IllegalArgumentException(
+            throw new DataFault(
                     "the times of " + column.called()
-                            + " must have one unit, but some are a thousand times as large as others: convert them, or use one file");
+                            + " must have one unit, but some are a thousand times as large as others: convert them, or use one file",
+                    "all timestamps must have the same unit");
         }
         if (unit.isEmpty() && value.signum() != 0) {
-            throw new IllegalArgumentException("the time " + Cells.shown(cell) + " needs a unit: " + hint(cell));
+            throw new DataFault(
+                    "the time " + Cells.shown(cell) + " needs a unit: " + hint(cell),
+                    "a timestamp must look like 2024-03-07 09:15:00.25, or have a unit");
         }
         BigDecimal nanos = value.multiply(BigDecimal.valueOf(unit.orElse(1L)));
         if (nanos.abs().compareTo(BigDecimal.valueOf(Long.MAX_VALUE / 4)) > 0) {
-            throw new IllegalArgumentException("the time " + Cells.shown(cell) + " is too large for its unit"
-                    + sinceEpoch(column.facts())
-                            .map(right -> ": it looks like a time since 1970, so set 'unit: " + called(right) + "'")
-                            .orElse(""));
+            throw new DataFault(
+                    "the time " + Cells.shown(cell) + " is too large for its unit"
+                            + sinceEpoch(column.facts())
+                                    .map(right ->
+                                            ": it looks like a time since 1970, so set 'unit: " + called(right) + "'")
+                                    .orElse(""),
+                    "a timestamp is too large for its unit");
         }
         return nanos.setScale(0, RoundingMode.HALF_EVEN).longValueExact();
     }
@@ -143,14 +158,16 @@ final class Times {
     private long ofMoment(String cell, Moment moment) {
         ColumnFacts facts = column.facts();
         if (moment.kind() == Moment.Kind.DAY_OR_MONTH_FIRST && facts.showsDayFirst() == facts.showsMonthFirst()) {
-            throw new IllegalArgumentException(
+            throw new DataFault(
                     "the date " + Cells.shown(cell) + " is ambiguous (day or month first): write it as"
-                            + " year, month, day, such as 2024-03-07 09:15:00");
+                            + " year, month, day, such as 2024-03-07 09:15:00",
+                    "the date is ambiguous (day or month first): write it like 2024-03-07");
         }
         try {
             return moment.sinceEpoch(facts.showsDayFirst());
         } catch (DateTimeException e) {
-            throw new IllegalArgumentException("the date " + Cells.shown(cell) + " does not exist", e);
+            throw new DataFault(
+                    "the date " + Cells.shown(cell) + " does not exist", "the date does not exist: correct it");
         }
     }
 }

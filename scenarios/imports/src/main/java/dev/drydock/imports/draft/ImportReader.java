@@ -2,6 +2,7 @@ package dev.drydock.imports.draft;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 
 /** Reads one kind of file. */
@@ -12,9 +13,14 @@ public interface ImportReader {
      * @param sampling share of the requests that were traced, above 0 and at most 1
      * @param hasRate whether {@code --rate} was given, which replaces the rates that a reader finds
      * @param variables those of {@code --env}; the environment of this process is never read
+     * @param unit of latencies in files that give none, in nanoseconds
      */
-    record Load(OptionalDouble sampling, boolean hasRate, Map<String, String> variables) {
+    record Load(OptionalDouble sampling, boolean hasRate, Map<String, String> variables, Optional<Long> unit) {
         public static final Load UNKNOWN = new Load(OptionalDouble.empty(), false);
+
+        public Load(OptionalDouble sampling, boolean hasRate, Map<String, String> variables) {
+            this(sampling, hasRate, variables, Optional.empty());
+        }
 
         public Load(OptionalDouble sampling, boolean hasRate) {
             this(sampling, hasRate, Map.of());

@@ -5,6 +5,7 @@ import dev.drydock.imports.draft.DraftService;
 import dev.drydock.imports.draft.ImportReader;
 import dev.drydock.imports.draft.InputFile;
 import dev.drydock.imports.draft.Timings;
+import dev.drydock.protocol.InputException;
 import dev.drydock.scenario.data.DataFault;
 import dev.drydock.scenario.data.DataFile;
 import dev.drydock.scenario.data.RecordedLatency;
@@ -22,8 +23,7 @@ public final class LatencyReader implements ImportReader {
     private static final Pattern BACKEND =
             Pattern.compile("([\\w-]+)|outbound\\|\\d+\\|[\\w-]*\\|([\\w-]+)\\.[\\w-]+\\.svc\\..*");
 
-    private static final String USUAL =
-            "latencies must be numbers of at least 0 in one metric or column, with the unit in its name, such as latency_ms; all rows must be complete, and any dates valid";
+    private static final String USUAL = "the file must be a histogram, a log, or a table such as timestamp,latency_ms";
 
     @Override
     public String format() {
@@ -46,21 +46,38 @@ public final class LatencyReader implements ImportReader {
         for (InputFile file : files) {
             try {
                 DataFile data = DataFiles.open(file.path(), file.path().toString());
-                add(RecordedLatency.of(data), file, draft);
+                add(latencies(data, file, load), file, draft);
                 data.notes().stream()
                         .map(note -> "The fit " + note.meaning() + ".")
                         .distinct()
                         .forEach(draft.notes()::add);
+                if (data.lacksUnit()) {
+                    draft.notes().add("If the bounds are not seconds, give their unit, as in --unit ms.");
+                }
             } catch (IOException e) {
                 throw file.at(0).error(String.valueOf(e.getMessage()));
             } catch (DataFault e) {
                 throw file.at(e.line()).error(e.reason().orElse(USUAL));
+            } catch (InputException e) {
+                throw e;
             } catch (IllegalArgumentException e) {
                 // Its message may quote the file.
                 throw file.at(0).error(USUAL);
             }
         }
         return draft;
+    }
+
+    private static List<RecordedLatency> latencies(DataFile data, InputFile file, Load load) {
+        try {
+            return RecordedLatency.of(data, load.unit(), !load.hasRate());
+        } catch (DataFault e) {
+            throw file.at(e.line())
+                    .error(e.reason().orElse(USUAL)
+                            + (data.lacksUnit()
+                                    ? ": add --unit ms if they are milliseconds, or else s, us or ns"
+                                    : ""));
+        }
     }
 
     private static void add(List<RecordedLatency> all, InputFile file, Draft draft) {

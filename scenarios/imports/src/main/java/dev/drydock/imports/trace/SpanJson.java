@@ -41,6 +41,9 @@ final class SpanJson {
     /** Excludes addresses and URLs, which some libraries give as the name of a peer. */
     private static final Pattern NAME = Pattern.compile("[A-Za-z][\\w-]{0,62}");
 
+    /** A kind of database may begin with its vendor, as in {@code aws.dynamodb}. */
+    private static final Pattern DATABASE = Pattern.compile("(" + NAME + "\\.)?" + NAME);
+
     private static final Pattern UNPRINTABLE = Pattern.compile("\\p{C}");
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]{11}=|[A-Za-z0-9+/]{22}==");
 
@@ -166,7 +169,7 @@ final class SpanJson {
                 case "parentSpanId", "parentSpanID" -> spans.parentId[span] = id();
                 case "references" -> each(() -> reference(span));
                 case "name", "operationName" -> spans.operation[span] = text().hashCode();
-                case "kind" -> attribute(span, "span.kind", text());
+                case "kind" -> attribute(span, "span.kind", text().replace(".0", ""));
                 case "startTimeUnixNano" -> spans.start[span] = time(key, 1);
                 case "endTimeUnixNano" -> spans.end[span] = time(key, 1);
                 case "startTime" -> spans.start[span] = time(key, 1000);
@@ -211,7 +214,9 @@ final class SpanJson {
             case "server.address", "net.peer.name", "peer.hostname" -> spans.address[span] = value.hashCode();
             case "peer.service", "db.system", "db.system.name", "db.type" -> {
                 if ((spans.peer[span] == null || name.equals("peer.service"))
-                        && NAME.matcher(value).matches()) {
+                        && (name.equals("db.system.name") ? DATABASE : NAME)
+                                .matcher(value)
+                                .matches()) {
                     spans.peer[span] = spans.named(value);
                 }
             }

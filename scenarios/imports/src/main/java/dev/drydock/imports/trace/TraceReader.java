@@ -7,14 +7,20 @@ import dev.drydock.imports.draft.Place;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.TimeText;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.apache.commons.math3.util.FastMath;
 
 /** Reads traces in the JSON of OTLP or Jaeger. The spans of a trace may be in any order, and in any of the files. */
 public final class TraceReader implements ImportReader {
     private static final Pattern JSON = Pattern.compile("\\s*+[\\[{]");
     private static final Pattern KEY = Pattern.compile("\"(resourceSpans|batches|spans)\"\\s*+:\\s*+\\[");
+
+    private static final Pattern ZIPKIN = Pattern.compile("\"localEndpoint\"\\s*+:\\s*+\\{");
 
     @Override
     public String format() {
@@ -24,14 +30,22 @@ public final class TraceReader implements ImportReader {
     @Override
     public boolean recognises(InputFile file) {
         return JSON.matcher(file.start()).lookingAt()
-                && KEY.matcher(file.start()).find();
+                && (KEY.matcher(file.start()).find()
+                        || ZIPKIN.matcher(file.start()).find());
     }
 
     /** Without a sampling rate, the rates of the draft are only proportions. Its first service is the main entry. */
     @Override
     public Draft read(List<InputFile> files, Load load) {
         Spans spans = new Spans();
-        files.forEach(file -> SpanJson.read(file, spans));
+        for (InputFile file : files) {
+            if (ZIPKIN.matcher(file.start()).find()) {
+                throw file.at(0)
+                        .error(
+                                "traces must be JSON of OTLP or Jaeger, not of Zipkin: export them in one of those formats");
+            }
+            SpanJson.read(file, spans);
+        }
         Place place = files.getFirst().at(0);
         List<Request> entries = Requests.find(spans);
         if (entries.isEmpty()) {
@@ -55,28 +69,36 @@ public final class TraceReader implements ImportReader {
                         + CountText.grouped(starts.length, "request")
                         + (period == 0 ? "." : " in " + TimeText.rounded((double) period) + "."));
         if (!load.hasRate()) {
-            notePause(starts, period, draft);
+            notePause(entries, starts[0], period, draft);
         }
         for (Flaw flaw : Flaw.values()) {
             note(flaw, spans, draft);
         }
         double seconds = period == 0 ? 1 : period / 1e9 * starts.length / (starts.length - 1);
         new TracedSystem(spans, entries)
-                .describe(draft, place, 1 / seconds / load.sampling().orElse(1));
+                .describe(draft, place, period, seconds, load.sampling().orElse(1));
         return draft;
     }
 
-    /** Notes a pause that is too long for chance, as between two exports. */
-    private static void notePause(long[] starts, long period, Draft draft) {
-        double pause = (double) IntStream.range(1, starts.length)
-                .mapToLong(i -> starts[i] - starts[i - 1])
-                .max()
-                .orElse(0);
-        if (pause / (double) period > Math.max(0.1, 10.0 / starts.length)) {
-            draft.notes()
-                    .add("No trace starts for " + TimeText.rounded(pause)
-                            + ", so the rate may be too low; --rate sets it.");
-        }
+    /** Notes a pause of an entry that is too long for chance, as between two exports. */
+    private static void notePause(List<Request> entries, long first, long period, Draft draft) {
+        Map<String, LongStream.Builder> starts = new TreeMap<>();
+        entries.forEach(entry -> starts.computeIfAbsent(
+                        entry.service.name, any -> LongStream.builder().add(0).add(period))
+                .add(entry.start - first));
+        starts.forEach((service, own) -> {
+            long[] at = own.build().sorted().toArray();
+            double pause = (double) IntStream.range(1, at.length)
+                    .mapToLong(i -> at[i] - at[i - 1])
+                    .max()
+                    .orElse(0);
+            double share = pause / (double) period;
+            if (share > 0.1 && FastMath.pow(1 - share, at.length - 3) < 1e-4) {
+                draft.notes()
+                        .add("No trace starts for " + TimeText.rounded(pause) + " at " + service
+                                + ", so its rate may be too low; --rate sets it.");
+            }
+        });
     }
 
     private static void note(Flaw flaw, Spans spans, Draft draft) {

@@ -3,6 +3,7 @@ package dev.drydock.imports.trace;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -46,6 +47,14 @@ final class TracedService {
                 .sorted()
                 .toArray();
         return times.length == 0 ? 0 : times[times.length / 10];
+    }
+
+    /** Returns the time that its requests stand for; 0 unless they start over more than these nanoseconds. */
+    double secondsIfOver(long period) {
+        LongSummaryStatistics starts =
+                requests.stream().mapToLong(request -> request.start).summaryStatistics();
+        long own = starts.getMax() - starts.getMin();
+        return own > period ? own / 1e9 * requests.size() / (requests.size() - 1) : 0;
     }
 
     /** Returns the requests whose times count: the sound ones, or all if none is. */

@@ -54,8 +54,14 @@ final class TracedSystem {
         calleesFirst.add(service);
     }
 
-    /** Adds the services, given the real requests per second that one traced request stands for. */
-    void describe(Draft draft, Place place, double rateOfOne) {
+    /**
+     * Adds the services.
+     *
+     * @param period nanoseconds from the first request from outside to the last
+     * @param seconds the time that those requests stand for
+     * @param sampling share of the requests that were traced
+     */
+    void describe(Draft draft, Place place, long period, double seconds, double sampling) {
         plans.keySet().forEach(service -> draft.service(service.name, place));
         Map<TracedService, Double> called = new HashMap<>();
         for (TracedService service : calleesFirst.reversed()) {
@@ -63,7 +69,9 @@ final class TracedSystem {
             double requests = called.getOrDefault(service, 0.0);
             double others = Math.max(entries.getOrDefault(service, 0), service.requests.size() - requests);
             if (others > SLIGHT * requests) {
-                drafted.rate(others * rateOfOne);
+                // Background calls can go on long after the requests from outside.
+                double covered = period == 0 ? seconds : Math.max(seconds, service.secondsIfOver(period));
+                drafted.rate(Math.max(entries.getOrDefault(service, 0) / seconds, others / covered) / sampling);
                 requests += others;
             }
             for (CallPlan.Edge edge : plans.get(service).edges()) {

@@ -123,6 +123,48 @@ class TraceReaderTest {
     }
 
     @Test
+    void aKindMayHaveADecimalPoint() throws IOException {
+        span("web", SERVER, 1, 0, 0, 100);
+        span("web", CLIENT, 2, 1, 10, 20, "db.system", "redis");
+        read(RATE, String.join("\n", lines).replace("\"kind\":3", "\"kind\":3.0"));
+        assertThat(calls("web")).containsExactly("redis");
+    }
+
+    @Test
+    void backgroundCallsAreSpreadOverTheTimeThatTheyCover() throws IOException {
+        traces(5, n -> {
+            for (int i = 0; n == 0 && i < 20; i++) {
+                span("web", CLIENT, 10 + i, 1, 200 + 10_000 * i, 201 + 10_000 * i, "db.system", "redis");
+            }
+        });
+        assertService("web", 10, 100, 100);
+        assertService("redis", 1, 1, 1);
+    }
+
+    @Test
+    void anEntryThatCoversLittleOfTheTimeIsNoted() throws IOException {
+        for (trace = 5; trace < 200; trace += 5) {
+            span("cron", SERVER, 1, 0, 0, 100);
+        }
+        traces(5, n -> {});
+        assertThat(draft.notes())
+                .filteredOn(note -> note.contains("may be too low"))
+                .singleElement()
+                .asString()
+                .contains("at web");
+    }
+
+    @Test
+    void aDatabaseMayBeNamedWithItsVendor() throws IOException {
+        traces(2, n -> {
+            span("web", CLIENT, 2, 1, 10, 20, "db.system.name", "microsoft.sql_server");
+            span("web", CLIENT, 3, 1, 20, 30, "db.system.name", "aws.dynamodb");
+            span("web", CLIENT, 4, 1, 30, 40, "peer.service", "vault.invalid");
+        });
+        assertThat(calls("web")).containsExactly("microsoft.sql_server", "aws.dynamodb", "web-remote");
+    }
+
+    @Test
     void findsThreeTiers() throws IOException {
         traces(6, n -> {
             pod = "pod" + n % 3;

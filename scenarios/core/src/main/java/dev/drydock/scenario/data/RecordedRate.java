@@ -1,0 +1,98 @@
+package dev.drydock.scenario.data;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** The requests per second in a table or a log of latencies. */
+final class RecordedRate {
+    private static final long SECOND = 1_000_000_000L;
+
+    private RecordedRate() {}
+
+    /**
+     * Returns the rate; empty if the table does not show it.
+     *
+     * @param needed if false, timestamps that cannot be read are no error
+     */
+    static Optional<Double> of(Table table, Column latency, boolean needed) {
+        boolean ofTool = LoadTool.of(table).isPresent() || table.proxy().isPresent();
+        Optional<Column> counts = MeasuredTimes.counts(table, latency);
+        List<Column> others =
+                table.columns().stream().filter(column -> column != latency).toList();
+        if (!ofTool && counts.isEmpty()) {
+            others.stream()
+                    .filter(MeasuredTimes::mayCount)
+                    .findFirst()
+                    .ifPresent(column -> doubt(
+                            table,
+                            "column " + (column.index() + 1)
+                                    + " may count requests. If so, call it count, in a CSV file"));
+        }
+        List<Column> dates = others.stream().filter(Log::isOfDates).toList();
+        if (dates.isEmpty() && !ofTool) {
+            return Optional.empty();
+        }
+        try {
+            List<Long> at = arrivals(table, dates, counts.isPresent() ? Spread.NONE : Spread.EVEN);
+            if (counts.isPresent()) {
+                // Each timestamp stands for a period, including the last.
+                List<Long> periods = at.stream().distinct().toList();
+                return total(table, counts.get())
+                        .flatMap(total -> perSecond(periods).map(rate -> rate * total / periods.size()));
+            }
+            if (!ofTool && arePeriodic(at)) {
+                doubt(table, "they are evenly spaced, like the averages or percentiles of a dashboard");
+            }
+            return perSecond(at);
+        } catch (DataFault e) {
+            if (needed) {
+                throw e.because(e.reason().orElse("the timestamps must be valid") + "; or give the load with --rate");
+            }
+            return Optional.empty();
+        }
+    }
+
+    private static List<Long> arrivals(Table table, List<Column> dates, Spread spread) {
+        RecordedArrivals.Named named = new RecordedArrivals.Named(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                table.proxy().map(any -> "all"),
+                Optional.of(spread));
+        // How arrivals are spread does not matter to their rate.
+        return table.data()
+                .withoutNotes(() -> RecordedArrivals.read(table, named, dates, true))
+                .atNanos();
+    }
+
+    private static Optional<Double> perSecond(List<Long> at) {
+        return Optional.of(at.getLast()).filter(span -> span > 0).map(span -> (at.size() - 1) * 1e9 / span);
+    }
+
+    /** Adds up counts; empty for weights and shares, which do not say how many requests there were. */
+    private static Optional<Double> total(Table table, Column counts) {
+        Durations amounts = Durations.ofAmounts(table, counts);
+        double[] sum = {0};
+        table.each(row -> {
+            double count = amounts.share(row).doubleValue();
+            sum[0] += count == Math.rint(count) && !row.of(counts).endsWith("%") ? count : Double.NaN;
+        });
+        return Optional.of(sum[0])
+                .filter(total ->
+                        Double.isFinite(total) && !Cells.key(counts.name()).startsWith("weight"));
+    }
+
+    private static boolean arePeriodic(List<Long> at) {
+        return at.size() > 2
+                && at.get(1) >= SECOND
+                && IntStream.range(1, at.size()).allMatch(i -> at.get(i) - at.get(i - 1) == at.get(1));
+    }
+
+    private static void doubt(Table table, String why) {
+        table.data()
+                .note(
+                        "takes the rows of " + table.data().quoted() + " for single requests, but " + why,
+                        "export single requests");
+    }
+}
