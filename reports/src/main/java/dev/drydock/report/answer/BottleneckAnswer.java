@@ -79,8 +79,17 @@ final class BottleneckAnswer {
             case OTHER -> "no node was saturated throughout" + (time.isEmpty() ? "" : "; operations lost time " + time);
             default ->
                 "the bottleneck " + (variants.size() > tops.size() ? "under high load " : "") + "was "
-                        + resource(withKey);
+                        + resource(withKey) + resends(withKey);
         };
+    }
+
+    /** Even where no storm is certain, the resource may be busy mostly with resends. */
+    private String resends(boolean withKey) {
+        double least = tops.stream().map(Bottleneck::resent).reduce(1.0, Math::min);
+        return least <= 0.5
+                ? ""
+                : ", but " + (tops.size() > 1 ? "at least " : "") + (int) (100 * least)
+                        + " % of the requests were resends" + (withKey ? " (workload.resend)" : "");
     }
 
     private String resource(boolean withKey) {
@@ -88,7 +97,8 @@ final class BottleneckAnswer {
         String state = window ? " of the time" : lacksCpu() ? " busy or short of CPU time" : " busy";
         return BottleneckWords.name(limit) + (window ? ", full " : ", ")
                 + (percent.getMin() < percent.getMax() ? percent.getMin() + " to " : "") + percent.getMax() + " %"
-                + state + (withKey && !limit.key().isEmpty() ? " (" + keys() + ")" : "");
+                + state + (limit.key().equals("faults") ? " and slowed by a fault" : "")
+                + (withKey && !limit.key().isEmpty() ? " (" + keys() + ")" : "");
     }
 
     /** A window counts batches, so the option that limits those widens it too. */

@@ -33,6 +33,7 @@ import dev.drydock.verdict.ForgetfulDisks;
 import dev.drydock.verdict.HotMachine;
 import dev.drydock.verdict.LeaderlessKeys;
 import dev.drydock.verdict.LeftOut;
+import dev.drydock.verdict.Overload;
 import dev.drydock.verdict.PooledPercentile;
 import dev.drydock.verdict.Question;
 import dev.drydock.verdict.Selection;
@@ -97,17 +98,7 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
             case LEFT_OUT, OTHER_LOSSES -> losses(finding);
             case WAIT_IN_BALANCER ->
                 said(finding, "the mean wait in the balancer was " + Quantities.time(finding.weight()));
-            case NO_VALUE ->
-                said(
-                        finding,
-                        "no trial has a value for "
-                                + Words.listed(
-                                        run.answer().stream()
-                                                .filter(name -> !Checks.EXPECTABLE.contains(name)
-                                                        && Variants.measure(run, name)
-                                                                .isEmpty())
-                                                .toList(),
-                                        "or"));
+            case NO_VALUE -> said(finding, noValue(run));
             case NOT_CHECKED ->
                 List.of("Not checked: "
                         + Words.few(finding.variants().stream()
@@ -383,5 +374,22 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
                                 : "shards kept their majority but lost their leader")
                 + ", mostly during "
                 + (keys.faults().size() == 1 ? "the fault " + keys.faults().getFirst() : "the faults");
+    }
+
+    /** Names the measures without a value, and a group's latencies if a service's was asked for. */
+    private static String noValue(RunRecord run) {
+        List<String> missing = run.answer().stream()
+                .filter(name -> !Checks.EXPECTABLE.contains(name)
+                        && Variants.measure(run, name).isEmpty())
+                .toList();
+        List<String> alike = Variants.measures(run).stream()
+                .filter(measure -> measure.is(Traits.Kind.LATENCY))
+                .map(Measure::name)
+                .filter(name -> missing.contains(Measures.SOJOURN + name.substring(Math.max(0, name.indexOf('.')))))
+                .toList();
+        return "no trial has a value for " + Words.listed(missing, "or")
+                + (alike.isEmpty() || !run.variants().stream().allMatch(Overload::isOfGroup)
+                        ? ""
+                        : "; for a group, ask for " + Words.listed(alike, "or"));
     }
 }

@@ -48,7 +48,7 @@ public record HotMachineWords(HotMachine found, boolean stated) {
                         "the busiest machine " + did(found.heat()) + when() + " because of "
                                 + found.slowFault()
                                         .map(what -> "the fault " + what)
-                                        .orElse("faults that slowed CPUs");
+                                        .orElse("faults that slowed CPUs or disks");
                     case OTHER_WORK ->
                         hot() + average(found.heat()) + ", which neither its leaders nor its size explain";
                     case HOT_SHARD ->

@@ -39,6 +39,19 @@ class ResendStormTest {
         assertThat(trial.causes()).extracting(each -> each.cause().name()).containsOnly("redirect");
     }
 
+    @Test
+    @Tag("simulation")
+    void applyingDuplicatesIsPartOfTheStorm() {
+        TrialRecord trial = InlineTrials.trial("""
+            duration: 50s
+            measure: { warmup: 40s }
+            nodes: { group: { protocol: raft, count: 1 }, cpu: { perApply: 50ms } }
+            workload: { operations: { write: 100% }, arrivals: { spike: { rate: 10/s, peak: 90/s, at: 2s, for: 2s } } }
+            """);
+
+        assertThat(trial.causes()).anyMatch(each -> each.cause().is(CauseTrait.STORM));
+    }
+
     private static void compare(int first, int count) {
         List<String> missed = new ArrayList<>();
         int storms = 0;
@@ -92,6 +105,7 @@ class ResendStormTest {
         String costs = any(
                 random,
                 "cpu: { perRequest: 100ms }",
+                "cpu: { perApply: 100ms }",
                 "cpu: { perRequest: { exponential: 100ms } }",
                 "cpu: { perRequest: 60ms, perApply: 30ms }",
                 "cpu: { perRequest: 70ms, perMessage: 3ms, perSend: 3ms }",

@@ -114,7 +114,8 @@ class SlowFaultCausesTest {
         TrialRecord patient = trial(nodes, "arrivals: { poisson: 60/s }, timeout: 2s", fault);
         TrialRecord hasty = trial(nodes, "arrivals: { poisson: 60/s }, timeout: 1s", fault);
 
-        assertThat(largest(patient).reason()).isEqualTo("waiting for a deposed leader (workload.timeout: 2s)");
+        assertThat(largest(patient).reason())
+                .isEqualTo("waiting for a deposed leader: its blocking disk held it up (workload.timeout: 2s)");
         assertThat(largest(patient).key()).isEqualTo("workload.timeout");
         // The earlier timeout may find the old leader still stalled, which is another cause with the same key.
         assertThat(largest(hasty).key()).isEqualTo("workload.timeout");

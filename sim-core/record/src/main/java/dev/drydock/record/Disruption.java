@@ -65,6 +65,11 @@ public record Disruption(Target target, String kind, String owner, List<List<Str
         return target == Target.NODES && kind.equals(other);
     }
 
+    /** Returns true if it slows the CPUs or the disks of nodes. */
+    public boolean slowsNodes() {
+        return hitsNodesBy("slow") || hitsNodesBy("slow disk");
+    }
+
     /** Returns true for a crash, a halt or a pause of nodes, which their own events show too. */
     public boolean stopsNodes() {
         return hitsNodesBy(CRASH) || hitsNodesBy(HALT) || hitsNodesBy(PAUSE);

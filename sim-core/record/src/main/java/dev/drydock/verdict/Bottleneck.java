@@ -1,6 +1,7 @@
 package dev.drydock.verdict;
 
 import dev.drydock.record.Cause;
+import dev.drydock.record.CauseSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.NodeResource;
 import dev.drydock.record.TimeSpent;
@@ -237,6 +238,20 @@ public record Bottleneck(Kind kind, String who, double utilisation, Optional<Cau
                         OperationCause.BATCH_DELAY,
                         OperationCause.SLOW_NETWORK);
         };
+    }
+
+    /** Returns the share of the clients' requests that were sent again because the nodes were busy; 0 beside services. */
+    public static double resent(VariantRecord variant) {
+        double resent = 0;
+        double all = Variants.summary(variant, Measures.OPERATIONS_OK)
+                .map(ok -> ok.mean().value())
+                .orElse(0.0);
+        for (CauseSummary each : variant.causes()) {
+            boolean repeat = each.measure().equals(Measures.RETRIES);
+            all += repeat || each.measure().equals(Measures.LOST_OPERATIONS) ? each.perTrial() : 0;
+            resent += repeat && isWaitForMachine(each.cause()) ? each.perTrial() : 0;
+        }
+        return Overload.isOfGroup(variant) ? resent / Math.max(1, all) : 0;
     }
 
     /** Returns true for a wait for a processor, a network card or a disk. */

@@ -116,7 +116,7 @@ record CauseRules(Question question) {
         return variant
                 .filter(some -> asked || !hasStorm(some))
                 .filter(some -> HotMachine.of(question.run(), some, subject)
-                        .filter(hot -> asked || (hot.isSaturated() && hot.reason() != HotMachine.Reason.OTHER_WORK))
+                        .filter(hot -> asked || (hot.isSaturated() && hot.explainsWaits()))
                         .isPresent())
                 .map(some -> Finding.of(Kind.HOT_MACHINE, subject, List.of(some)))
                 .stream();

@@ -67,7 +67,7 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
         HEARTBEATS,
         /** It has fewer or slower cores. */
         SMALLER,
-        /** A fault slows its CPU. */
+        /** A fault slows its CPU or its disk. */
         SLOWED,
         MANY_REPLICAS,
         /** Neither its size, its replicas nor its load explains its utilisation. */
@@ -155,6 +155,15 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
         return hot(Quantity.BUSY) >= FULL || reason == Reason.FULL_REPLICA || isOneCoreFull();
     }
 
+    /** Returns false if the reason is unknown, or a fault that delayed no operation. */
+    boolean explainsWaits() {
+        return reason == Reason.SLOWED
+                ? Stream.of(OperationCause.SLOW_PROCESSOR, OperationCause.SLOW_DISK)
+                        .anyMatch(slow -> trials.stream()
+                                .anyMatch(each -> each.lostMostTo(slow) || each.secondsEach(slow.id()::equals) > 0))
+                : reason != Reason.OTHER_WORK;
+    }
+
     /** Returns true if the average machine could take no more. */
     public boolean areAllFull() {
         return heat() == Quantity.BUSY && usual(Quantity.BUSY) >= FULL;
@@ -182,10 +191,10 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
         return common(InTrial::machine).flatMap(name -> name);
     }
 
-    /** Describes the fault that slowed CPUs; empty if there were several. */
+    /** Describes the fault that slowed CPUs or disks; empty if there were several. */
     public Optional<String> slowFault() {
         return common(each -> each.trial.faults().stream()
-                        .filter(band -> band.disruption().kind().equals("slow"))
+                        .filter(band -> band.disruption().slowsNodes())
                         .map(FaultBand::what)
                         .distinct()
                         .toList())
@@ -331,7 +340,7 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
                 factors.put(
                         factor(Quantity.REPLICAS) > Math.sqrt(Math.max(1, rest))
                                 ? Reason.MANY_REPLICAS
-                                : Reason.OTHER_WORK,
+                                : isSlowed() ? Reason.SLOWED : Reason.OTHER_WORK,
                         rest);
             }
             Reason largest = factors.keySet().stream()
@@ -381,6 +390,21 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
         private double slowdown() {
             double slowed = heat == Quantity.BUSY ? secondsEach(OperationCause.SLOW_PROCESSOR.id()::equals) : 0;
             return slowed > 0 ? 1 + slowed / secondsEach(OperationCause.PROCESSOR.id()::equals) : 0;
+        }
+
+        /** Returns true if a fault slowed it for most of the time, even if no operation waited for it. Services would be other work. */
+        private boolean isSlowed() {
+            return heat == Quantity.BUSY
+                    && !trial.measures().containsKey(Measures.ARRIVALS)
+                    && 2 * periods.stream().filter(this::isSlowedIn).count() > periods.size();
+        }
+
+        private boolean isSlowedIn(Period period) {
+            String name = loads.names().get(busiest(period));
+            return trial.faults().stream()
+                    .filter(fault -> fault.fromNanos() < period.untilNanos && period.fromNanos < fault.untilNanos())
+                    .map(FaultBand::disruption)
+                    .anyMatch(fault -> fault.slowsNodes() && fault.nodes().contains(name));
         }
 
         private boolean lostMostTo(OperationCause cause) {

@@ -99,6 +99,75 @@ class OverloadedGroupTest {
                 .doesNotContain("group: Longest outage");
     }
 
+    private Answered applying(String arrivals, String rest) {
+        return Answered.by(folder, "run", """
+            duration: 20s
+            measure: { trials: 1 }
+            nodes: { cpu: { perApply: 50ms }, group: { protocol: raft, count: 1 } }
+            workload: { operations: { write: 100%% }, arrivals: %s }
+            %s
+            """.formatted(arrivals, rest));
+    }
+
+    @Test
+    @Tag("simulation")
+    void aLastingSlowdownHidesNeitherTheOverloadNorItsResends() {
+        String slow = "answer: throughput\nfaults: [ { at: 0s, slow: n1, factor: 1.2 } ]";
+
+        assertThat(applying("{ constant: 26/s }", slow).answer())
+                .contains("no steady state", "were resends (workload.resend)");
+        assertThat(applying("{ constant: 26/s }, timeout: 60s, giveUp: 60s", slow)
+                        .answer())
+                .contains("no steady state")
+                .doesNotContain("resends");
+        assertThat(applying("{ constant: 10/s }", slow.replace("1.2", "4")).answer())
+                .contains("no steady state", "slowed by a fault");
+    }
+
+    @Test
+    @Tag("simulation")
+    void aLateSpikeIsAnOverloadOnlyIfTheBacklogGrowsAfterIt() {
+        String spike = "{ spike: { rate: 10/s, peak: 40/s, at: 11s, for: 8s } }, timeout: 60s, giveUp: 60s";
+
+        assertThat(applying(spike, "").text()).doesNotContain("no steady state");
+        assertThat(applying("{ spike: { rate: 15/s, peak: 50/s, at: 11s, for: 1s } }, timeout: 500ms", "")
+                        .text())
+                .contains("no steady state");
+    }
+
+    @Test
+    void theLatencyOfAServiceLeadsToThatOfTheGroup() {
+        assertThat(applying("{ constant: 1/s }", "answer: latency.p99").answer())
+                .containsPattern("ask for .*write.p99");
+    }
+
+    @Test
+    void aRefusalNamesItsLimitOnce() {
+        assertThat(Answered.by(folder, "run", """
+            duration: 2s
+            measure: { trials: 1 }
+            nodes: { group: { protocol: raft, count: 1 }, disk: { sync: 50ms }, raft: { maxPending: 1 } }
+            workload: { arrivals: { constant: 60/s }, operations: { write: 100% }, timeout: 200ms, giveUp: 200ms }
+            answer: throughput
+            """).answer()).containsOnlyOnce("(maxPending)");
+    }
+
+    @Test
+    @Tag("simulation")
+    void aSlowDiskExplainsItsMachineThoughNoOperationWaitsForIt() {
+        Answered run = Answered.by(folder, "run", """
+            answer: throughput
+            duration: 3s
+            measure: { trials: 1 }
+            nodes: { group: { protocol: raft, count: 3, shards: 6 }, disk: { sync: 5ms, groupCommit: false } }
+            workload: { arrivals: { poisson: 50/s }, operations: { write: 100% }, keys: { uniform: 600 } }
+            faults: [ { at: 0s, slowDisk: m1, factor: 20 } ]
+            """);
+
+        assertThat(run.answer()).doesNotContain("fault");
+        assertThat(run.text()).containsIgnoringWhitespaces("because of the fault slow disk m1");
+    }
+
     @Test
     void anOverloadedServiceDoesNotMarkTheGroupBesideIt() {
         Answered run = Answered.by(

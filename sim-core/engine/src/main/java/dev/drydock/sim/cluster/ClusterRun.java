@@ -355,8 +355,14 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, S
         if (arrivals instanceof ArrivalSpec.Closed || arrivals instanceof ArrivalSpec.Paced) {
             return;
         }
-        List<FaultBand> faults = bands();
-        store.recorder.operations.measureOverload(faults, measures);
+        // What slows nodes for the whole second half is part of their capacity.
+        List<FaultBand> faults = bands().stream()
+                .filter(fault ->
+                        !fault.disruption().slowsNodes() || fault.fromNanos() > end / 2 || fault.untilNanos() < end)
+                .toList();
+        Optional<FaultBand> spike = Saturation.spike(arrivals, end - 1);
+        store.recorder.operations.measureOverload(
+                Stream.concat(faults.stream(), spike.stream()).toList(), measures);
         boolean storm = hadStorm();
         if (storm) {
             store.causes.blameStorm();
@@ -368,7 +374,7 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, S
         boolean oneNodeDidAll = store.groups.size() == 1
                 && cluster.destination.answeringNodes() == 1
                 && measures.getOrDefault(Measures.LOST_OPERATIONS, 1.0) == 0;
-        if (oneNodeDidAll && faults.isEmpty() && !runsInContainers() && saturatesOneNode(arrivals)) {
+        if (oneNodeDidAll && bands().isEmpty() && !runsInContainers() && saturatesOneNode(arrivals)) {
             measures.put(Measures.OVERLOADED, 1.0);
         }
     }

@@ -10,12 +10,13 @@ import java.util.function.IntToDoubleFunction;
 
 /**
  * Estimates after a trial how long an operation that is sent only once takes of the busiest resource. It pays for one
- * request, and for an answer's share of all other work. That includes work that was in vain, so the estimate errs on the
- * high side.
+ * request, for at most one entry that each node applies, and for an answer's share of all other work. That includes work
+ * that was in vain, so the estimate errs on the high side.
  */
 final class OperationCost {
     private final Store<?, ?> store;
     private final double perRequest;
+    private final double perApply;
 
     /** By machine: the CPU time per operation. */
     private final double[] computed;
@@ -28,6 +29,7 @@ final class OperationCost {
         CpuSpec cpu = store.spec.cpu();
         perRequest = cpu.perRequest().map(time -> time.mean()).orElse(0.0)
                 + cpu.perSend().map(time -> time.mean()).orElse(0.0);
+        perApply = cpu.perApply().map(time -> time.mean()).orElse(0.0);
         computed = new double[store.shards == null ? 1 : store.shards.machines.size()];
     }
 
@@ -56,15 +58,18 @@ final class OperationCost {
         for (SimNode<?, ?> node : group.nodes) {
             int at = node.index();
             int machine = store.shards == null ? 0 : store.shards.machineOf(shard, at);
-            double request = perRequest
-                    / (store.shards == null ? 1 : store.shards.machine(machine).speed());
-            double rest = Math.max(0, node.work().busyNanos() - request * counts.requests[at]);
-            double cpu = request * weight.applyAsDouble(at) / weights + rest / all;
+            double speed =
+                    store.shards == null ? 1 : store.shards.machine(machine).speed();
+            double request = perRequest / speed;
+            double applying = perApply / speed * (double) node.work().applied();
+            double apply = Math.min(perApply / speed, applying / all);
+            double rest = Math.max(0, node.work().busyNanos() - request * counts.requests[at] - applying);
+            double cpu = request * weight.applyAsDouble(at) / weights + apply + rest / all;
             double moving = movingNanos(group, node);
             computed[machine] += share * cpu;
             atLeast(share * Math.max(cpu, moving / all));
             double own = (double) counts.answers[at];
-            asLeader = Math.min(asLeader, own == 0 ? asLeader : Math.max(request + rest / own, moving / own));
+            asLeader = Math.min(asLeader, own == 0 ? asLeader : Math.max(request + apply + rest / own, moving / own));
         }
         if (!store.protocol.provider().servesAnywhere()) {
             // Leaders that take turns have spread work over the nodes that one of them must do alone.

@@ -36,6 +36,11 @@ public final class NodeWork {
         return processor.worked();
     }
 
+    /** Returns how many entries it has applied, including duplicates. */
+    public long applied() {
+        return applied;
+    }
+
     /** Returns for how long it has had work, but was throttled or waited for a core. */
     public long lostNanos() {
         return processor.lost();

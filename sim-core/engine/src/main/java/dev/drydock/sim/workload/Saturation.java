@@ -1,5 +1,6 @@
 package dev.drydock.sim.workload;
 
+import dev.drydock.record.FaultBand;
 import dev.drydock.sim.random.Distribution;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +50,28 @@ public final class Saturation {
             return sine.meanPerSecond();
         }
         return isStationary(arrivals) ? arrivals.meanPerSecond() : Optional.empty();
+    }
+
+    /** Returns the time in which a profile is above its final rate; empty unless that is over by the end of the load. */
+    public static Optional<FaultBand> spike(ArrivalSpec arrivals, long end) {
+        if (arrivals instanceof ArrivalSpec.Profile profile) {
+            List<ArrivalSpec.Point> points = profile.points();
+            int first = -1;
+            int last = -1;
+            for (int i = 0; i < points.size(); i++) {
+                if (points.get(i).perSecond() > points.getLast().perSecond()) {
+                    first = first < 0 ? i : first;
+                    last = i;
+                }
+            }
+            if (first >= 0 && points.get(last + 1).atNanos() <= end) {
+                return Optional.of(new FaultBand(
+                        "spike",
+                        points.get(Math.max(0, first - 1)).atNanos(),
+                        points.get(last + 1).atNanos()));
+            }
+        }
+        return Optional.empty();
     }
 
     /** A profile that goes on after the end counts with the rate that it has then, unless it falls again. */

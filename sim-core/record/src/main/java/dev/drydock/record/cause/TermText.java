@@ -49,7 +49,10 @@ public final class TermText {
         Setting setting = setting(term);
         String owner = setting.owner.isEmpty() ? "" : " of " + setting.owner;
         String value = setting.value.isEmpty() ? "" : ": " + setting.value;
-        return clause(term) + (setting.key.isEmpty() ? "" : " (" + setting.key + owner + value + ")");
+        String key = setting.key.isEmpty() ? "" : " (" + setting.key + owner + value + ")";
+        String clause = clause(term);
+        // The quoted words of a protocol may end with the key already.
+        return clause.endsWith(key) ? clause : clause + key;
     }
 
     /** Returns the key of a cause's own kind, or else that of its last argument with a key. */

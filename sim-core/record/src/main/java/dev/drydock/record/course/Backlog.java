@@ -1,8 +1,10 @@
 package dev.drydock.record.course;
 
+import dev.drydock.record.FaultBand;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /**
@@ -91,6 +93,28 @@ final class Backlog {
             backlog.arrivals[i] = operations.begunAfter(from) - operations.begunAfter(from + backlog.part);
         }
         return backlog.grows(means) && operations.answeredAfter(end - backlog.part) > operations.answeredAfter(end);
+    }
+
+    /** Returns true if faults or spikes reach into the second half of the load, and a backlog grew neither before nor after them. */
+    static boolean isExplainedBy(List<FaultBand> passing, long end, LongPredicate grewBefore, LongPredicate grewAfter) {
+        long from = end;
+        long until = 0;
+        for (FaultBand band : passing) {
+            if (band.untilNanos() > end / 2) {
+                from = Math.min(from, band.fromNanos());
+                until = Math.max(until, band.untilNanos());
+            }
+        }
+        return until > 0 && !grewAfter.test(until) && !grewBefore.test(from);
+    }
+
+    /** Returns true if clearly more operations waited at the end of a time than at its start. */
+    static boolean rises(Waiting operations, long from, long until) {
+        long part = (until - from) / PARTS;
+        return part > 0
+                && isGrowth(
+                        operations.meanNumber(until - part, until) - operations.meanNumber(from, from + part),
+                        (double) operations.begunAfter(from));
     }
 
     private boolean grows(List<Double> means) {

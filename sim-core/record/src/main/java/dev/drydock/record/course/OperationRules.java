@@ -151,6 +151,11 @@ public final class OperationRules {
                                 .map(delay -> plain.keyed(delay.key(), Term.time(delay.nanos())))
                                 .orElse(byTimeout(plain, tuning));
             case HANDOVER -> timesOut[cause.number()] ? plain.with(detail) : plain.keyed("");
+            case NODE_DEPOSED ->
+                lacksDetail(OperationCause.DEPOSED)
+                        ? plain
+                        : plain.with(details[OperationCause.DEPOSED.number()])
+                                .keyed(plain.key(), Term.time(timeoutNanos));
             case STUCK_LEADER -> plain.keyed(tuning.stepDown(), false);
             case DISRUPTED -> plain.keyed(tuning.preVote(), false);
             case REFUSED -> plain.with(detail).keyed(tuning.limit());

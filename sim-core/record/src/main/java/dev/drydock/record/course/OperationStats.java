@@ -299,20 +299,16 @@ public final class OperationStats {
     }
 
     /**
-     * Adds whether the backlog of an open loop kept growing, after {@link #measure}. If a fault reaches into the second
-     * half of the load, the backlog must have been growing before that fault too.
+     * Adds whether the backlog of an open loop kept growing, after {@link #measure}. If a fault or a spike reaches into
+     * the second half of the load, the backlog must have been growing before or after it too.
      */
     public void measureOverload(List<FaultBand> faults, Map<String, Double> measures) {
         if (ok + failed + unknown == 0) {
             return;
         }
-        long undisturbed = end;
-        for (FaultBand fault : faults) {
-            if (fault.untilNanos() > end / 2) {
-                undisturbed = Math.min(undisturbed, fault.fromNanos());
-            }
-        }
-        boolean grows = Backlog.grows(waiting, end) && Backlog.grows(waiting, undisturbed);
+        boolean grows = Backlog.grows(waiting, end)
+                && !Backlog.isExplainedBy(
+                        faults, end, from -> Backlog.grows(waiting, from), until -> Backlog.rises(waiting, until, end));
         measures.put(Measures.OVERLOADED, grows ? 1.0 : 0.0);
     }
 

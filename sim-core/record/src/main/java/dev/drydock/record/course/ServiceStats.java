@@ -354,16 +354,11 @@ public final class ServiceStats {
 
     /** Returns true if nothing but these faults and spikes made the backlog grow: it grew neither before them nor after them. */
     public boolean isExplainedBy(List<FaultBand> passing) {
-        long from = end;
-        long until = 0;
-        for (FaultBand band : passing) {
-            if (band.untilNanos() > end / 2) {
-                from = Math.min(from, band.fromNanos());
-                until = Math.max(until, band.untilNanos());
-            }
-        }
-        boolean outlasts = rises(until, end) || (until <= end - end / 4 && isBuried());
-        return until > 0 && !outlasts && !rises(from / 2, from);
+        return Backlog.isExplainedBy(
+                passing,
+                end,
+                from -> rises(from / 2, from),
+                until -> rises(until, end) || (until <= end - end / 4 && isBuried()));
     }
 
     private boolean rises(long from, long until) {

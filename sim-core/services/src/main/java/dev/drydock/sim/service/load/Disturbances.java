@@ -5,8 +5,7 @@ import dev.drydock.record.FaultBand;
 import dev.drydock.sim.fault.RecurringFaults.Recurring;
 import dev.drydock.sim.service.spec.ServerFault;
 import dev.drydock.sim.service.spec.ServiceSpec;
-import dev.drydock.sim.service.spec.TrafficSpec;
-import dev.drydock.sim.workload.ArrivalSpec;
+import dev.drydock.sim.workload.Saturation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -28,23 +27,9 @@ public final class Disturbances {
         all().filter(this::passes)
                 .forEach(fault ->
                         bands.add(new FaultBand("fault", (long) fault.at().mean(), (long) until(fault))));
-        if (service.traffic().map(TrafficSpec::arrivals).orElse(null) instanceof ArrivalSpec.Profile profile) {
-            List<ArrivalSpec.Point> points = profile.points();
-            int first = -1;
-            int last = -1;
-            for (int i = 0; i < points.size(); i++) {
-                if (points.get(i).perSecond() > points.getLast().perSecond()) {
-                    first = first < 0 ? i : first;
-                    last = i;
-                }
-            }
-            if (first >= 0 && points.get(last + 1).atNanos() <= end) {
-                bands.add(new FaultBand(
-                        "spike",
-                        points.get(Math.max(0, first - 1)).atNanos(),
-                        points.get(last + 1).atNanos()));
-            }
-        }
+        service.traffic()
+                .flatMap(traffic -> Saturation.spike(traffic.arrivals(), end))
+                .ifPresent(bands::add);
         return bands;
     }
 
