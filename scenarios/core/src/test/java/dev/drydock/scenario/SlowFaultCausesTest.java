@@ -123,6 +123,14 @@ class SlowFaultCausesTest {
     }
 
     @Test
+    void snapshotsThatDeposeLeadersAreNamed() {
+        TrialRecord trial =
+                trial("cpu: { perSnapshot: 1s }, raft: { snapshotEvery: 50 }", "arrivals: { poisson: 60/s }", "");
+
+        assertThat(trial.causes()).anyMatch(each -> each.cause().reason().contains("snapshots blocked it"));
+    }
+
+    @Test
     void electionsThatASlowedNetworkMakesFailNameTheFault() {
         TrialRecord trial = trial("", "arrivals: { poisson: 30/s }", "{ at: 1s, for: 3s, network: { slower: 200 } }");
 

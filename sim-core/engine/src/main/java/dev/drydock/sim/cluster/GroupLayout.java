@@ -83,7 +83,9 @@ final class GroupLayout implements GroupCondition.Layout {
     public Term obstacle(int leader) {
         NodeWaits waits = leader < 0 ? null : nodes.get(leader).waits();
         long half = timeout.minNanos() / 2;
-        if (waits != null && (waits.blocked() > 0 || waits.backlog() > half)) {
+        if (waits != null && spec.cpu().perSnapshot().isPresent() && waits.longestBlock(half) > half) {
+            return late(GroupKind.SNAPSHOT_STALL.of());
+        } else if (waits != null && (waits.blocked() > 0 || waits.backlog() > half)) {
             return late(GroupKind.BUSY.of());
         } else if (waits != null && around.disk().blocking() && Math.max(waits.unwritten(), waits.held(half)) > half) {
             return late(GroupKind.BLOCKED.of());

@@ -53,8 +53,8 @@ final class NodeProcessor {
 
     private long blockedUntil;
 
-    /** By how much further work has prolonged such times; null if it never has. */
-    private Delays prolonged;
+    /** The lengths of such times; null before the first. */
+    private Delays blocks;
 
     /** Null while work is timed by the simulation. */
     private NodeThread thread;
@@ -327,6 +327,8 @@ final class NodeProcessor {
             blocked = true;
             after(blockingWork(), NodeInbox.UNBLOCK);
         }
+        blocks = blocks == null ? new Delays() : blocks;
+        blocks.add(blockedFor(), simulation.now() + blockedFor());
     }
 
     /** Blocks the node until the next period if its container has used up its quota. */
@@ -348,7 +350,7 @@ final class NodeProcessor {
 
     /** Returns about the longest that a backlog of the state machine has blocked the node within this time. */
     long longestBlock(long withinNanos) {
-        return prolonged == null ? 0 : prolonged.longestSince(simulation.now() - withinNanos);
+        return blocks == null ? 0 : blocks.longestSince(simulation.now() - withinNanos);
     }
 
     /** Returns the processor time until the state machine has done its work. */
@@ -369,8 +371,6 @@ final class NodeProcessor {
         if (downs != node.downs()) {
             return false;
         } else if (blockedFor() > 0) {
-            prolonged = prolonged == null ? new Delays() : prolonged;
-            prolonged.add(blockedFor(), simulation.now() + blockedFor());
             after(blockingWork(), NodeInbox.UNBLOCK);
             return false;
         }

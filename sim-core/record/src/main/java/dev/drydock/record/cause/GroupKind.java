@@ -299,6 +299,7 @@ public enum GroupKind implements CauseKind {
     FAILED("failed", ""),
 
     // Why nodes were not heard in time.
+    SNAPSHOT_STALL(": snapshots blocked it for nodes.cpu.perSnapshot", ""),
     BUSY(": its processor was busy for too long", ""),
     BLOCKED(": its blocking disk held it up", ""),
     LONG_ROUND(": a round of votes takes {time}", ""),
