@@ -40,6 +40,9 @@ class CuresShownTest {
                         List.of(
                                 new Cures.Edit("caller={}", Cures.Action.REMOVES, "caller.retries"),
                                 new Cures.Edit("queues.parked.kafka={}", Cures.Action.ADDS_QUEUE, "queues.parked"),
+                                new Cures.Edit("b=1", Cures.Action.NO_LOAD_MARGIN, ""),
+                                new Cures.Edit("b=1", Cures.Action.NO_WORK_MARGIN, ""),
+                                new Cures.Edit("b=1", Cures.Action.NEEDS_CODE, ""),
                                 new Cures.Edit("a.min=2", Cures.Action.KEEPS, "a.min"))));
     }
 
@@ -56,6 +59,14 @@ class CuresShownTest {
                 from 0 % to 2 %.
                   drydock run my.yaml --set 'a=[1, 2]'
                 """);
+    }
+
+    @Test
+    void aCureSaysWhatItLacksAndNeeds() {
+        assertThat(CureText.of(cured("b=1", 1), NARROW).replace('\n', ' '))
+                .contains(
+                        "With b: 1,",
+                        "It has no margin for a fifth more load or a fifth more work. This needs a change to the program.");
     }
 
     @Test

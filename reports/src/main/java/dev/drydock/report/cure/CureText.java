@@ -49,7 +49,10 @@ public final class CureText {
                 new StringBuilder(lines(CureWords.joined(words.variant(), count == 0 ? "" : words.blame()), style));
         for (Advice advice : words.advice().subList(0, Math.max(1, count))) {
             text.append(lines(advice.text(), style))
-                    .append(advice.command().isEmpty() ? "" : style.command(advice.command()))
+                    .append(
+                            advice.command().isEmpty() || run.cures().curedBySweep()
+                                    ? ""
+                                    : style.command(advice.command()))
                     .append(ProxyAdvice.terminal(advice.proxyLines(), style));
         }
         return text.toString();

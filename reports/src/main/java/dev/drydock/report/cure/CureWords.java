@@ -45,7 +45,7 @@ public final class CureWords {
     public String variant() {
         return run.variants().size() == 1 || found.reruns() == 0
                 ? ""
-                : "Reruns of the variant " + VariantNames.labels(run).get(found.variant()) + ":";
+                : "The variant " + VariantNames.labels(run).get(found.variant()) + " was rerun.";
     }
 
     /** Names the events that the failure is due to, and says why all cures add capacity; nothing if neither applies. */
@@ -88,8 +88,14 @@ public final class CureWords {
                         moved(shift) + " from " + value(shift, shift.before()) + " to " + value(shift, shift.after()))
                 .toList();
         return new Advice(
-                Words.sentence(change(cure.set()) + ", " + effect(cure.shift(), "and") + "the run passed")
-                        + (worse.isEmpty() ? "" : " But " + String.join(", and ", worse) + "."),
+                joined(
+                        found.curedBySweep()
+                                ? "The variant " + change(cure.set()) + " passed."
+                                : Words.sentence(
+                                        change(cure.set()) + ", " + effect(cure.shift(), "and") + "the run passed"),
+                        worse.isEmpty() ? "" : "But " + String.join(", and ", worse) + ".",
+                        margin(cure),
+                        found.notes(cure, Cures.Action.NEEDS_CODE) ? "This needs a change to the program." : ""),
                 run.command()
                         + lastOfEachKey(cure.set()).stream()
                                 .map(setting -> " --set " + CommandLineText.quoted(setting))
@@ -98,6 +104,16 @@ public final class CureWords {
                 cure.proxyLines().stream()
                         .map(change -> ProxyAdvice.of(change, "", ""))
                         .toList());
+    }
+
+    private String margin(Cures.Cure cure) {
+        List<String> lacks = Stream.of(
+                        found.notes(cure, Cures.Action.NO_LOAD_MARGIN) ? "a fifth more load" : "",
+                        found.notes(cure, Cures.Action.NO_WORK_MARGIN) ? "a fifth more work" : "",
+                        found.notes(cure, Cures.Action.NO_TIMING_MARGIN) ? "later or longer events" : "")
+                .filter(each -> !each.isEmpty())
+                .toList();
+        return lacks.isEmpty() ? "" : "It has no margin for " + Words.listed(lacks, "or") + ".";
     }
 
     /** A cure may change the key that selects its variant. */
@@ -163,7 +179,8 @@ public final class CureWords {
         String lastPath = "";
         for (String setting : set.subList(found.selection().size(), set.size())) {
             Cures.Edit edit = found.edits().stream()
-                    .filter(each -> each.setting().equals(setting))
+                    .filter(each ->
+                            each.setting().equals(setting) && !each.key().isEmpty())
                     .findFirst()
                     .orElse(null);
             if (edit != null) {
@@ -171,7 +188,7 @@ public final class CureWords {
                     case REMOVES -> removed.add(key(edit.key()));
                     case ADDS_QUEUE ->
                         words.add("a new queue named " + edit.key().substring("queues.".length()));
-                    case KEEPS -> {}
+                    default -> {}
                 }
                 continue;
             }

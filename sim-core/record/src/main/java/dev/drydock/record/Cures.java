@@ -17,7 +17,7 @@ import java.util.List;
  * @param events what they took of the budget
  * @param thorough true if it had the large budget, so that asking for more would not help
  * @param spellings of the keys and settings, if the user wrote other files than a scenario
- * @param edits of the settings in the cures and the closest miss that do not simply change a value
+ * @param edits of the settings in the cures and the closest miss that do not simply change a value, and the notes on whole cures
  */
 public record Cures(
         int variant,
@@ -44,6 +44,16 @@ public record Cures(
         edits = List.copyOf(edits);
     }
 
+    /** Returns true if the cure is a variant of the run's own sweep, so that nothing was rerun. */
+    public boolean curedBySweep() {
+        return reruns == 0 && !cures.isEmpty();
+    }
+
+    /** Returns true if this is noted about a cure. */
+    public boolean notes(Cure cure, Action action) {
+        return edits.contains(cure.note(action));
+    }
+
     /** What an argument for {@code --set} does to a key, which is given by its whole path. */
     public record Edit(String setting, Action action, String key) {}
 
@@ -54,7 +64,15 @@ public record Cures(
         /** It adds the queue. */
         ADDS_QUEUE,
         /** It repeats a manifest's value, which a change in the same block would reset. */
-        KEEPS
+        KEEPS,
+        /** A whole cure needs a change to the program. */
+        NEEDS_CODE,
+        /** A whole cure fails, or only just passes, with a fifth more load. */
+        NO_LOAD_MARGIN,
+        /** Likewise, if work and starts take a fifth longer. */
+        NO_WORK_MARGIN,
+        /** Likewise, if faults, updates and spikes come later and last a fifth longer. */
+        NO_TIMING_MARGIN
     }
 
     /**
@@ -112,6 +130,11 @@ public record Cures(
             set = List.copyOf(set);
             worse = List.copyOf(worse);
             proxyLines = List.copyOf(proxyLines);
+        }
+
+        /** Returns a note on all its settings together, which has no key. */
+        public Edit note(Action action) {
+            return new Edit(String.join(" ", set), action, "");
         }
 
         /** Creates a cure without lines for proxies. */

@@ -5,6 +5,7 @@ import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Interruption;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.record.Cures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.scenario.cure.CureBudget;
 import dev.drydock.scenario.cure.CureSearch;
@@ -35,15 +36,27 @@ public final class CureOptions {
         }
     }
 
+    /** Adds the cure that a sweep has already shown, so that the answer need not keep room for a search. */
+    RunRecord withSweptCure(ScenarioRun run, RunRecord record) {
+        if (!isDefault()
+                || record.variants().size() == 1
+                || RunVerdict.isAsExpected(record)
+                || !CureSearch.applies(run, record)) {
+            return record;
+        }
+        Cures known = new CureSearch(run, record, CureBudget.SMALL).result();
+        return known.curedBySweep() ? record.withCures(known) : record;
+    }
+
     /** Returns the search that a run gets, if any. */
     Optional<Supplier<RunRecord>> searchFor(ScenarioRun run, RunRecord record, RunResults results, Interruption stop) {
-        if (!allows(record) || RunVerdict.isAsExpected(record)) {
+        if (!allows(record) || record.cures() != null || RunVerdict.isAsExpected(record)) {
             return Optional.empty();
         } else if (CureSearch.applies(run, record)) {
             return Optional.of(() -> search(record, budget -> new CureSearch(run, record, budget), results, stop));
         } else if (thorough) {
             results.note(
-                    "--cure has no effect here: it is for a simulated system that is correct but not good enough, and not for rankings.");
+                    "--cure has no effect here: it is for a simulated system that is correct but not good enough, and not for rankings or events after the end.");
         }
         return Optional.empty();
     }

@@ -75,14 +75,14 @@ record RunEnding(
         return print(record, runner, saved, answered, record.interrupted());
     }
 
-    /** Like the other method, with the story or the cure of a failure. The run is saved before that is looked for. */
+    /** Like the other method, with the story and the cure of a failure. The run is saved before they are looked for. */
     int keep(RunRecord record, Runner runner, RunStories stories, Optional<Supplier<RunRecord>> cure) {
         Optional<ShortStories.Search> search = stories.searchFor(record);
         if (search.isEmpty()) {
             return cure.isEmpty() ? keep(record, runner) : cure(record, runner, cure.get(), stories.interruption());
         }
         Saved saved = save(record, runner, false, false);
-        RunRecord told = stories.added(record, search.get(), saved.folder());
+        RunRecord told = stories.added(record, search.get(), saved.folder(), cure);
         boolean hurries = stories.isInterrupted();
         boolean answered = !hurries && answer(told, runner, saved.folder(), false);
         amend(told, saved, hurries);

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Tells the failure of a run as a short story. */
 record RunStories(ScenarioRun run, RunResults results, Duration limit, Interruption interruption) {
@@ -30,8 +31,8 @@ record RunStories(ScenarioRun run, RunResults results, Duration limit, Interrupt
         return record.interrupted() || limit.isZero() ? Optional.empty() : ShortStories.ofFailure(record, run);
     }
 
-    /** Says in a line which check failed, as the search can take long, and then returns the record with its story. */
-    RunRecord added(RunRecord record, ShortStories.Search search, RunFolder saved) {
+    /** Says in a line which check failed, as the search can take long, and then returns the record with its story and its cure. */
+    RunRecord added(RunRecord record, ShortStories.Search search, RunFolder saved, Optional<Supplier<RunRecord>> cure) {
         Failure.of(record).stream()
                 .filter(Failure::isOfCheck)
                 .findFirst()
@@ -42,7 +43,10 @@ record RunStories(ScenarioRun run, RunResults results, Duration limit, Interrupt
         }
         List<Section> sections = new ArrayList<>(record.sections());
         find(search).ifPresent(story -> sections.add(story.section()));
-        return record.withSections(sections);
+        return cure.filter(any -> !isInterrupted())
+                .map(Supplier::get)
+                .orElse(record)
+                .withSections(sections);
     }
 
     /** Whether a signal has asked the command to stop. */

@@ -178,7 +178,7 @@ final class SimulatedRun {
             } else if (runner.done() == 0) {
                 return ending.nothing();
             }
-            RunRecord record = run.record(runner);
+            RunRecord record = curing == null ? run.record(runner) : curing.withSweptCure(run, run.record(runner));
             Optional<Supplier<RunRecord>> cure =
                     curing == null ? Optional.empty() : curing.searchFor(run, record, results, interruption);
             return ofPass.isPresent()

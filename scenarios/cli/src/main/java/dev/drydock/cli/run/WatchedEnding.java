@@ -43,7 +43,7 @@ record WatchedEnding(RunEnding usual, Pass pass, SinceLast answers, WatchedTrial
         trials.completed(folder, usual.place().fingerprint());
         report.saved(folder);
         RunRecord told = search.<Supplier<RunRecord>>map(
-                        each -> () -> stories.orElseThrow().added(record, each, folder))
+                        each -> () -> stories.orElseThrow().added(record, each, folder, cure))
                 .or(() -> cure)
                 .map(step -> amended(pass.await(step), folder))
                 .orElse(record);

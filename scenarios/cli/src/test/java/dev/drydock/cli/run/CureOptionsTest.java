@@ -132,6 +132,30 @@ class CureOptionsTest {
     }
 
     @Test
+    void aVariantThatPassedIsNamedInOneSentence() {
+        Done done = Done.inTerminal(80, 24, words("--set", "sweep={services.api.caller.timeout: [2ms, 1s]}"));
+
+        assertThat(done.out()).contains("Impatient callers", "\nThe variant with caller.timeout: 1s passed.\nRecord: ");
+        assertThat(stored().reruns()).isZero();
+    }
+
+    @Test
+    @Tag("simulation")
+    void aGroupWithoutProgressGetsACureBesideItsCounterexample() throws IOException {
+        Files.writeString(file, """
+                scenario: Votes take longer than the election timeout
+                duration: 5s
+                measure: { trials: 1 }
+                network: { latency: 400ms }
+                nodes: { group: { protocol: raft, count: 3 }, raft: { electionTimeout: 300ms..400ms } }
+                workload: { arrivals: { poisson: 2/s }, timeout: 10s }
+                """);
+
+        assertThat(Done.drydock(words()).err()).contains("Reducing the failure");
+        assertThat(stored().cures().getFirst().set().getFirst()).startsWith("nodes.raft.electionTimeout=");
+    }
+
+    @Test
     void theSearchChangesNothingElse() throws IOException {
         Done plain = Done.drydock(words("--no-cure"));
         assertThat(stored()).isNull();

@@ -41,6 +41,9 @@ public final class Candidates {
 
     private static final double CAPACITY = 0.6;
 
+    /** The factor for a remedy that removes its cause. It outweighs being a later remedy, and not being in the file. */
+    private static final double REMOVES = 4;
+
     /** The arguments of causes that say whose keys the rest is about. */
     private static final List<String> OWNERS = List.of("service", "callee", "queue");
 
@@ -190,7 +193,9 @@ public final class Candidates {
         double next = weight;
         for (Remedy remedy : remedies.stream().distinct().toList()) {
             List<Candidate> found = resolved.computeIfAbsent(remedy, any -> changes.of(remedy.owner, remedy.text));
-            vote(found, next, votes);
+            boolean removes = !remedy.text.endsWith(" off")
+                    && found.stream().anyMatch(each -> !each.isNumber() && Approach.of(each.key()) == Approach.REMOVES);
+            vote(found, removes ? REMOVES * next : next, votes);
             next *= found.isEmpty() ? 1 : NEXT;
         }
     }

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * Screens changes, and has those that pass confirmed. A number first takes a large step, because most effects only show then,
- * and is then brought back to a round value with some margin. A change that is extreme, adds capacity or has side effects waits while the
- * budget allows looking for a better one.
+ * and is then brought back to a round value that holds in each {@link ChangedWorld}. A change that is extreme, adds capacity, needs a
+ * rewrite or has side effects waits while the budget allows looking for a better one. The search also goes on after a cure without a margin.
  */
 final class ChangeSearch {
     /** The share of a bound that a value should leave, if a larger step leaves that much. */
@@ -45,6 +45,9 @@ final class ChangeSearch {
 
     private final Set<List<String>> screened = new HashSet<>();
 
+    /** The most promising way to add capacity. */
+    private Optional<Move> capacity = Optional.empty();
+
     /** Moves, and what the screen says about them. */
     private record Lead(List<Move> moves, Rerun rerun) {
         boolean addsCapacity() {
@@ -63,19 +66,26 @@ final class ChangeSearch {
         this.screen = screen;
         this.findings = findings;
         this.wanted = wanted;
-        this.toConfirm = Confirmation.trials(screen.failure(), screen.trials());
+        this.toConfirm = Confirmation.trials(screen.failure(), screen.trials())
+                + screen.reruns().worlds().size() * screen.trials();
     }
 
     /** Returns false if it ends without a cure because the budget could not confirm another change. */
     boolean run(List<Move.Planned> plan) {
+        capacity = plan.stream()
+                .map(Move.Planned::move)
+                .filter(move -> move.candidate().isCapacity())
+                .findFirst();
         for (Move.Planned planned : plan) {
-            if (planned.turn() > PATIENCE * wanted || !affords(1 + ROUNDING)) {
+            // Enough cures that only lack a margin leave less to hope for.
+            int patience = PATIENCE * wanted / (findings.cures.size() >= wanted ? 3 : 1);
+            if (planned.turn() > patience || !affords(1 + ROUNDING)) {
                 confirmWaiting();
                 if (!findings.cures.isEmpty()) {
                     return true;
                 }
             }
-            if (findings.cures.size() >= wanted || !affords(0)) {
+            if (findings.withMargin() >= wanted || !affords(0)) {
                 return !findings.cures.isEmpty();
             }
             String key = planned.move().candidate().key();
@@ -107,18 +117,17 @@ final class ChangeSearch {
                     lead.key(),
                     lead,
                     (old, next) -> next.rerun().gainOver(old.rerun()) >= Screen.LEAST_GAIN ? next : old);
+            List<Move> further = planned.further();
+            List<Move> larger = further.subList(further.indexOf(lead.moves().getFirst()) + 1, further.size());
             if (!lead.rerun().passes()) {
                 if (lead.rerun().gainOver(before) < Screen.LEAST_GAIN) {
                     return;
                 }
                 before = lead.rerun();
             } else if (rank(lead) > 0) {
-
-                List<Move> further = planned.further();
-                waiting.add(new Waiting(
-                        lead, further.subList(further.indexOf(lead.moves().getFirst()) + 1, further.size())));
+                waiting.add(new Waiting(lead, larger));
                 return;
-            } else if (settle(lead)) {
+            } else if (settle(lead, larger)) {
                 return;
             }
         }
@@ -154,21 +163,26 @@ final class ChangeSearch {
     }
 
     private int rank(Lead lead) {
-        return 2 * SideEffects.rank(lead.addsCapacity(), SideEffects.of(screen.failure(), lead.rerun()))
+        return 2
+                        * SideEffects.rank(
+                                Approach.of(Move.set(lead.moves())),
+                                lead.addsCapacity(),
+                                false,
+                                SideEffects.of(screen.failure(), lead.rerun()))
                 + (lead.moves().stream().anyMatch(Move::isExtreme) ? 1 : 0);
     }
 
     private void confirmWaiting() {
         waiting.sort(Comparator.comparingInt(each -> rank(each.lead())));
-        while (!waiting.isEmpty() && findings.cures.size() < wanted) {
+        while (!waiting.isEmpty() && findings.withMargin() < wanted) {
             Waiting first = waiting.removeFirst();
-            boolean done = settle(first.lead());
+            boolean done = settle(first.lead(), first.larger());
             for (Move move : first.larger()) {
                 // Leave enough to confirm the next one that waits.
                 if (!done && affords(1 + ROUNDING + (waiting.isEmpty() ? 0 : toConfirm))) {
                     done = look(List.of(move))
                             .filter(next -> next.rerun().passes())
-                            .map(this::settle)
+                            .map(next -> settle(next, List.of()))
                             .orElse(true);
                 }
             }
@@ -193,32 +207,72 @@ final class ChangeSearch {
                         .sorted(Comparator.comparing(Lead::key))
                         .map(lead -> lead.moves().getFirst())
                         .toList();
-                look(both).filter(lead -> lead.rerun().passes()).ifPresent(this::settle);
+                look(both).filter(lead -> lead.rerun().passes()).ifPresent(lead -> settle(lead, List.of()));
+                confirmWaiting();
             }
         }
         return true;
     }
 
-    /** Confirms the smallest change that passes, or else a larger one. Returns false if one larger still may be a cure. */
-    private boolean settle(Lead lead) {
-        for (List<Move> moves : smallestFirst(lead)) {
+    /**
+     * Confirms the smallest value that holds in all changed worlds, or else the one that holds in most. Returns false if one larger still
+     * may be a cure.
+     */
+    private boolean settle(Lead lead, List<Move> larger) {
+        List<List<Move>> values = smallestFirst(lead);
+        larger.stream().limit(1).filter(move -> !move.isExtreme()).forEach(move -> values.add(List.of(move)));
+        Map<List<String>, List<ChangedWorld>> tight = new LinkedHashMap<>();
+        for (List<Move> moves : values) {
+            if ((!tight.isEmpty() && !affords(ROUNDING))
+                    || look(moves).filter(each -> each.rerun().passes()).isEmpty()) {
+                break;
+            }
             List<String> set = Move.set(moves);
-            Confirmation result = Confirmation.of(screen, set);
-            Rerun rerun = result.rerun();
-            result.flaw()
-                    .ifPresentOrElse(
-                            flaw -> findings.missed(screen, set, lead.addsCapacity(), rerun, flaw),
-                            () -> findings.cures.add(new Cures.Cure(
-                                    screen.reruns().selected(set),
-                                    lead.addsCapacity(),
-                                    screen.failure().shiftTo(rerun),
-                                    SideEffects.of(screen.failure(), rerun),
-                                    screen.reruns().proxyLines(set))));
-            // A larger value would postpone the failure beyond the longer trial too.
-            if (result.flaw().isEmpty() || result.flaw().get() == Cures.Flaw.POSTPONES) {
-                settled.add(lead.key());
+            List<ChangedWorld> defeats = screen.reruns().worlds().stream()
+                    .filter(world -> world.defeats(screen, set))
+                    .toList();
+            if (!defeats.isEmpty()) {
+                tight.put(set, defeats);
+            } else if (confirm(lead, set, defeats)) {
                 return true;
             }
+        }
+        if (!tight.isEmpty() && findings.cures.size() >= (lead.addsCapacity() ? 1 : wanted)) {
+            settled.add(lead.key());
+            return true;
+        }
+        List<List<String>> best = new ArrayList<>(tight.keySet());
+        best.sort(Comparator.comparingInt(set -> tight.get(set).size()));
+        return best.stream().anyMatch(set -> confirm(lead, set, tight.get(set)));
+    }
+
+    /** Returns true if no other value is worth trying. */
+    private boolean confirm(Lead lead, List<String> set, List<ChangedWorld> defeats) {
+        Confirmation result = Confirmation.of(screen, set);
+        Rerun rerun = result.rerun();
+        result.flaw()
+                .ifPresentOrElse(
+                        flaw -> findings.missed(screen, set, lead.addsCapacity(), rerun, flaw),
+                        () -> findings.cured(
+                                new Cures.Cure(
+                                        screen.reruns().selected(set),
+                                        lead.addsCapacity(),
+                                        screen.failure().shiftTo(rerun),
+                                        SideEffects.of(screen.failure(), rerun),
+                                        screen.reruns().proxyLines(set)),
+                                Approach.of(set),
+                                defeats));
+        if (result.flaw().isEmpty() && !defeats.isEmpty() && !lead.addsCapacity()) {
+            // No setting gives a margin to a system that is nearly full.
+            Move kept = new Move(Candidate.fixed(lead.key(), false, set), "");
+            capacity.flatMap(more -> look(List.of(kept, more)))
+                    .filter(both -> both.rerun().passes())
+                    .ifPresent(both -> waiting.add(new Waiting(both, List.of())));
+        }
+        // A larger value would postpone the failure beyond the longer trial too.
+        if (result.flaw().isEmpty() || result.flaw().get() == Cures.Flaw.POSTPONES) {
+            settled.add(lead.key());
+            return true;
         }
         return false;
     }

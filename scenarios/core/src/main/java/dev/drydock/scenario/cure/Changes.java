@@ -7,6 +7,7 @@ import dev.drydock.record.Amount;
 import dev.drydock.record.Cures;
 import dev.drydock.scenario.cure.Candidate.Direction;
 import dev.drydock.scenario.form.SchemaDefinitions;
+import dev.drydock.scenario.search.RoundValues;
 import dev.drydock.scenario.text.YamlPrinter;
 import dev.drydock.scenario.text.YamlValue;
 import dev.drydock.sim.service.Brokers;
@@ -47,9 +48,19 @@ final class Changes {
                 .map(path -> switch (words.length > 1 ? words[1] : "") {
                     case "up" -> number(path, Direction.UP, start);
                     case "down" -> number(path, Direction.DOWN, start);
+                    case "below" -> beyond(path, keys.path(owner, start), 0.7);
+                    case "above" -> beyond(path, keys.path(owner, start), 1.5);
                     case "off" -> removal(path);
                     default -> named(path);
                 })
+                .orElse(List.of());
+    }
+
+    /** Sets a key to a round multiple of another one. */
+    private List<Candidate> beyond(String path, Optional<String> other, double factor) {
+        return other.map(keys::word)
+                .filter(value -> amount(value) > 0)
+                .map(value -> fixed(Map.of(path, new RoundValues(value, false).times(factor))))
                 .orElse(List.of());
     }
 

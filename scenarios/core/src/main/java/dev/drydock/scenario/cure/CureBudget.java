@@ -11,7 +11,7 @@ package dev.drydock.scenario.cure;
  */
 public record CureBudget(long events, int runs, long most, int cures, boolean thorough) {
     /** For every failed run: about as much time again as a small run takes. */
-    public static final CureBudget SMALL = new CureBudget(900_000, 2, 3_000_000, 1, false);
+    public static final CureBudget SMALL = new CureBudget(1_300_000, 3, 4_200_000, 1, false);
 
     /** For a user who asks for cures. No run is too large for it. */
     public static final CureBudget LARGE = new CureBudget(20_000_000, 30, Long.MAX_VALUE, 3, true);

@@ -7,6 +7,7 @@ import dev.drydock.scenario.run.ScenarioRun;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * Reruns a failed scenario to find which events are to blame, and which changes make it pass. It runs on the calling thread and
@@ -42,6 +43,10 @@ public final class CureSearch {
                         .filter(any -> applies(run, record))
                         .orElseThrow(() -> new IllegalArgumentException(
                                 "the run must have a failure that a change can cure: ask applies first")));
+        if (!budget.thorough()) {
+            PassingVariant.find(run, record, failure, findings);
+            end = findings.cures.isEmpty() ? end : Cures.End.DONE;
+        }
     }
 
     /** Prepares a search for the changes that meet a command's own goal. */
@@ -60,7 +65,10 @@ public final class CureSearch {
                 .trial(run.protocols())
                 .guests()
                 .isPresent();
-        if ((guests && !budget.thorough()) || !reruns.affords(LEAST_SCREENED + Confirmation.trials(failure, 1))) {
+        if ((guests && !budget.thorough())
+                || !reruns.affords(LEAST_SCREENED
+                        + Confirmation.trials(failure, 1)
+                        + reruns.worlds().size())) {
             end = Cures.End.TOO_LARGE;
         }
     }
@@ -73,7 +81,9 @@ public final class CureSearch {
         return !record.interrupted()
                 && record.search() == null
                 && record.comparing() == null
-                && Failure.of(record).isPresent()
+                && Failure.of(record)
+                        .filter(failure -> !failure.endsTooEarly(run))
+                        .isPresent()
                 && RunPrograms.areRepeatable(run.loaded().variants(), run.protocols());
     }
 
@@ -144,13 +154,14 @@ public final class CureSearch {
 
     /** Returns what has been found; before the end, as if the search was stopped. Call it between slices. */
     public Cures result() {
+        List<Cures.Cure> best = findings.best(budget.cures());
         return new Cures(
                 failure.index(),
                 failure.expectation(),
                 reruns.selected(List.of()),
                 List.copyOf(findings.blamed.values()),
                 List.copyOf(findings.harmless.values()),
-                findings.bestFirst(),
+                best,
                 findings.closest(),
                 findings.tried.stream().distinct().toList(),
                 reruns.count(),
@@ -158,8 +169,11 @@ public final class CureSearch {
                 end == null ? Cures.End.STOPPED : end,
                 budget.thorough(),
                 failure.goal().map(findings::spelledBy).orElse(List.of()),
-                findings.shownSettings()
-                        .flatMap(setting -> candidates.edit(setting).stream())
+                Stream.concat(
+                                findings.shownSettings(best)
+                                        .filter(any -> candidates != null)
+                                        .flatMap(setting -> candidates.edit(setting).stream()),
+                                best.stream().flatMap(findings::notes))
                         .toList());
     }
 }

@@ -1,5 +1,6 @@
 package dev.drydock.scenario.cure;
 
+import dev.drydock.record.Amount;
 import dev.drydock.scenario.cure.Event.Kind;
 import dev.drydock.scenario.text.YamlPrinter;
 import dev.drydock.scenario.text.YamlValue;
@@ -7,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the events in a scenario file, and the settings that remove them. */
@@ -17,40 +19,41 @@ final class Events {
     private record Found(Event event, YamlValue parent) {}
 
     private final List<Found> found = new ArrayList<>();
+    private final VariantKeys keys;
 
     Events(VariantKeys keys) {
+        this.keys = keys;
         for (String service : keys.below("services")) {
-            listed(keys, service + ".servers.faults", Kind.FAULT);
+            listed(service + ".servers.faults", Kind.FAULT);
             // A load is the mean with the spike, so the usual rate would rise without that.
             if (keys.written(service + ".traffic.load").isEmpty()) {
-                spike(keys, service + ".traffic.arrivals");
+                spike(service + ".traffic.arrivals");
             }
         }
         for (String queue : keys.below("queues")) {
-            listed(keys, queue + ".consumers.faults", Kind.FAULT);
-            listed(keys, queue + ".outages", Kind.FAULT);
-            spike(keys, queue + ".publish");
+            listed(queue + ".consumers.faults", Kind.FAULT);
+            listed(queue + ".outages", Kind.FAULT);
+            spike(queue + ".publish");
         }
-        listed(keys, "faults", Kind.FAULT);
-        listed(keys, "machines.faults", Kind.FAULT);
-        listed(keys, "nodes.changes", Kind.UPDATE);
-        listed(keys, "operator", Kind.UPDATE);
-        spike(keys, "workload.arrivals");
+        listed("faults", Kind.FAULT);
+        listed("machines.faults", Kind.FAULT);
+        listed("nodes.changes", Kind.UPDATE);
+        listed("operator", Kind.UPDATE);
+        spike("workload.arrivals");
     }
 
-    private void listed(VariantKeys keys, String path, Kind kind) {
+    private void listed(String path, Kind kind) {
         keys.written(path)
                 .ifPresent(list ->
-                        (list.isList() ? list.elements() : List.of(list)).forEach(each -> add(keys, kind, each, list)));
+                        (list.isList() ? list.elements() : List.of(list)).forEach(each -> add(kind, each, list)));
     }
 
-    private void spike(VariantKeys keys, String path) {
+    private void spike(String path) {
         keys.written(path)
-                .ifPresent(
-                        arrivals -> arrivals.under("spike").ifPresent(spike -> add(keys, Kind.SPIKE, spike, arrivals)));
+                .ifPresent(arrivals -> arrivals.under("spike").ifPresent(spike -> add(Kind.SPIKE, spike, arrivals)));
     }
 
-    private void add(VariantKeys keys, Kind kind, YamlValue value, YamlValue parent) {
+    private void add(Kind kind, YamlValue value, YamlValue parent) {
         // As printed, an event has its times first, and then what happens.
         Stream<?> names = kind != Kind.SPIKE && keys.value(value.path()).orElse("") instanceof Map<?, ?> printed
                 ? printed.keySet().stream()
@@ -71,6 +74,26 @@ final class Events {
 
     List<Event> all() {
         return found.stream().map(Found::event).toList();
+    }
+
+    /** Returns the key that says when an event begins, if it has one. */
+    Optional<String> start(Event event) {
+        return Stream.of(".at", ".from")
+                .map(name -> event.key() + name)
+                .filter(path -> keys.written(path).isPresent())
+                .findFirst();
+    }
+
+    /** Returns the earliest time at which the last event can begin. */
+    double lastNanos() {
+        return all().stream()
+                .flatMap(event ->
+                        start(event)
+                                .flatMap(path -> Amount.parse(keys.word(path).split("\\.\\.", -1)[0]))
+                                .stream())
+                .mapToDouble(Amount::value)
+                .max()
+                .orElse(0);
     }
 
     List<String> without(List<Event> removed) {

@@ -17,6 +17,7 @@ import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.load.SweptSettings;
 import dev.drydock.scenario.run.PointRuns;
 import dev.drydock.scenario.run.ScenarioRun;
+import dev.drydock.scenario.text.Setting;
 import dev.drydock.scenario.text.YamlPrinter;
 import dev.drydock.verdict.Bound;
 import dev.drydock.verdict.RunVerdict;
@@ -115,6 +116,22 @@ record Failure(
         return valueIn(record)
                 .flatMap(before -> valueIn(changed.record()).map(after -> SideEffects.shift(before, after)))
                 .orElse(null);
+    }
+
+    VariantKeys keys(ScenarioRun run) {
+        return new VariantKeys(
+                run.protocols(),
+                run.loaded().variants().get(index).scenario(),
+                new PointRuns(run)
+                        .document(selection(run).stream().map(Setting::parse).toList())
+                        .root());
+    }
+
+    /** Returns true if the run is incomplete because an event comes after its end. No setting can change that. */
+    boolean endsTooEarly(ScenarioRun run) {
+        return failedChecks(record).anyMatch(Checks.COMPLETE::equals)
+                && new Events(keys(run)).lastNanos()
+                        >= run.loaded().variants().get(index).scenario().durationNanos();
     }
 
     /** Returns the settings that make a scenario this variant alone; none if it has no sweep. */

@@ -22,6 +22,11 @@ final class Findings {
     /** The changes that helped, by their settings. */
     private final Map<List<String>, Near> misses = new LinkedHashMap<>();
 
+    private final Map<List<String>, Quality> qualities = new LinkedHashMap<>();
+
+    /** @param defeats the worlds in which a cure does not hold */
+    private record Quality(Approach approach, List<ChangedWorld> defeats) {}
+
     private record Near(Cures.Miss miss, double distance, boolean capacity) {}
 
     /** Notes a change that is no cure, in place of what fewer trials said about it. */
@@ -38,10 +43,41 @@ final class Findings {
         }
     }
 
-    List<Cures.Cure> bestFirst() {
-        return cures.stream()
-                .sorted(Comparator.comparingInt(cure -> SideEffects.rank(cure.capacity(), cure.worse())))
+    void cured(Cures.Cure cure, Approach approach, List<ChangedWorld> defeats) {
+        cures.add(cure);
+        qualities.put(cure.set(), new Quality(approach, defeats));
+    }
+
+    private boolean isTight(Cures.Cure cure) {
+        return !qualities.get(cure.set()).defeats.isEmpty();
+    }
+
+    /** Returns the number of cures that hold in all changed worlds. */
+    long withMargin() {
+        return cures.stream().filter(cure -> !isTight(cure)).count();
+    }
+
+    /** Returns the best cures. If none of them has a margin, the best one that has follows. */
+    List<Cures.Cure> best(int wanted) {
+        List<Cures.Cure> all = cures.stream()
+                .sorted(Comparator.comparingInt(cure -> SideEffects.rank(
+                        qualities.get(cure.set()).approach, cure.capacity(), isTight(cure), cure.worse())))
                 .toList();
+        return Stream.concat(
+                        all.stream().limit(wanted),
+                        all.stream().filter(cure -> !isTight(cure)).limit(1))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns what a user must know before relying on a cure. */
+    Stream<Cures.Edit> notes(Cures.Cure cure) {
+        Quality quality = qualities.get(cure.set());
+
+        return Stream.concat(
+                        quality.defeats.stream().map(ChangedWorld::lack),
+                        Stream.of(Cures.Action.NEEDS_CODE).filter(any -> quality.approach == Approach.REWRITES))
+                .map(cure::note);
     }
 
     /** Returns the goal's words for all keys and settings here. */
@@ -56,9 +92,9 @@ final class Findings {
     }
 
     /** Returns the settings of the cures and of the closest miss. */
-    Stream<String> shownSettings() {
+    Stream<String> shownSettings(List<Cures.Cure> shown) {
         return Stream.concat(
-                        cures.stream().map(Cures.Cure::set),
+                        shown.stream().map(Cures.Cure::set),
                         Optional.ofNullable(closest()).map(Cures.Miss::set).stream())
                 .flatMap(List::stream)
                 .distinct();

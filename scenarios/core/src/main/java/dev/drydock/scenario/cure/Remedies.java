@@ -18,6 +18,7 @@ import java.util.List;
  * <ul>
  *   <li>{@code key up} and {@code key down} move a number; a value after that is where it starts if the key is off.
  *   <li>{@code key=value} sets a word or adds a block; {@code &} joins several.
+ *   <li>{@code key below other} and {@code key above other} put a number clearly on that side of another key.
  *   <li>{@code key off} removes a block.
  *   <li>A key alone tries its other values.
  *   <li>{@code other? remedy} applies only if the scenario has that other key.
@@ -121,7 +122,11 @@ final class Remedies {
             case OLD_ADDRESSES -> "connections.resolveInterval down; connections.resolve=on-change";
             case OLD_CONNECTION, NO_PINGS, NO_KEEPALIVE, UNTIL_PING -> PING;
             case BACKING_OFF -> "connections.maxBackoff down";
-            case CLOSED_IDLE -> all("connections.idleTimeout down 16s", "servers.keepAliveTimeout up", RETRY);
+            case CLOSED_IDLE ->
+                all(
+                        "connections.idleTimeout below servers.keepAliveTimeout",
+                        "servers.keepAliveTimeout above connections.idleTimeout",
+                        RETRY);
             case CONNECTION -> "connections.size up; connections.streams up; connections.maxIdle up";
             case HANDSHAKES ->
                 "connections.maxRequests up; connections.maxAge up; connections.maxIdle up 2; connections.idleTimeout up; servers.keepAliveTimeout up";
@@ -169,7 +174,8 @@ final class Remedies {
             case STOPPED, STILL_ROUTED -> all(DRAIN, "shutdownDelay up 2s");
             case UNFINISHED -> all(DRAIN, "stop up 1s");
             case AFTER_GRACE, CUT_SHORT -> "grace up";
-            case ABSENT, NO_OTHER, TOO_SOON -> all(SURGE, "replicas");
+            case ABSENT, NO_OTHER, TOO_SOON ->
+                all(SURGE, UPDATED + KUBERNETES + "budget={ maxUnavailable: 1 }", "replicas");
             case REPLACED -> "minReady up 5s";
             case UNSCHEDULED, TOO_LARGE -> all(ROOM, "machines.cpu", "machines.memory");
             case RESTARTED, PROBES_QUEUED -> "probes.queued=false; replicas";

@@ -49,6 +49,7 @@ final class Reruns {
     private final Protocols protocols;
     private final Variant original;
     private final List<String> selection;
+    private final List<ChangedWorld> worlds;
     private final long costOfTrial;
     private final long budget;
     private final Map<Order, Result> results = new HashMap<>();
@@ -81,6 +82,10 @@ final class Reruns {
         this.protocols = run.protocols();
         this.original = run.loaded().variants().get(failure.index());
         this.selection = selection;
+        // A command with its own goal has invented the load and the times.
+        this.worlds = failure.goal().isPresent()
+                ? List.of()
+                : ChangedWorld.of(failure.keys(run), original.scenario().durationNanos());
         this.costOfTrial = failure.eventsOfTrial() + OVERHEAD;
         this.budget = budget.eventsFor(costOfTrial * failure.trials());
     }
@@ -106,7 +111,16 @@ final class Reruns {
         all.add("duration="
                 + Quantity.DURATION.print(times * original.scenario().durationNanos()));
         Optional<Rerun> result = of(new Order(all, 1), times);
-        return simulated.contains(all) ? result : of(set, 1);
+        return wasSimulated(all) ? result : of(set, 1);
+    }
+
+    /** Tells a rerun that exploded from one that was invalid. */
+    boolean wasSimulated(List<String> set) {
+        return simulated.contains(set);
+    }
+
+    List<ChangedWorld> worlds() {
+        return worlds;
     }
 
     private Optional<Rerun> of(Order order, int lengths) {

@@ -61,12 +61,19 @@ final class SideEffects {
                 .toList();
     }
 
-    /** Ranks a change, from 0 for the best: settings before capacity, unless they mostly move the damage. */
-    static int rank(boolean capacity, List<Cures.Shift> worse) {
+    /**
+     * Ranks a change, from 0 for the best: settings before capacity, unless they mostly move the damage, and rewrites last. Among
+     * equals, a margin comes first. Removing the mechanism is worth a mild side effect.
+     */
+    static int rank(Approach approach, boolean capacity, boolean tight, List<Cures.Shift> worse) {
         boolean severe = worse.stream()
                 .anyMatch(shift ->
                         shift.measure().unit() == Measure.Unit.NANOSECONDS && shift.after() > SEVERE * shift.before());
-        return (severe ? 4 : 0) + (capacity ? 2 : 0) + (worse.isEmpty() ? 0 : 1);
+        return (approach == Approach.REWRITES ? 16 : 0)
+                + (severe ? 8 : 0)
+                + (capacity ? 4 : 0)
+                + (tight ? 2 : 0)
+                + (worse.isEmpty() || approach == Approach.REMOVES ? 0 : 1);
     }
 
     private static boolean isWorse(MeasureSummary before, MeasureSummary after) {

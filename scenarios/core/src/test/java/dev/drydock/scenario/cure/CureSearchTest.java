@@ -16,7 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CureSearchTest {
     private static final String API = "services.api.";
@@ -109,7 +112,7 @@ class CureSearchTest {
                         new Move.Planned(1, new Move(far, "40ms"), List.of()),
                         new Move.Planned(2, new Move(plain, ""), List.of())));
 
-        assertThat(findings.bestFirst()).map(Cures.Cure::set).hasSize(2).first().isEqualTo(plain.set());
+        assertThat(findings.best(3)).map(Cures.Cure::set).hasSize(2).first().isEqualTo(plain.set());
     }
 
     @Test
@@ -225,7 +228,7 @@ class CureSearchTest {
                 API + "caller.timeout=10s");
 
         List<Cures.Cure> cures =
-                among(run, API + "servers.queue=500", API + "servers.cores=16").bestFirst();
+                among(run, API + "servers.queue=500", API + "servers.cores=16").best(3);
 
         assertThat(cures).map(Cures.Cure::capacity).containsExactly(true, false);
         assertThat(cures.getFirst().worse()).isEmpty();
@@ -238,7 +241,7 @@ class CureSearchTest {
                 API + "servers={count: 4, cores: 1}", API + "balancer.policy=random", "expect=[sojourn.p99 < 30ms]");
 
         assertThat(among(run, API + "servers.cores=8", API + "balancer.policy=round-robin")
-                        .bestFirst())
+                        .best(3))
                 .map(Cures.Cure::capacity)
                 .containsExactly(false, true);
     }
@@ -331,6 +334,82 @@ class CureSearchTest {
                         .toArray(String[]::new))
                 .run();
         assertThat(RunVerdict.expectations(printed)).containsExactly(Status.HELD);
+    }
+
+    @Test
+    void aPassingVariantIsTheCureOnlyInTheSameWorld() {
+        Cures found = search(
+                service("duration=5s", "sweep={" + API + "work: [20ms, 100us], " + API + "caller.timeout: [2ms, 7s]}"));
+
+        assertThat(found.reruns()).isZero();
+        assertThat(found.cures().getFirst().set()).endsWith(API + "work=20ms", API + "caller.timeout=7s");
+        assertThat(search(service("duration=5s", IMPATIENT, "sweep." + API + "work=[20ms, 100us]"))
+                        .curedBySweep())
+                .isFalse();
+    }
+
+    @Test
+    void aFaultAfterTheEndNeedsNoSearch() {
+        for (int at : List.of(19, 20)) {
+            ScenarioRun run = service(IMPATIENT, FAULTS + "=[{at: " + at + "s, for: 10ms, crash: s1}]");
+            assertThat(CureSearch.applies(run, run.run())).isEqualTo(at < 20);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "servers.cores=8; 22ms; NO_WORK_MARGIN",
+                "servers.faults=[{at: 5s, for: 5s, pause: all}]; 5200ms; NO_TIMING_MARGIN",
+                "traffic.arrivals={constant: 190/s}; 100ms; NO_LOAD_MARGIN NO_WORK_MARGIN"
+            })
+    void aCureWithoutAMarginSaysSoAndRanksLater(String world, String timeout, String lacks) {
+        String tight = API + "caller.timeout=" + timeout;
+        Findings found = among(
+                service(IMPATIENT, API + world),
+                List.of(
+                        Candidate.fixed("tight", false, List.of(tight)),
+                        Candidate.fixed("wide", false, List.of(API + "caller.timeout=1m", API + "servers.count=4"))));
+
+        assertThat(found.notes(found.cures.getFirst()).map(edit -> edit.action().name()))
+                .containsExactly(lacks.split(" ", -1));
+        assertThat(found.best(3)).map(Cures.Cure::set).hasSize(2).last().isEqualTo(List.of(tight));
+    }
+
+    @Test
+    void aRewriteComesAfterCapacityAndSaysSo() {
+        Findings found = among(
+                service(
+                        "duration=5s",
+                        API + "holdsCore=true",
+                        API + "calls=[{service: db}]",
+                        "services.db={work: 300ms, servers: {cores: 64}, balancer: {policy: random}}",
+                        "expect=[api.errors < 1%]"),
+                API + "holdsCore=false",
+                API + "servers.cores=32");
+
+        assertThat(found.best(3)).map(Cures.Cure::capacity).containsExactly(true, false);
+        assertThat(found.notes(found.best(3).getLast()))
+                .map(Cures.Edit::action)
+                .containsExactly(Cures.Action.NEEDS_CODE);
+    }
+
+    @ParameterizedTest
+    @Tag("simulation")
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "dead-server; caller.retries={ most: 2 }",
+                "idle-close; connections.idleTimeout=4s",
+                "drain-two; budget={ maxUnavailable: 1 }",
+                "poll; maxPollRecords=200"
+            })
+    void removesTheMechanismOrLeavesAMargin(String name, String cure) {
+        Cures found = search(ScenarioRun.of(ScenarioText.read(Path.of("src/test/resources/advice", name + ".yaml"))));
+
+        assertThat(found.cures().getFirst().set()).singleElement().asString().endsWith(cure);
+        assertThat(found.edits()).isEmpty();
     }
 
     @Test

@@ -12,45 +12,75 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Searches cures for 43 failing questions, and runs each cure with a seed that the search never used. It prints what it finds;
+ * Searches cures for 43 failing questions, and runs each cure with a seed that the search never used, also in changed worlds.
+ * A question counts as cured if a cure holds in all of them; any other cure must say where it does not. It prints what it finds;
  * {@code -Dquestions=05|2.} selects some by a pattern.
  */
 @Tag("long")
 class CuredQuestionsTest {
     static final Path FOLDER = Path.of("src/test/resources/questions");
 
-    private static final int QUESTIONS = 43;
-
-    /** The share that may stay uncured is rounded down, so each question of this sample must get a cure. */
     private static final int SMALLEST_SAMPLE = 2;
+
+    /** These edit the text of a question, and share no code with the search. */
+    private static final List<World> WORLDS = List.of(
+            new World(Cures.Action.NO_LOAD_MARGIN, text -> changed(text, "poisson|rate|peak", 1.2, 0)),
+            new World(
+                    Cures.Action.NO_WORK_MARGIN,
+                    text -> changed(text, "work|work: \\{ exponential|ready|sync", 1.2, 0)),
+            new World(Cures.Action.NO_TIMING_MARGIN, text -> changed(changed(text, "for", 1.2, 0), "at|from", 1, 2.5)));
+
+    private record World(Cures.Action lack, UnaryOperator<String> change) {}
+
+    private static String changed(String text, String keys, double factor, double more) {
+        return Pattern.compile("\\b(" + keys + "): (\\d+)")
+                .matcher(text)
+                .replaceAll(found ->
+                        String.format(Locale.ROOT, "$1: %.1f", factor * Integer.parseInt(found.group(2)) + more));
+    }
 
     @Test
     void theSmallBudgetCuresMost() throws IOException {
-        assertThat(uncured(CureBudget.SMALL))
-                .hasSizeLessThanOrEqualTo(questions().size() * 10 / QUESTIONS);
+        assertThat(uncured(CureBudget.SMALL)).isSubsetOf("06", "15", "20", "23", "38", "42", "49");
     }
 
     @Test
     void theLargeBudgetCuresNearlyAll() throws IOException {
-        assertThat(uncured(CureBudget.LARGE))
-                .hasSizeLessThanOrEqualTo(questions().size() * 5 / QUESTIONS);
+        // In 06 and 23, a fifth more work alone takes as long as the bound allows.
+        assertThat(uncured(CureBudget.LARGE)).isSubsetOf("06", "20", "23", "38", "49");
     }
 
-    private static List<Path> uncured(CureBudget budget) throws IOException {
-        List<Path> uncured = new ArrayList<>();
+    private static List<String> uncured(CureBudget budget) throws IOException {
+        List<String> uncured = new ArrayList<>();
         List<String> wrong = new ArrayList<>();
         for (Path file : questions()) {
             ScenarioText text = ScenarioText.read(file);
             ScenarioRun run = ScenarioRun.of(text);
             Cures found = new CureSearch(run, run.run(), budget).run();
             print(file, found);
-            if (found.cures().isEmpty()) {
-                uncured.add(file);
+            boolean cured = false;
+            for (Cures.Cure cure : found.cures()) {
+                cured |= WORLDS.stream().noneMatch(world -> found.notes(cure, world.lack()));
+                String written = Files.readString(file);
+                for (World world : WORLDS) {
+                    String changed = world.change().apply(written);
+                    if (!changed.equals(written)
+                            && !found.notes(cure, world.lack())
+                            && !passesWithAnotherSeed(new ScenarioText("changed.yaml", changed), cure)) {
+                        wrong.add(file + " " + cure.set() + " " + world.lack());
+                    }
+                }
+            }
+            if (!cured) {
+                uncured.add(file.getFileName().toString().replace(".yaml", ""));
             }
             found.cures().stream()
                     .filter(cure -> !passesWithAnotherSeed(text, cure))
@@ -88,6 +118,7 @@ class CuredQuestionsTest {
                         + cure.worse().stream()
                                 .map(shift -> shift.measure().name())
                                 .toList()));
+        found.edits().forEach(edit -> System.out.println("  " + edit.action() + " " + edit.setting()));
         if (found.closest() != null) {
             System.out.println(
                     "  closest " + found.closest().set() + " " + found.closest().flaw());
