@@ -25,7 +25,7 @@ enum Keywords {
             timeout (client\\S*|server-fin|http-request|http-keep-alive|tarpit)|(http-request )?redirect scheme
             option (\\S*log\\S*|forward(for|ed)|originalto|\\S*tcpka|splice-\\S+|tcp-smart-\\S+|contstats|socket-stats
             accept-\\S+|h1-\\S+|http-(ignore-probes|no-delay|use-htx|pretend-keepalive|buffer-request)|nolinger|abortonclose)
-            (http|tcp)-check (send\\S*|comment|disable-on-404|expect status)|tcp-request inspect-delay
+            (http|tcp)-check (send\\S*|comment|disable-on-404)|tcp-request inspect-delay
             http-(request|response) ((set|add|del|replace)-(header|value|path|uri|query|log-level|var\\S*)|capture)
             daemon|master-worker|user|group|[ug]id|chroot|pidfile|node|nbthread|cpu-\\S+|ulimit-n|quiet|debug|localpeer
             (ssl-|tune\\.)\\S+|(ca|crt)-base|spread-checks|hard-stop-after|server-state-\\S+|noreuseport|strict-limits) .*"""),

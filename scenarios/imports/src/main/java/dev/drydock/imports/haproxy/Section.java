@@ -54,6 +54,7 @@ final class Section {
         boolean negated = written.name().equals("no");
         Line line = negated ? written.shifted(written.word(0)) : written;
         if (Keywords.HARMLESS.has(line.name() + " " + line.word(0) + " " + line.word(1) + " ")
+                || expectsSuccess(line)
                 || (line.name().equals("bind") && !line.arguments().contains("maxconn"))) {
             return;
         }
@@ -70,6 +71,12 @@ final class Section {
         } else {
             other(line);
         }
+    }
+
+    /** Returns true for a rule that error answers fail, as they fail a simulated check. */
+    private static boolean expectsSuccess(Line line) {
+        return (line.name() + " " + line.word(0) + " " + line.word(1)).equals("http-check expect status")
+                && line.word(2).matches("([23]\\d\\d[-,]?){1,20}");
     }
 
     private static String key(String name) {

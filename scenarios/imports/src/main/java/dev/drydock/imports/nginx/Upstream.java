@@ -158,13 +158,16 @@ final class Upstream {
                 main.find("next_upstream_timeout").filter(each -> nanos(each.value(Unit.SECONDS)) > 0);
         limit.ifPresent(each -> list(each, "it only decides whether timeouts are retried"));
         List<String> on = new ArrayList<>();
-        if (words.contains("http_500")) {
+        // Every gRPC call is a POST, which nginx does not repeat once it was sent.
+        boolean resends = !main.pass().is("grpc_pass") || words.contains("non_idempotent");
+        if (resends && words.contains("http_500")) {
             on.add("failed");
         }
-        if (words.contains("error") || words.contains("on") || words.contains("http_503")) {
+        if (words.contains("error") || words.contains("on") || (resends && words.contains("http_503"))) {
             on.add("rejected");
         }
-        if (words.contains("timeout")
+        if (resends
+                && words.contains("timeout")
                 && limit.filter(each -> nanos(each.value()) <= timeoutNanos).isEmpty()) {
             on.add("timed-out");
         }

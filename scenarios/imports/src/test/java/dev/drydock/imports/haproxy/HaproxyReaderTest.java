@@ -110,6 +110,8 @@ class HaproxyReaderTest {
             balance hdr(secret) | policy=maglev | ring
             balance uri; hash-type consistent; hash-balance-factor 150 | balanceFactor=1.5 | maglev
             balance leastconn | on=[rejected] [weight=1, weight=1][retries@1] | backoff
+            retries 0; option httpchk; http-check expect status 200-599 | [http-check expect@5] | unknown
+            retries 0; option httpchk; http-check expect status 200-299,302 | [] | expect
             balance first | balance@3 | round-robin
             option httpchk GET /secret; default-server check inter 300 | timeout=300ms | deep=false
             option httpchk; default-server check; default-server no-check | proxy=haproxy | health

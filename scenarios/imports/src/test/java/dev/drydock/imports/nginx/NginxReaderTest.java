@@ -48,6 +48,14 @@ class NginxReaderTest {
                 .noneMatch(fact -> fact.startsWith("maxIdle"));
     }
 
+    @Test
+    void aGrpcCallThatWasSentIsRepeatedOnlyOnRequest() throws IOException {
+        String grpc = USUAL.replace("proxy_pass http:", "grpc_next_upstream error timeout http_500; grpc_pass grpc:");
+
+        assertThat(facts(read(grpc))).contains("on=[rejected]", "deep=false");
+        assertThat(facts(read(grpc.replace("http_500", "non_idempotent")))).contains("on=[rejected, timed-out]");
+    }
+
     /** A row has an upstream (line 2), a location (line 3), and facts; those after ! must be absent. */
     @Test
     void followsTheRulesOfNginx() throws IOException {
