@@ -148,6 +148,11 @@ public final class Roster {
         return view.contains(server);
     }
 
+    /** Returns true if the health view has taken out a listed server. */
+    public boolean keepsOut(int server) {
+        return health != null && !healthy.contains(server) && lists(server);
+    }
+
     /** Returns true if the health view has taken out every server. */
     public boolean isAllUnhealthy() {
         return health != null && (healthy.isEmpty() || (view.isEmpty() && unreachable.isEmpty()));

@@ -267,6 +267,7 @@ public enum RequestKind implements CauseKind {
     TOO_SMALL(", which cannot serve all the traffic", "{count key}"),
     UNEXPLAINED(", which was {share} busy on average", ""),
     BUSIEST(", whose busiest server was {share} busy", "{key}"),
+    KEPT_OUT(", while {server:server}, up since {time}, was still kept out by {key}", "{key}"),
     MOSTLY_IDLE(", although that was only {share} busy", "{limit}"),
     UNEVEN(", where one server was {most} busy and the mean {mean}", "{key}"),
     BESIDE_IDLE(", often while one of its servers was idle", "{key}"),
@@ -302,6 +303,8 @@ public enum RequestKind implements CauseKind {
     PANIC(", as health was ignored in panic mode", "health.panic.threshold"),
     UNTIL_CHECKED(", until enough checks had failed", "health.active.interval: {time}"),
     NO_OUTLIERS(", and errors eject no server", "health.outliers: not set"),
+    UNTIL_MARKED(", until max_fails was reached", "max_fails"),
+    NOT_COUNTED(", and proxy_next_upstream does not count status 500", "proxy_next_upstream"),
     FEW_EJECTED(", and {most} of {all} servers may be ejected", "health.outliers.maxEjectionShare"),
     BETWEEN_EJECTIONS(", before or between ejections", "health.outliers"),
     NEVER_EJECTED(", without causing an ejection", "health.outliers"),
@@ -314,6 +317,7 @@ public enum RequestKind implements CauseKind {
     ALL_EJECTED("every server had been ejected, although some could answer", "health.outliers.maxEjectionShare"),
     ALL_OVERLOADED("the servers were overloaded, and all failed their checks", "{count key}"),
     ALL_FAILED_CHECKS("every server had failed its checks, or had not passed them again", "health.active"),
+    ALL_MARKED("nginx had marked every server as failed", "fail_timeout"),
     SUBSET_OUT(": its whole subset was out of use", ""),
 
     // Why the caller did not make up for it.

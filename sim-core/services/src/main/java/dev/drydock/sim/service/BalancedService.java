@@ -276,6 +276,7 @@ final class BalancedService extends Service implements ServerPool.Users {
                         utilisation,
                         busiest,
                         balancers.diagnosis().avoidableWaits(),
+                        balancers.diagnosis().keptOut(),
                         measures.getOrDefault(prefix + ConnectionStats.UNCONNECTED, 0.0),
                         balancers
                                 .endpoints()

@@ -260,7 +260,7 @@ public sealed class Balancer extends Dispatcher<SimRequest, Job> implements JobS
     @Override
     protected void send(SimRequest request, Job job) {
         distances.sent(job.server());
-        waits.sent(job.server(), servers());
+        waits.sent(job.server(), servers(), judge());
         carry(job);
     }
 

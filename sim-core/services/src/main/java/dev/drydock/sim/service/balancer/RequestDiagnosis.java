@@ -5,6 +5,7 @@ import dev.drydock.protocol.balance.Ended;
 import dev.drydock.sim.registry.Directory;
 import dev.drydock.sim.service.cause.CallInquiry;
 import dev.drydock.sim.service.cause.Circumstance;
+import dev.drydock.sim.service.cause.Facts;
 import dev.drydock.sim.service.cause.Failure;
 import dev.drydock.sim.service.cause.Inquiry;
 import dev.drydock.sim.service.cause.Limit;
@@ -18,6 +19,7 @@ import dev.drydock.sim.service.server.Mishap;
 import dev.drydock.sim.service.server.SimServer;
 import dev.drydock.sim.service.server.Slowdown;
 import dev.drydock.sim.service.traffic.RequestOrigin;
+import java.util.Optional;
 
 /** Finds the cause of each attempt of a service that ends badly, when it does, and counts requests under these causes. */
 public final class RequestDiagnosis implements Inquiry {
@@ -65,6 +67,11 @@ public final class RequestDiagnosis implements Inquiry {
     /** Returns the share of the waits for a server during which another was idle. */
     public double avoidableWaits() {
         return waits.share();
+    }
+
+    /** Returns the recovered server that counted as unhealthy during most of the waits. */
+    public Optional<Facts.KeptOut> keptOut() {
+        return waits.keptOut();
     }
 
     private long now() {

@@ -69,8 +69,21 @@ final class CrowdingRules {
                     Term.share(facts.busiest()), facts.utilisation() >= Facts.BUSY ? facts.countKey() : "");
         }
         return unknownServers(spec, facts)
+                .or(() -> keptOut(spec, facts))
                 .or(() -> idleServers(spec, facts, peaks))
                 .orElse(otherwise);
+    }
+
+    /** Finds a recovered server that the others needed, if all together are enough. */
+    private static Optional<Term> keptOut(ServiceSpec spec, Facts facts) {
+        String key = facts.ejects() ? "health.outliers.baseEjectionTime" : "health.active.healthyThreshold";
+        return facts.keptOut()
+                .filter(any ->
+                        facts.offered() < 1 && spec.servers().containers().isEmpty())
+                .map(out -> RequestKind.KEPT_OUT.of(
+                        Term.some(List.of(ServerSpec.name(out.server()))),
+                        Term.time(out.upSince()),
+                        StandIns.key(spec, key)));
     }
 
     /** Returns that a service has too few servers. */

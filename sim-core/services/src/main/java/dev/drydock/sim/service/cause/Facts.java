@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param utilisation mean over its servers
  * @param busiest utilisation of the busiest server; 0 if that is not known
  * @param avoidable share of the waits for a server during which another was idle
+ * @param keptOut the recovered server that counted as unhealthy during most of those waits
  * @param unconnected mean number of servers that could answer but had no connection; 0 without connections
  * @param unknown mean number of listed servers that a client had not looked up
  * @param abandoned the usable servers to which no balancer asked to connect again
@@ -30,6 +31,7 @@ public record Facts(
         double utilisation,
         double busiest,
         double avoidable,
+        Optional<KeptOut> keptOut,
         double unconnected,
         double unknown,
         List<Integer> abandoned,
@@ -43,6 +45,9 @@ public record Facts(
         boolean calling,
         boolean handshakes,
         CpuSupply cpu) {
+    /** A server, and the time at which its fault ended. */
+    public record KeptOut(int server, long upSince) {}
+
     /** From this utilisation on, no policy avoids long queues. */
     public static final double BUSY = 0.8;
 

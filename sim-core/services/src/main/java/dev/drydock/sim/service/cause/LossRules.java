@@ -137,11 +137,11 @@ final class LossRules {
         if (2 * blame.cases(Circumstance.PANIC) > blame.requests) {
             return RequestKind.FAIL_TRAFFIC.of();
         } else if (facts.ejects()) {
-            return RequestKind.ALL_EJECTED.of();
+            return StandIns.named(blame.owner.spec, RequestKind.ALL_EJECTED.of());
         }
         return facts.offered() >= 1
                 ? Facts.ofCapacity(RequestKind.ALL_OVERLOADED.of(facts.countKey()), facts.countKey())
-                : RequestKind.ALL_FAILED_CHECKS.of();
+                : (StandIns.checks(blame.owner.spec) ? RequestKind.ALL_MARKED : RequestKind.ALL_FAILED_CHECKS).of();
     }
 
     /** Returns why most attempts of a service failed, as a detail of what follows from that. */

@@ -78,7 +78,10 @@ final class ServerRules {
             case STILL_CONNECTED -> (pings(spec) ? RequestKind.UNTIL_PING : RequestKind.NO_PINGS).of();
             case FROZEN_AND_CONNECTED -> (pings(spec) ? RequestKind.NO_PING_FAILED : RequestKind.NO_KEEPALIVE).of();
             case PANIC -> RequestKind.PANIC.of();
-            case NOT_YET_CHECKED -> RequestKind.UNTIL_CHECKED.of(Term.time(blame.owner.checkNanos));
+            case NOT_YET_CHECKED ->
+                StandIns.checks(spec)
+                        ? RequestKind.UNTIL_MARKED.of()
+                        : StandIns.named(spec, RequestKind.UNTIL_CHECKED.of(Term.time(blame.owner.checkNanos)));
             case DEEMED_HEALTHY -> notEjected(blame);
             case REGISTERED -> RequestKind.LISTED.of(blame.expiry.rule());
             case RENEWED ->
@@ -107,12 +110,13 @@ final class ServerRules {
         int errors = health.errorsToEject().orElse(0);
         boolean ejects = blame.owner.facts.ejects();
         if (!ejects && health.errorsToEject().isEmpty()) {
-            return RequestKind.NO_OUTLIERS.of();
+            return (StandIns.checks(blame.owner.spec) ? RequestKind.NOT_COUNTED : RequestKind.NO_OUTLIERS).of();
         }
         if (most < hit(blame) && (ejects || most == 0)) {
             return RequestKind.FEW_EJECTED.of(most, servers);
         }
         Term when = (ejects ? RequestKind.BETWEEN_EJECTIONS : RequestKind.NEVER_EJECTED).of();
-        return errors > 1 ? when.keyed("health.outliers.consecutiveErrors", errors) : when;
+        return StandIns.named(
+                blame.owner.spec, errors > 1 ? when.keyed("health.outliers.consecutiveErrors", errors) : when);
     }
 }
