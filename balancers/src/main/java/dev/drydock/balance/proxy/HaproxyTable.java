@@ -3,23 +3,23 @@ package dev.drydock.balance.proxy;
 /** The settings of a backend of HAProxy. {@link ProxyTable} explains the columns. */
 final class HaproxyTable {
     private static final String DIRECTIVES = """
-            maxconn | balancer.maxconn | LIMIT | e.g. 5 | default-server maxconn %s | for each server; caller.limit is for all together
+            maxconn | balancer.maxconn | LIMIT | e.g. 5 | server ... maxconn %s | for each server; caller.limit is for all together
             timeout queue | balancer.queueTimeout | MILLIS | e.g. 5s
             timeout connect | balancer.connections.connectTimeout | MILLIS | e.g. 5s
             timeout server | caller.timeout | MILLIS | e.g. 1s
-            timeout check | balancer.health.active.timeout | MILLIS | e.g. 1s | option httpchk + timeout check %s
+            timeout check | balancer.health.active.timeout | MILLIS | e.g. 1s
             retries | caller.retries.most | COUNT | 3 | retries %s + option redispatch
             option redispatch | caller.retries.elsewhere | OTHER | e.g. true | option redispatch
-            retry-on | caller.retries.on | OTHER | e.g. [failed, rejected, timed-out] | retry-on all-retryable-errors + option redispatch | list only the outcomes that you retry
-            inter | balancer.health.active.interval | MILLIS | 2s | default-server check inter %s
-            fall | balancer.health.active.unhealthyThreshold | LIMIT | 3 | default-server check fall %s
-            rise | balancer.health.active.healthyThreshold | LIMIT | 2 | default-server check rise %s
-            option httpchk | balancer.health.active.deep | OTHER | e.g. true | option httpchk
-            error-limit | balancer.health.outliers.consecutiveErrors | LIMIT | 10 | default-server check observe layer7 on-error mark-down error-limit %s | for on-error mark-down
-            slowstart | balancer.health.slowStart.window | MILLIS | e.g. 30s | default-server check slowstart %s
-            pool-max-conn | balancer.connections.maxIdle | COUNT | e.g. 8 | default-server pool-max-conn %s
-            max-reuse | balancer.connections.maxRequests | REUSES | e.g. 1000 | default-server max-reuse %s | the first request counts too
-            pool-purge-delay | balancer.connections.idleTimeout | MILLIS | 5s | default-server pool-purge-delay %s
+            retry-on | caller.retries.on | OTHER | e.g. [failed, rejected, timed-out] | | list only the outcomes that you retry
+            inter | balancer.health.active.interval | MILLIS | 2s | server ... check inter %s
+            fall | balancer.health.active.unhealthyThreshold | LIMIT | 3 | server ... check fall %s
+            rise | balancer.health.active.healthyThreshold | LIMIT | 2 | server ... check rise %s
+            option httpchk | balancer.health.active.deep | OTHER | e.g. true | option httpchk GET /YOUR-HEALTH-PATH
+            error-limit | balancer.health.outliers.consecutiveErrors | LIMIT | 10 | server ... check observe layer7 on-error mark-down error-limit %s | for on-error mark-down
+            slowstart | balancer.health.slowStart.window | MILLIS | e.g. 30s | server ... check slowstart %s
+            pool-max-conn | balancer.connections.maxIdle | COUNT | e.g. 8 | server ... pool-max-conn %s
+            max-reuse | balancer.connections.maxRequests | REUSES | e.g. 1000 | server ... max-reuse %s | the first request counts too
+            pool-purge-delay | balancer.connections.idleTimeout | MILLIS | 5s | server ... pool-purge-delay %s
             balance random | balancer.policy.haproxy-random.draws | LIMIT | 2 | balance random(%s)
             hash-balance-factor | balancer.policy.bounded-ring-hash.balanceFactor | HUNDREDTHS | e.g. 1.25 | | a factor, not percent
             hash-preserve-affinity | balancer.hashPreserveAffinity | AFFINITY | always

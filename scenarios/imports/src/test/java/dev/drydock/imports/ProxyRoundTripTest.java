@@ -124,7 +124,11 @@ class ProxyRoundTripTest {
                   %s
                   server a 127.0.0.1:9001
                   server b 127.0.0.1:9002
-                """.formatted(lines.matches(".*(queue|affinity).*") ? "maxconn 50" : "", lines.replace(" + ", "\n  "));
+                """.formatted(
+                        lines.matches(".*(queue|affinity).*") ? "maxconn 50" : "",
+                        lines.replace(" + ", "\n  ")
+                                .replace("server ...", "default-server")
+                                .replace("timeout check", "option httpchk\n  timeout check"));
     }
 
     private static String nginx(String line) {

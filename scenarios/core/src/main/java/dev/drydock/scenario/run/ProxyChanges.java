@@ -20,35 +20,154 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Translates what differs between scenarios into lines for the files of their services' proxies. */
 public final class ProxyChanges {
     private static final String POLICY = "balancer.policy";
-    private static final String OF_PROXIES =
-            "(caller|servers.overprovisioning|balancer.(health|connections|maxconn|queueTimeout|hashPreserveAffinity)).*";
+    private static final String ON = ProxyRules.RETRIES + "on";
+    private static final String SERVER = "server ... ";
 
     private final ServiceSpec service;
     private final Proxy proxy;
     private final ProxyTable table;
+    private final Optional<ProxyRules> rules;
     private final Map<String, String> values = new TreeMap<>();
     private final Set<String> lines = new TreeSet<>();
     private final Set<String> lacking = new TreeSet<>();
 
-    private ProxyChanges(ServiceSpec service, Scenario scenario, Protocols protocols) {
+    private ProxyChanges(ServiceSpec service, Scenario scenario, List<String> listed, Protocols protocols) {
         this.service = service;
         this.proxy = Proxy.named(service.proxy().orElseThrow());
         this.table = proxy.table();
         Map<?, ?> printed = (Map<?, ?>) ScenarioKeys.form(protocols).print(scenario);
         Map<?, ?> own = (Map<?, ?>) ((Map<?, ?>) printed.get("services")).get(service.name());
         List.of("balancer", "caller", "servers").forEach(part -> flatten(part, own.get(part), values));
-        values.keySet().removeIf(key -> !key.matches(OF_PROXIES));
+        values.keySet().removeIf(key -> !ProxyLines.isOfProxy(key) || key.startsWith(POLICY));
+        // Defaults that come with a new block need no line.
+        values.remove("caller.tell", "true");
+        if ("0s".equals(values.get(ProxyRules.RETRIES + "backoff.base"))) {
+            values.keySet().removeIf(key -> key.startsWith(ProxyRules.RETRIES + "backoff"));
+        }
         service.balancer().policies().forEach(policy -> values.put(POLICY, policy.toString()));
+        int servers = service.servers().containers().isPresent()
+                ? Integer.MAX_VALUE
+                : service.servers().servers().size();
+        this.rules = switch (proxy) {
+            case NGINX -> Optional.of(new NginxRules(values, servers, listed));
+            case HAPROXY -> Optional.of(new HaproxyRules(values, listed));
+            case ENVOY, ISTIO -> Optional.empty();
+        };
+    }
+
+    /**
+     * A change as the proxies would make it.
+     *
+     * @param set gives the scenario that {@code import} makes of the files with these lines
+     * @param lines of a service, either for its whole change or for none of it
+     * @param possible false if a proxy cannot do it
+     */
+    public record Applied(List<String> set, List<ProxyLines> lines, boolean possible) {}
+
+    /** Adds to some settings what else their lines would change, so that a rerun tries those lines. */
+    public static Applied applied(
+            Scenario original,
+            Supplier<YamlValue> file,
+            List<String> wanted,
+            Function<List<String>, Scenario> load,
+            Protocols protocols) {
+        List<String> set = new ArrayList<>(wanted);
+        List<ProxyLines> found = new ArrayList<>();
+        boolean possible = true;
+        for (ServiceSpec service : original.services()) {
+            String path = "services." + service.name() + ".";
+            if (service.proxy().isEmpty()
+                    || wanted.stream().noneMatch(each -> ProxyLines.isOfProxy(service.name(), each))) {
+                continue;
+            }
+            List<String> listed = file
+                    .get()
+                    .under("services")
+                    .flatMap(all -> all.under(service.name()))
+                    .flatMap(own -> own.under("ignored"))
+                    .stream()
+                    .flatMap(list -> list.elements().stream())
+                    .map(entry -> entry.text().orElse("").split(" ", 2)[0])
+                    .toList();
+            Function<Scenario, ProxyChanges> read = scenario -> new ProxyChanges(
+                    scenario.services().get(original.services().indexOf(service)), scenario, listed, protocols);
+            ProxyChanges before = read.apply(original);
+            ProxyChanges after = read.apply(load.apply(set));
+            Map<String, String> more = after.completed(before.values);
+            more.forEach((key, value) -> {
+                set.removeIf(each -> each.startsWith(path + key + "=") || each.startsWith(path + key + "."));
+                set.add(path + key + "=" + value);
+            });
+            after = more.isEmpty() ? after : read.apply(load.apply(set));
+            ProxyLines change = after.against(List.of(before));
+            possible &= (more.isEmpty() || !after.values.equals(before.values))
+                    && change.lacking().stream().allMatch(before::mayChangeWithoutLine);
+            if (!change.lacking().isEmpty()) {
+                found.add(new ProxyLines(change.service(), change.proxy(), List.of(), change.lacking()));
+            } else if (!change.lines().isEmpty()) {
+                found.add(change);
+            }
+        }
+        return new Applied(set, found, possible);
+    }
+
+    /** The rules know all that a proxy can do about retries and health. Anything else that a scenario has can be set somewhere. */
+    private boolean mayChangeWithoutLine(String key) {
+        return rules.isEmpty()
+                || (ProxyRules.any(values.keySet(), key)
+                        && !key.startsWith(ProxyRules.RETRIES)
+                        && !key.startsWith(ProxyRules.HEALTH));
+    }
+
+    /** Returns the further settings that come with the lines for a change. */
+    private Map<String, String> completed(Map<String, String> before) {
+        Map<String, String> wanted = new TreeMap<>(values);
+        rules.ifPresent(own -> own.complete(differing(before), before));
+        Set<String> changed = differing(before);
+        for (String key : List.copyOf(values.keySet())) {
+            table.implied(key).forEach((other, value) -> {
+                if (rules.isPresent()
+                        && (changed.contains(other) || (changed.contains(key) && !before.containsKey(other)))) {
+                    values.put(other, value);
+                }
+            });
+        }
+        Map<String, String> more = new TreeMap<>();
+        for (String key : differing(wanted)) {
+            // Only setting the whole block can remove a part of it.
+            boolean health = key.startsWith(ProxyRules.HEALTH);
+            more.put(health ? "balancer.health" : key, health ? block(ProxyRules.HEALTH) : values.get(key));
+        }
+        return more;
+    }
+
+    private String block(String path) {
+        return values.keySet().stream()
+                .filter(key -> key.startsWith(path))
+                .map(key -> key.substring(path.length()).split("\\.", 2)[0])
+                .distinct()
+                .map(name -> name + ": " + values.getOrDefault(path + name, block(path + name + ".")))
+                .collect(Collectors.joining(", ", "{ ", " }"));
+    }
+
+    private Set<String> differing(Map<String, String> other) {
+        Set<String> keys = new TreeSet<>(values.keySet());
+        keys.addAll(other.keySet());
+        keys.removeIf(key -> Objects.equals(values.get(key), other.get(key)));
+        return keys;
     }
 
     /** Returns for each scenario what sets it apart from the others. */
@@ -56,7 +175,7 @@ public final class ProxyChanges {
         List<List<ProxyChanges>> all = scenarios.stream()
                 .map(scenario -> scenario.services().stream()
                         .filter(service -> service.proxy().isPresent())
-                        .map(service -> new ProxyChanges(service, scenario, protocols))
+                        .map(service -> new ProxyChanges(service, scenario, List.of(), protocols))
                         .toList())
                 .toList();
         List<ProxyChanges> others = all.stream().flatMap(List::stream).toList();
@@ -99,16 +218,19 @@ public final class ProxyChanges {
         Set<String> changed = new TreeSet<>();
         for (ProxyChanges other : all) {
             if (other.service.name().equals(service.name())) {
-                values.keySet().stream()
-                        .filter(key -> !values.get(key).equals(other.values.get(key)))
-                        .forEach(changed::add);
-                other.values.keySet().stream()
-                        .filter(key -> !values.containsKey(key))
-                        .forEach(changed::add);
+                changed.addAll(differing(other.values));
             }
         }
+        if (rules.isPresent()
+                && changed.contains(ON)
+                && values.getOrDefault(ON, "").contains("unrouted")) {
+            lacking.add(ON + "=unrouted");
+        }
+        rules.ifPresent(own -> lines.addAll(own.take(changed)));
         for (String key : changed) {
-            if (!values.containsKey(key)) {
+            if (key.endsWith(".")) {
+                lacking.add(parent(key));
+            } else if (!values.containsKey(key)) {
                 table.directiveFor(key).ifPresent(this::remove);
             } else if (key.equals(POLICY)) {
                 policy(service.balancer().policy());
@@ -129,15 +251,10 @@ public final class ProxyChanges {
     }
 
     private void set(String key, String value) {
-        // A proxy's line cannot ask to retry what found no server, but it covers the other outcomes.
-        String routed = value.replace(", unrouted]", "]");
-        Optional<String> line = table.directiveFor(key).flatMap(row -> row.line(routed));
+        Optional<String> line = table.directiveFor(key).flatMap(row -> row.line(value));
         String always = table.implied(key).get(key);
         if (line.isPresent()) {
             add(line.get());
-            if (!routed.equals(value)) {
-                lacking.add(key + "=unrouted");
-            }
         } else if (always != null ? !always.equals(value) : !value.matches("0[s%]?|false") || isKnown(key)) {
             // Names the whole feature if the proxy has no part of it.
             String feature = key;
@@ -196,14 +313,24 @@ public final class ProxyChanges {
         return all;
     }
 
-    /** Joins lines of YAML that begin with the same map, which a file may have only once. */
+    /** Joins the options of servers, and lines of YAML that begin with the same map, which a file may have only once. */
     private List<String> merged() {
+        String options = lines.stream()
+                .filter(line -> line.startsWith(SERVER))
+                .map(line -> line.substring(SERVER.length()))
+                .reduce((first, next) -> first.replace(";", "") + " " + next.replaceFirst("^check ", ""))
+                .orElse("");
+        if (lines.removeIf(line -> line.startsWith(SERVER))) {
+            lines.add(SERVER + options);
+        }
         Map<Boolean, List<String>> isYaml =
                 lines.stream().collect(Collectors.partitioningBy(line -> line.matches("\\w+: .*")));
         Stream<YamlValue> maps = isYaml.get(true).stream()
                 .map(line ->
                         new ScenarioText("line.yaml", line).document(List.of()).root());
-        return Stream.concat(isYaml.get(false).stream(), entries(maps)).toList();
+        return Stream.concat(isYaml.get(false).stream(), entries(maps))
+                .map(line -> rules.map(own -> own.spelled(line)).orElse(line))
+                .toList();
     }
 
     private static Stream<String> entries(Stream<YamlValue> maps) {

@@ -1,0 +1,137 @@
+package dev.drydock.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drydock.imports.ImportChoices;
+import dev.drydock.imports.Importer;
+import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.Scenario;
+import dev.drydock.scenario.run.ProxyChanges;
+import dev.drydock.scenario.run.ScenarioRun;
+import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.sim.service.spec.ServiceSpec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a search for a cure simulates is what {@code import} makes of the file with the advised lines. */
+@Tag("simulation")
+class AdvisedLinesTest {
+    private static final Protocols PROTOCOLS = Protocols.builtIn();
+
+    /** Each has a letter. */
+    private static final String CHANGES = """
+            a caller.retries={ most: 2 }
+            b caller.retries.on=[failed, rejected, timed-out, unrouted]
+            c caller.retries.on=[rejected, timed-out]
+            d caller={ timeout: 5s }
+            e caller.timeout=700ms
+            f caller.retries.budget={ ratio: { share: 10% } }
+            g caller.hedge={}
+            h balancer.health.outliers={ maxEjectionShare: 50% }
+            i balancer.health.active.interval=500ms
+            j balancer.health.active.healthyThreshold=3
+            k balancer.health.active.deep=true
+            l balancer.health.active.timeout=300ms
+            m balancer.health.outliers.baseEjectionTime=4s
+            n balancer.health.slowStart={}
+            """;
+
+    @TempDir
+    private Path folder;
+
+    private Importer.Result imported(ProxyFile file) throws IOException {
+        return Importer.read(List.of(Files.writeString(folder.resolve(file.name()), file.text())), ImportChoices.NONE);
+    }
+
+    /** The last column has the changes that the proxy can make. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            nginx   | server ... max_fails=3 fail_timeout=30s;                      | abdehjm
+            nginx   | proxy_next_upstream off;, server ... max_fails=0;             | abcdehijklm
+            nginx   | proxy_next_upstream error http_500;                           | abcdehm
+            nginx   | grpc_pass grpc://api;                                         | abcdehjm
+            haproxy | timeout server 9s                                             | abcdehijklmn
+            haproxy | option redispatch, server ... check inter 5s                  | abcdehijkmn
+            haproxy | option httpchk, server ... check observe layer7               | abcdehijln
+            haproxy | mode tcp, server ... check                                    | abcdeijkn
+            """)
+    void theFileWithTheLinesGivesTheScenarioThatWasTried(String proxy, String own, String possible) throws IOException {
+        Importer.Result original = imported(new ProxyFile(proxy, own));
+        ScenarioText text = new ScenarioText("api.yaml", original.text());
+        Function<List<String>, Scenario> load =
+                set -> ScenarioRun.of(text, set.toArray(String[]::new)).loaded().scenario();
+        SoftAssertions softly = new SoftAssertions();
+        StringBuilder advised = new StringBuilder();
+        for (String change : CHANGES.lines().toList()) {
+            ProxyChanges.Applied applied = ProxyChanges.applied(
+                    original.scenario(),
+                    () -> text.document(List.of()).root(),
+                    List.of("services.api." + change.substring(2)),
+                    load,
+                    PROTOCOLS);
+            if (applied.possible() && !applied.lines().isEmpty()) {
+                List<String> lines = applied.lines().getFirst().lines();
+                ProxyFile file = new ProxyFile(proxy, own);
+                lines.forEach(file::apply);
+                softly.assertThat(behaviour(imported(file).scenario()))
+                        .as("%s: %s", change, lines)
+                        .isEqualTo(behaviour(load.apply(applied.set())));
+                softly.assertThat(lines)
+                        .filteredOn(line -> line.startsWith("server"))
+                        .hasSizeLessThan(2);
+                advised.append(change.charAt(0));
+            }
+        }
+        softly.assertThat(advised.toString()).isEqualTo(possible);
+        softly.assertAll();
+    }
+
+    private static List<Object> behaviour(Scenario scenario) {
+        ServiceSpec service = scenario.services().getFirst();
+        return List.of(service.caller(), service.balancer());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            nginx   | server ... fail_timeout=10000s; | crash    | latency.p99 < 1ms | s2, up since 7 s, was still kept out by fail_timeout
+            haproxy | server ... check fall 1 rise 99 | crash    | latency.p99 < 1ms | s2, up since 7 s, was still kept out by rise
+            nginx   | proxy_next_upstream off;        | crash    | errors < 0.01%    | until max_fails was reached
+            nginx   | ''                              | sinkhole | errors < 0.01%    | proxy_next_upstream does not count status 500
+            """)
+    void aCauseNamesTheSettingOfTheFile(String proxy, String own, String fault, String bound, String cause)
+            throws IOException {
+        Path scenario = Files.writeString(
+                folder.resolve("api.yaml"), imported(new ProxyFile(proxy, own)).text());
+        List<Object> command = new ArrayList<>(List.of(
+                "run",
+                scenario,
+                "--trials",
+                2,
+                "--jobs",
+                1,
+                "--no-report",
+                "--no-cure",
+                "--out",
+                folder.resolve("run")));
+        List.of(
+                        "duration=20s",
+                        "measure.warmup=1s",
+                        "services.api.traffic.arrivals.poisson=270/s",
+                        "services.api.servers.faults=[{ at: 4s, for: 3s, " + fault + ": s2 }]",
+                        "expect=[" + bound + "]")
+                .forEach(setting -> command.addAll(List.of("--set", setting)));
+
+        assertThat(Done.drydock(command.toArray()).out().replace('\n', ' '))
+                .contains(cause)
+                .doesNotContain("health.");
+    }
+}

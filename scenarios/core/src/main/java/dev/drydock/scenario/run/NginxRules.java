@@ -1,0 +1,108 @@
+package dev.drydock.scenario.run;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** nginx counts an error answer towards {@code max_fails} only if it retries it. Otherwise a check stands in for that count. */
+final class NginxRules extends ProxyRules {
+    private static final String ERRORS = OUTLIERS + "consecutiveErrors";
+    private static final String TIMEOUT = "caller.timeout";
+    private static final long USUAL_FAIL_SECONDS = 10;
+
+    private final int servers;
+
+    /** The start of the location's directives, such as {@code grpc_}. */
+    private final String module;
+
+    /** @param listed the names of the directives that the import has approximated */
+    NginxRules(Map<String, String> values, int servers, List<String> listed) {
+        super(values);
+        this.servers = servers;
+        this.module = listed.stream()
+                .filter(name -> name.matches("[a-z]+_next_upstream"))
+                .map(name -> name.replace("next_upstream", ""))
+                .findFirst()
+                .orElse("proxy_");
+    }
+
+    @Override
+    void complete(Set<String> changed, Map<String, String> before) {
+        if (any(changed, OUTLIERS) && has(OUTLIERS)) {
+            if (retried().isEmpty()) {
+                values.put(RETRIES + "most", "100");
+                values.put(RETRIES + "on", "[rejected, timed-out]");
+            }
+            values.put(RETRIES + "on", values.get(RETRIES + "on").replace("[", "[failed, "));
+        }
+        boolean touched = any(changed, RETRIES) || any(changed, HEALTH);
+        if (touched && !retried().isEmpty()) {
+            values.put(RETRIES + "on", retried().toString());
+            values.put(RETRIES + "most", "" + Math.min(number(RETRIES + "most"), servers - 1));
+        }
+        if (touched && (has(ACTIVE) || has(OUTLIERS))) {
+            marking(has(OUTLIERS) || any(before.keySet(), ACTIVE) ? failSeconds() : USUAL_FAIL_SECONDS);
+        }
+        if ((touched || changed.contains(TIMEOUT)) && has(ACTIVE)) {
+            time(ACTIVE + "timeout", values.containsKey(TIMEOUT) ? nanos(TIMEOUT) / 2 : 30 * SECOND);
+        }
+    }
+
+    private void marking(long seconds) {
+        String errors = values.getOrDefault(ERRORS, "1");
+        values.keySet().removeIf(key -> key.startsWith(ACTIVE) || key.startsWith(OUTLIERS));
+        if (retried().contains("failed")) {
+            values.put(ERRORS, errors);
+            time(OUTLIERS + "baseEjectionTime", seconds * SECOND);
+            time(OUTLIERS + "maxEjectionTime", seconds * SECOND);
+        } else if (servers > 1) {
+            values.put(ACTIVE + "deep", "false");
+            values.put(ACTIVE + "unhealthyThreshold", "1");
+            values.put(ACTIVE + "healthyThreshold", "" + (seconds / 2 + 1));
+        }
+    }
+
+    private long failSeconds() {
+        return Math.max(
+                1,
+                has(OUTLIERS)
+                        ? nanos(OUTLIERS + "baseEjectionTime") / SECOND
+                        : 2 * (number(ACTIVE + "healthyThreshold") - 1));
+    }
+
+    @Override
+    List<String> take(Set<String> changed) {
+        List<String> lines = new ArrayList<>();
+        List<String> on = retried();
+        if (on.isEmpty() && changed.removeIf(key -> key.startsWith(RETRIES))) {
+            lines.add("proxy_next_upstream off;");
+        } else if (changed.remove(RETRIES + "on")) {
+            lines.add("proxy_next_upstream" + (on.contains("rejected") ? " error" : "")
+                    + (on.contains("timed-out") ? " timeout" : "")
+                    + (on.contains("failed") ? " http_500" : "")
+                    + (module.equals("grpc_") && !on.equals(List.of("rejected")) ? " non_idempotent;" : ";"));
+        }
+        changed.removeIf(key -> key.matches(".*\\.(elsewhere|checkUnejects)") && "true".equals(values.get(key)));
+        if (has(OUTLIERS) && !on.contains("failed") && changed.removeIf(key -> key.startsWith(OUTLIERS))) {
+            changed.add(OUTLIERS);
+        } else if (has(OUTLIERS) && nanos(OUTLIERS + "maxEjectionTime") <= nanos(OUTLIERS + "baseEjectionTime")) {
+            changed.remove(OUTLIERS + "maxEjectionTime");
+        } else if ("false".equals(values.get(ACTIVE + "deep")) && !has(OUTLIERS)) {
+            if (changed.contains(ACTIVE + "deep")) {
+                lines.add("server ... max_fails=1;");
+            }
+            if (changed.contains(ACTIVE + "healthyThreshold")) {
+                lines.add("server ... fail_timeout=" + failSeconds() + "s;");
+                changed.removeIf(key -> key.startsWith(ACTIVE) || key.startsWith(OUTLIERS));
+            }
+            changed.removeIf(key -> key.equals(ACTIVE + "timeout") && changed.contains(TIMEOUT));
+        }
+        return lines;
+    }
+
+    @Override
+    String spelled(String line) {
+        return line.replace("proxy_", module);
+    }
+}
