@@ -4,6 +4,7 @@ import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.Cures;
 import dev.drydock.record.Measure;
+import dev.drydock.record.ProxyLines;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.report.proxy.ProxyAdvice;
@@ -90,9 +91,9 @@ public final class CureWords {
         return new Advice(
                 joined(
                         found.curedBySweep()
-                                ? "The variant " + change(cure.set()) + " passed."
+                                ? "The variant " + change(cure.set(), cure.proxyLines()) + " passed."
                                 : Words.sentence(
-                                        change(cure.set()) + ", " + effect(cure.shift(), "and") + "the run passed"),
+                                        change(cure.set(), cure.proxyLines()) + ", " + effect(cure.shift(), "and") + "the run passed"),
                         worse.isEmpty() ? "" : "But " + String.join(", and ", worse) + ".",
                         margin(cure),
                         found.notes(cure, Cures.Action.NEEDS_CODE) ? "This needs a change to the program." : ""),
@@ -157,7 +158,8 @@ public final class CureWords {
         if (miss == null) {
             return "";
         }
-        return (found.cures().isEmpty() ? "Closest: " : "Closest without more capacity: ") + change(miss.set()) + ", "
+        return (found.cures().isEmpty() ? "Closest: " : "Closest without more capacity: ")
+                + change(miss.set(), List.of()) + ", "
                 + effect(miss.shift(), "but")
                 + switch (miss.flaw()) {
                     case FAILS -> "the run still failed.";
@@ -173,11 +175,19 @@ public final class CureWords {
     }
 
     /** Writes settings as in a file, without those that select the variant. Neighbours share the path before their keys. */
-    private String change(List<String> set) {
-        List<String> words = new ArrayList<>();
+    private String change(List<String> set, List<ProxyLines> proxies) {
+        List<ProxyLines> written =
+                proxies.stream().filter(each -> each.lacking().isEmpty()).toList();
+        List<String> words = new ArrayList<>(written.stream()
+                .map(each -> "the lines for " + each.proxy())
+                .distinct()
+                .toList());
         List<String> removed = new ArrayList<>();
         String lastPath = "";
         for (String setting : set.subList(found.selection().size(), set.size())) {
+            if (written.stream().anyMatch(each -> ProxyLines.isOfProxy(each.service(), setting))) {
+                continue;
+            }
             Cures.Edit edit = found.edits().stream()
                     .filter(each ->
                             each.setting().equals(setting) && !each.key().isEmpty())

@@ -168,7 +168,7 @@ public final class CureSearch {
                 reruns.spent(),
                 end == null ? Cures.End.STOPPED : end,
                 budget.thorough(),
-                failure.goal().map(findings::spelledBy).orElse(List.of()),
+                failure.goal().map(findings::spelledBy).orElseGet(() -> reruns.asLines(findings.closest())),
                 Stream.concat(
                                 findings.shownSettings(best)
                                         .filter(any -> candidates != null)

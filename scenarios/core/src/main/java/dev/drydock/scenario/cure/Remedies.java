@@ -151,6 +151,8 @@ final class Remedies {
             case SUBSETS -> "size up";
             case HOLDING, HOLDING_ANY, HELD_BY, HELD_IN_GROUP -> "servers.cores";
             case UNTIL_CHECKED -> "health.active.interval down; health.active.unhealthyThreshold down";
+            case KEPT_OUT, ALL_MARKED ->
+                "health.active? health.active.healthyThreshold=2; health.outliers? health.outliers.baseEjectionTime down";
             case FEW_EJECTED -> "health.outliers.maxEjectionShare=50%";
             case NEVER_EJECTED -> "health.outliers.consecutiveErrors down";
             case BETWEEN_EJECTIONS -> "health.outliers.baseEjectionTime up";

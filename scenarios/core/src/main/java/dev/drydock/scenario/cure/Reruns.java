@@ -1,10 +1,12 @@
 package dev.drydock.scenario.cure;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.record.Cures;
 import dev.drydock.record.ProxyLines;
 import dev.drydock.scenario.Measuring;
 import dev.drydock.scenario.Precision;
 import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.form.Quantity;
 import dev.drydock.scenario.run.PointRuns;
@@ -55,7 +57,7 @@ final class Reruns {
     private final Map<Order, Result> results = new HashMap<>();
     private final Map<List<String>, SlicedRunner> runners = new LinkedHashMap<>();
     private final Set<List<String>> simulated = new HashSet<>();
-    private final Map<List<String>, List<ProxyLines>> lines = new HashMap<>();
+    private final Map<List<String>, ProxyChanges.Applied> applied = new HashMap<>();
     private final Set<Order> charged = new HashSet<>();
     private BooleanSupplier sliceIsOver = () -> false;
     private long spent;
@@ -176,6 +178,9 @@ final class Reruns {
             runner.extend(order.trials());
         } else {
             charge(OVERHEAD);
+            if (!applied(order.set()).possible()) {
+                return false;
+            }
             List<Variant> variants = runs.load(settings(order.set())).variants();
             if (variants.size() > 1
                     || !original.refused().containsAll(variants.getFirst().refused())) {
@@ -221,9 +226,9 @@ final class Reruns {
         List.copyOf(runners.keySet()).forEach(this::drop);
     }
 
-    /** Returns the selection, followed by these settings. */
+    /** Returns the selection, followed by these settings as the proxies would apply them. */
     List<String> selected(List<String> set) {
-        return Stream.concat(selection.stream(), set.stream()).toList();
+        return Stream.concat(selection.stream(), applied(set).set().stream()).toList();
     }
 
     private List<Setting> settings(List<String> set) {
@@ -232,15 +237,39 @@ final class Reruns {
 
     /** Returns what these settings change, as lines for the files of proxies. */
     List<ProxyLines> proxyLines(List<String> set) {
-        if (original.scenario().services().stream()
-                .allMatch(service -> service.proxy().isEmpty())) {
-            return List.of();
+        return applied(set).lines();
+    }
+
+    /** Spells the settings of a change that is no cure as the lines that they stand for. */
+    List<Cures.Spelling> asLines(Cures.Miss miss) {
+        List<Cures.Spelling> all = new ArrayList<>();
+        List<String> set = miss == null
+                ? List.of()
+                : miss.set().subList(selection.size(), miss.set().size());
+        for (ProxyLines change : proxyLines(set)) {
+            String text = '"' + String.join("\", \"", change.lines()) + '"';
+            for (String setting : set) {
+                if (change.lacking().isEmpty() && ProxyLines.isOfProxy(change.service(), setting)) {
+                    all.add(new Cures.Spelling(setting, text));
+                    text = "";
+                }
+            }
         }
-        return lines.computeIfAbsent(set, any -> {
-            Variant changed = runs.load(settings(set)).variants().getFirst();
-            return ProxyChanges.among(List.of(changed.scenario(), original.scenario()), protocols)
-                    .getFirst();
-        });
+        return all;
+    }
+
+    private ProxyChanges.Applied applied(List<String> set) {
+        return applied.computeIfAbsent(
+                set,
+                any -> ProxyChanges.applied(
+                        original.scenario(), () -> runs.document(List.of()).root(), set, this::load, protocols));
+    }
+
+    private Scenario load(List<String> set) {
+        List<Setting> all = Stream.concat(selection.stream(), set.stream())
+                .map(Setting::parse)
+                .toList();
+        return runs.load(all).variants().getFirst().scenario();
     }
 
     Candidates candidates() {

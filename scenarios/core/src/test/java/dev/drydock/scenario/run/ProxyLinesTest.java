@@ -71,6 +71,7 @@ class ProxyLinesTest {
             haproxy | caller={}                         | # remove timeout server | ''
             haproxy | work=1ms                          | '' | ''
             nginx   | balancer.policy=weighted-round-robin | # name no method: round robin is the default | ''
+            nginx   | balancer.health={ outliers: {}, panic: { threshold: 0% } } | '' | balancer.health.outliers
             nginx   | caller.timeout=1.5s               | proxy_read_timeout 1500ms; | ''
             envoy   | caller.limit={ requests: 9, queue: 7 } | circuit_breakers: { thresholds: [{ max_pending_requests: 7, max_requests: 9, max_connections: 9 }] } | ''
             istio   | caller.limit={ requests: 9, queue: 7 } | connectionPool: { http: { http1MaxPendingRequests: 7, http2MaxRequests: 9 }, tcp: { maxConnections: 9 } } | ''
@@ -137,6 +138,17 @@ class ProxyLinesTest {
                 .flatMap(Cures.Cure::proxyLines)
                 .flatMap(ProxyLines::lines)
                 .contains("balance leastconn");
+    }
+
+    @Test
+    void nginxIsToldToRetryErrorAnswers() {
+        ScenarioRun run = service("proxy=nginx", "servers={ count: 4, faults: [{ at: 1s, sinkhole: s3 }] }");
+        RunRecord failed = run.run();
+
+        isShownAfterStoring(
+                failed.withCures(new CureSearch(run, failed, CureBudget.SMALL).run()),
+                "With the lines for nginx",
+                "proxy_next_upstream error timeout http_500;");
     }
 
     @Test
