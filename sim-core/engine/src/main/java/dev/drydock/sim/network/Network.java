@@ -42,6 +42,7 @@ public final class Network extends Entity {
 
     private static final int ARRIVAL = 0;
     private static final int RESEND = 1;
+    private static final int LATER = 2;
 
     private final Simulation simulation;
     private final NetworkSpec spec;
@@ -160,6 +161,22 @@ public final class Network extends Entity {
         sendAnnounced(from, to, size, message);
     }
 
+    /** Sends a message after a delay. */
+    public void send(int from, int to, int size, Object message, long delayNanos) {
+        announce(from, to, message);
+        sendAnnounced(from, to, size, message, delayNanos);
+    }
+
+    /** Sends an announced message after a delay. */
+    public void sendAnnounced(int from, int to, int size, Object message, long delayNanos) {
+        Runnable sending = () -> sendAnnounced(from, to, size, message);
+        if (delayNanos == 0) {
+            sending.run();
+        } else {
+            simulation.schedule(this, delayNanos, LATER, 0, sending);
+        }
+    }
+
     /** Shows a message to the witness in the step that sends it. It must then be sent or {@linkplain #withdraw withdrawn}. */
     public void announce(int from, int to, Object message) {
         if (witness != null && from != to) {
@@ -276,6 +293,8 @@ public final class Network extends Entity {
         Link link = links[(int) argument];
         if (kind == RESEND) {
             link.connection.resend(simulation.now());
+        } else if (kind == LATER) {
+            ((Runnable) payload).run();
         } else if (link.cuts > 0) {
             drop(link, payload);
         } else {

@@ -40,6 +40,13 @@ class NetworkTest {
     }
 
     @Test
+    void aDelayIsAddedToTheLatency() {
+        network(spec(Distribution.constant(MILLI)).build()).send(0, 1, 100, "late", 2 * MILLI);
+        simulation.run();
+        assertThat(arrivals).containsExactly(new Arrival(3 * MILLI, 0, "late"));
+    }
+
+    @Test
     void jitterIsAddedToTheTopologysLatency() {
         Spec spec = spec(Distribution.constant(10 * MILLI));
         spec.jitter = Optional.of(Distribution.exponential(2.0 * MILLI));
