@@ -40,9 +40,6 @@ class CuresShownTest {
                         List.of(
                                 new Cures.Edit("caller={}", Cures.Action.REMOVES, "caller.retries"),
                                 new Cures.Edit("queues.parked.kafka={}", Cures.Action.ADDS_QUEUE, "queues.parked"),
-                                new Cures.Edit("b=1", Cures.Action.NO_LOAD_MARGIN, ""),
-                                new Cures.Edit("b=1", Cures.Action.NO_WORK_MARGIN, ""),
-                                new Cures.Edit("b=1", Cures.Action.NEEDS_CODE, ""),
                                 new Cures.Edit("a.min=2", Cures.Action.KEEPS, "a.min"))));
     }
 
@@ -63,7 +60,16 @@ class CuresShownTest {
 
     @Test
     void aCureSaysWhatItLacksAndNeeds() {
-        assertThat(CureText.of(cured("b=1", 1), NARROW).replace('\n', ' '))
+        Cures.Cure cure = new Cures.Cure(
+                List.of("b=1"),
+                false,
+                WAIT,
+                List.of(),
+                List.of(),
+                List.of(Cures.Caveat.NO_LOAD_MARGIN, Cures.Caveat.NO_WORK_MARGIN, Cures.Caveat.NEEDS_CODE));
+
+        assertThat(CureText.of(run(List.of(cure), null, Cures.End.DONE, false), NARROW)
+                        .replace('\n', ' '))
                 .contains(
                         "With b: 1,",
                         "It has no margin for a fifth more load or a fifth more work. This needs a change to the program.");

@@ -26,7 +26,10 @@ public record CureJson(
         List<Shift> worse,
 
         @Json(value = "The change for the services that name their proxy.", omitEmpty = true)
-        List<ProxyAdvice> proxyLines) {
+        List<ProxyAdvice> proxyLines,
+
+        @Json(value = "The margins that it lacks, and whether the program must change.", omitEmpty = true)
+        List<Cures.Caveat> caveats) {
 
     @Json(name = "shift", value = "The mean of a measure in the scenario as written, and with a change.")
     record Shift(String measure, double before, double after) {
@@ -120,6 +123,7 @@ public record CureJson(
                 cure.capacity(),
                 Shift.of(cure.shift()),
                 cure.worse().stream().flatMap(shift -> Shift.of(shift).stream()).toList(),
-                advice.proxyLines());
+                advice.proxyLines(),
+                cure.caveats());
     }
 }

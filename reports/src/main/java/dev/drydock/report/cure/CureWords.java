@@ -92,11 +92,11 @@ public final class CureWords {
                 joined(
                         found.curedBySweep()
                                 ? "The variant " + change(cure.set(), cure.proxyLines()) + " passed."
-                                : Words.sentence(
-                                        change(cure.set(), cure.proxyLines()) + ", " + effect(cure.shift(), "and") + "the run passed"),
+                                : Words.sentence(change(cure.set(), cure.proxyLines()) + ", "
+                                        + effect(cure.shift(), "and") + "the run passed"),
                         worse.isEmpty() ? "" : "But " + String.join(", and ", worse) + ".",
                         margin(cure),
-                        found.notes(cure, Cures.Action.NEEDS_CODE) ? "This needs a change to the program." : ""),
+                        cure.caveats().contains(Cures.Caveat.NEEDS_CODE) ? "This needs a change to the program." : ""),
                 run.command()
                         + lastOfEachKey(cure.set()).stream()
                                 .map(setting -> " --set " + CommandLineText.quoted(setting))
@@ -109,9 +109,9 @@ public final class CureWords {
 
     private String margin(Cures.Cure cure) {
         List<String> lacks = Stream.of(
-                        found.notes(cure, Cures.Action.NO_LOAD_MARGIN) ? "a fifth more load" : "",
-                        found.notes(cure, Cures.Action.NO_WORK_MARGIN) ? "a fifth more work" : "",
-                        found.notes(cure, Cures.Action.NO_TIMING_MARGIN) ? "later or longer events" : "")
+                        cure.caveats().contains(Cures.Caveat.NO_LOAD_MARGIN) ? "a fifth more load" : "",
+                        cure.caveats().contains(Cures.Caveat.NO_WORK_MARGIN) ? "a fifth more work" : "",
+                        cure.caveats().contains(Cures.Caveat.NO_TIMING_MARGIN) ? "later or longer events" : "")
                 .filter(each -> !each.isEmpty())
                 .toList();
         return lacks.isEmpty() ? "" : "It has no margin for " + Words.listed(lacks, "or") + ".";
@@ -189,8 +189,7 @@ public final class CureWords {
                 continue;
             }
             Cures.Edit edit = found.edits().stream()
-                    .filter(each ->
-                            each.setting().equals(setting) && !each.key().isEmpty())
+                    .filter(each -> each.setting().equals(setting))
                     .findFirst()
                     .orElse(null);
             if (edit != null) {

@@ -17,7 +17,7 @@ import java.util.List;
  * @param events what they took of the budget
  * @param thorough true if it had the large budget, so that asking for more would not help
  * @param spellings of the keys and settings, if the user wrote other files than a scenario
- * @param edits of the settings in the cures and the closest miss that do not simply change a value, and the notes on whole cures
+ * @param edits of the settings in the cures and the closest miss that do not simply change a value
  */
 public record Cures(
         int variant,
@@ -49,11 +49,6 @@ public record Cures(
         return reruns == 0 && !cures.isEmpty();
     }
 
-    /** Returns true if this is noted about a cure. */
-    public boolean notes(Cure cure, Action action) {
-        return edits.contains(cure.note(action));
-    }
-
     /** What an argument for {@code --set} does to a key, which is given by its whole path. */
     public record Edit(String setting, Action action, String key) {}
 
@@ -64,10 +59,14 @@ public record Cures(
         /** It adds the queue. */
         ADDS_QUEUE,
         /** It repeats a manifest's value, which a change in the same block would reset. */
-        KEEPS,
-        /** A whole cure needs a change to the program. */
+        KEEPS
+    }
+
+    /** What a user must know before relying on a cure. */
+    public enum Caveat {
+        /** It needs a change to the program. */
         NEEDS_CODE,
-        /** A whole cure fails, or only just passes, with a fifth more load. */
+        /** It fails, or only just passes, with a fifth more load. */
         NO_LOAD_MARGIN,
         /** Likewise, if work and starts take a fifth longer. */
         NO_WORK_MARGIN,
@@ -125,21 +124,27 @@ public record Cures(
      * @param proxyLines the change for the services that name their proxy
      */
     public record Cure(
-            List<String> set, boolean capacity, Shift shift, List<Shift> worse, List<ProxyLines> proxyLines) {
+            List<String> set,
+            boolean capacity,
+            Shift shift,
+            List<Shift> worse,
+            List<ProxyLines> proxyLines,
+            List<Caveat> caveats) {
         public Cure {
             set = List.copyOf(set);
             worse = List.copyOf(worse);
             proxyLines = List.copyOf(proxyLines);
+            caveats = List.copyOf(caveats);
         }
 
-        /** Returns a note on all its settings together, which has no key. */
-        public Edit note(Action action) {
-            return new Edit(String.join(" ", set), action, "");
+        /** Returns true if it failed, or only just passed, in a slightly different world. */
+        public boolean lacksMargin() {
+            return caveats.stream().anyMatch(each -> each != Caveat.NEEDS_CODE);
         }
 
         /** Creates a cure without lines for proxies. */
         public Cure(List<String> set, boolean capacity, Shift shift, List<Shift> worse) {
-            this(set, capacity, shift, worse, List.of());
+            this(set, capacity, shift, worse, List.of(), List.of());
         }
     }
 

@@ -248,6 +248,11 @@ final class ChangeSearch {
 
     /** Returns true if no other value is worth trying. */
     private boolean confirm(Lead lead, List<String> set, List<ChangedWorld> defeats) {
+        Approach approach = Approach.of(set);
+        List<Cures.Caveat> caveats = Stream.concat(
+                        defeats.stream().map(ChangedWorld::lack),
+                        Stream.of(Cures.Caveat.NEEDS_CODE).filter(any -> approach == Approach.REWRITES))
+                .toList();
         Confirmation result = Confirmation.of(screen, set);
         Rerun rerun = result.rerun();
         result.flaw()
@@ -259,9 +264,9 @@ final class ChangeSearch {
                                         lead.addsCapacity(),
                                         screen.failure().shiftTo(rerun),
                                         SideEffects.of(screen.failure(), rerun),
-                                        screen.reruns().proxyLines(set)),
-                                Approach.of(set),
-                                defeats));
+                                        screen.reruns().proxyLines(set),
+                                        caveats),
+                                approach));
         if (result.flaw().isEmpty() && !defeats.isEmpty() && !lead.addsCapacity()) {
             // No setting gives a margin to a system that is nearly full.
             Move kept = new Move(Candidate.fixed(lead.key(), false, set), "");

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param lack what is noted about a cure that fails here
  * @param set arguments for {@code --set} that make it
  */
-record ChangedWorld(Cures.Action lack, List<String> set) {
+record ChangedWorld(Cures.Caveat lack, List<String> set) {
 
     private static final DoubleUnaryOperator MORE = value -> 1.2 * value;
 
@@ -69,9 +69,9 @@ record ChangedWorld(Cures.Action lack, List<String> set) {
             longer(keys, event.key() + ".for", timing);
         }
         return Stream.of(
-                        new ChangedWorld(Cures.Action.NO_LOAD_MARGIN, load),
-                        new ChangedWorld(Cures.Action.NO_WORK_MARGIN, work),
-                        new ChangedWorld(Cures.Action.NO_TIMING_MARGIN, timing))
+                        new ChangedWorld(Cures.Caveat.NO_LOAD_MARGIN, load),
+                        new ChangedWorld(Cures.Caveat.NO_WORK_MARGIN, work),
+                        new ChangedWorld(Cures.Caveat.NO_TIMING_MARGIN, timing))
                 .filter(world -> !world.set.isEmpty())
                 .toList();
     }

@@ -7,7 +7,6 @@ import dev.drydock.scenario.run.ScenarioRun;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 
 /**
  * Reruns a failed scenario to find which events are to blame, and which changes make it pass. It runs on the calling thread and
@@ -169,11 +168,9 @@ public final class CureSearch {
                 end == null ? Cures.End.STOPPED : end,
                 budget.thorough(),
                 failure.goal().map(findings::spelledBy).orElseGet(() -> reruns.asLines(findings.closest())),
-                Stream.concat(
-                                findings.shownSettings(best)
-                                        .filter(any -> candidates != null)
-                                        .flatMap(setting -> candidates.edit(setting).stream()),
-                                best.stream().flatMap(findings::notes))
+                findings.shownSettings(best)
+                        .filter(any -> candidates != null)
+                        .flatMap(setting -> candidates.edit(setting).stream())
                         .toList());
     }
 }

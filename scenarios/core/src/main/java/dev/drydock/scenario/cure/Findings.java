@@ -22,10 +22,7 @@ final class Findings {
     /** The changes that helped, by their settings. */
     private final Map<List<String>, Near> misses = new LinkedHashMap<>();
 
-    private final Map<List<String>, Quality> qualities = new LinkedHashMap<>();
-
-    /** @param defeats the worlds in which a cure does not hold */
-    private record Quality(Approach approach, List<ChangedWorld> defeats) {}
+    private final Map<List<String>, Approach> approaches = new LinkedHashMap<>();
 
     private record Near(Cures.Miss miss, double distance, boolean capacity) {}
 
@@ -43,41 +40,27 @@ final class Findings {
         }
     }
 
-    void cured(Cures.Cure cure, Approach approach, List<ChangedWorld> defeats) {
+    void cured(Cures.Cure cure, Approach approach) {
         cures.add(cure);
-        qualities.put(cure.set(), new Quality(approach, defeats));
-    }
-
-    private boolean isTight(Cures.Cure cure) {
-        return !qualities.get(cure.set()).defeats.isEmpty();
+        approaches.put(cure.set(), approach);
     }
 
     /** Returns the number of cures that hold in all changed worlds. */
     long withMargin() {
-        return cures.stream().filter(cure -> !isTight(cure)).count();
+        return cures.stream().filter(cure -> !cure.lacksMargin()).count();
     }
 
     /** Returns the best cures. If none of them has a margin, the best one that has follows. */
     List<Cures.Cure> best(int wanted) {
         List<Cures.Cure> all = cures.stream()
                 .sorted(Comparator.comparingInt(cure -> SideEffects.rank(
-                        qualities.get(cure.set()).approach, cure.capacity(), isTight(cure), cure.worse())))
+                        approaches.get(cure.set()), cure.capacity(), cure.lacksMargin(), cure.worse())))
                 .toList();
         return Stream.concat(
                         all.stream().limit(wanted),
-                        all.stream().filter(cure -> !isTight(cure)).limit(1))
+                        all.stream().filter(cure -> !cure.lacksMargin()).limit(1))
                 .distinct()
                 .toList();
-    }
-
-    /** Returns what a user must know before relying on a cure. */
-    Stream<Cures.Edit> notes(Cures.Cure cure) {
-        Quality quality = qualities.get(cure.set());
-
-        return Stream.concat(
-                        quality.defeats.stream().map(ChangedWorld::lack),
-                        Stream.of(Cures.Action.NEEDS_CODE).filter(any -> quality.approach == Approach.REWRITES))
-                .map(cure::note);
     }
 
     /** Returns the goal's words for all keys and settings here. */

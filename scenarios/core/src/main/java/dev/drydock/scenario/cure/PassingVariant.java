@@ -57,8 +57,7 @@ final class PassingVariant {
                                 roles.contains(KeyRole.CAPACITY),
                                 failure.shiftTo(result),
                                 SideEffects.of(failure, result)),
-                        Approach.of(changed.stream().map(Setting::text).toList()),
-                        List.of());
+                        Approach.of(changed.stream().map(Setting::text).toList()));
             }
         }
     }

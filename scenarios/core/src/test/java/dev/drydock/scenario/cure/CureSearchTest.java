@@ -372,8 +372,7 @@ class CureSearchTest {
                         Candidate.fixed("tight", false, List.of(tight)),
                         Candidate.fixed("wide", false, List.of(API + "caller.timeout=1m", API + "servers.count=4"))));
 
-        assertThat(found.notes(found.cures.getFirst()).map(edit -> edit.action().name()))
-                .containsExactly(lacks.split(" ", -1));
+        assertThat(found.cures.getFirst().caveats().stream().map(Enum::name)).containsExactly(lacks.split(" ", -1));
         assertThat(found.best(3)).map(Cures.Cure::set).hasSize(2).last().isEqualTo(List.of(tight));
     }
 
@@ -390,9 +389,7 @@ class CureSearchTest {
                 API + "servers.cores=32");
 
         assertThat(found.best(3)).map(Cures.Cure::capacity).containsExactly(true, false);
-        assertThat(found.notes(found.best(3).getLast()))
-                .map(Cures.Edit::action)
-                .containsExactly(Cures.Action.NEEDS_CODE);
+        assertThat(found.best(3).getLast().caveats()).containsExactly(Cures.Caveat.NEEDS_CODE);
     }
 
     @ParameterizedTest
@@ -408,8 +405,8 @@ class CureSearchTest {
     void removesTheMechanismOrLeavesAMargin(String name, String cure) {
         Cures found = search(ScenarioRun.of(ScenarioText.read(Path.of("src/test/resources/advice", name + ".yaml"))));
 
-        assertThat(found.cures().getFirst().set()).singleElement().asString().endsWith(cure);
-        assertThat(found.edits()).isEmpty();
+        assertThat(found.cures().getFirst().set()).first().asString().endsWith(cure);
+        assertThat(found.cures().getFirst().caveats()).isEmpty();
     }
 
     @Test

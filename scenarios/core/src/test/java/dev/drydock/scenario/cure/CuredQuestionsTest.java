@@ -32,13 +32,13 @@ class CuredQuestionsTest {
 
     /** These edit the text of a question, and share no code with the search. */
     private static final List<World> WORLDS = List.of(
-            new World(Cures.Action.NO_LOAD_MARGIN, text -> changed(text, "poisson|rate|peak", 1.2, 0)),
+            new World(Cures.Caveat.NO_LOAD_MARGIN, text -> changed(text, "poisson|rate|peak", 1.2, 0)),
             new World(
-                    Cures.Action.NO_WORK_MARGIN,
+                    Cures.Caveat.NO_WORK_MARGIN,
                     text -> changed(text, "work|work: \\{ exponential|ready|sync", 1.2, 0)),
-            new World(Cures.Action.NO_TIMING_MARGIN, text -> changed(changed(text, "for", 1.2, 0), "at|from", 1, 2.5)));
+            new World(Cures.Caveat.NO_TIMING_MARGIN, text -> changed(changed(text, "for", 1.2, 0), "at|from", 1, 2.5)));
 
-    private record World(Cures.Action lack, UnaryOperator<String> change) {}
+    private record World(Cures.Caveat lack, UnaryOperator<String> change) {}
 
     private static String changed(String text, String keys, double factor, double more) {
         return Pattern.compile("\\b(" + keys + "): (\\d+)")
@@ -68,12 +68,12 @@ class CuredQuestionsTest {
             print(file, found);
             boolean cured = false;
             for (Cures.Cure cure : found.cures()) {
-                cured |= WORLDS.stream().noneMatch(world -> found.notes(cure, world.lack()));
+                cured |= WORLDS.stream().noneMatch(world -> cure.caveats().contains(world.lack()));
                 String written = Files.readString(file);
                 for (World world : WORLDS) {
                     String changed = world.change().apply(written);
                     if (!changed.equals(written)
-                            && !found.notes(cure, world.lack())
+                            && !cure.caveats().contains(world.lack())
                             && !passesWithAnotherSeed(new ScenarioText("changed.yaml", changed), cure)) {
                         wrong.add(file + " " + cure.set() + " " + world.lack());
                     }

@@ -157,6 +157,6 @@ class ProxyLinesTest {
         RunRecord failed = run.run();
 
         isShownAfterStoring(
-                failed.withCures(new CureSearch(run, failed, CureBudget.SMALL).run()), "proxy_read_timeout 23ms;");
+                failed.withCures(new CureSearch(run, failed, CureBudget.SMALL).run()), "proxy_read_timeout 30ms;");
     }
 }

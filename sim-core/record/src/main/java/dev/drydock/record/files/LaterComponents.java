@@ -18,7 +18,7 @@ final class LaterComponents {
         if (!run.has("systems")) {
             ((ObjectNode) run).putObject("systems");
         }
-        run.path("cures").path("cures").forEach(cure -> lists(cure, "proxyLines"));
+        run.path("cures").path("cures").forEach(cure -> lists(cure, "proxyLines", "caveats"));
         lists(run.path("setup"), "proxyLines");
         run.path("cures").findValues("measure").forEach(LaterComponents::fillMeasure);
         for (JsonNode variant : run.path("variants")) {

@@ -160,6 +160,9 @@ final class RunJson {
     interface WithProxyLines {
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<?> proxyLines();
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<?> caveats();
     }
 
     interface EventWithMark {
