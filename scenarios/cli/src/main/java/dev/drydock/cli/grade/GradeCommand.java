@@ -20,12 +20,12 @@ import dev.drydock.course.grade.results.GradeJson;
 import dev.drydock.course.grade.results.GradeTable;
 import dev.drydock.course.grade.results.GradeText;
 import dev.drydock.course.grade.results.GradescopeResults;
+import dev.drydock.course.grade.session.ChildExaminer;
 import dev.drydock.course.grade.session.GradeFolder;
 import dev.drydock.course.grade.submission.HandIn;
 import dev.drydock.course.grade.submission.Roster;
 import dev.drydock.course.grade.submission.Submission;
 import dev.drydock.protocol.InputException;
-import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.report.json.JsonTree;
 import dev.drydock.report.text.TextStyle;
@@ -205,7 +205,7 @@ public final class GradeCommand implements Callable<Integer> {
                 chosen,
                 Optional.ofNullable(seed),
                 !each && gradescope == null,
-                allowsPrograms,
+                job -> new ChildExaminer(job, GradeWorker.command(allowsPrograms)),
                 Optional.of(spec.commandLine().getErr()).filter(any -> !quiet));
         return Pass.interruptible(pass, spec, "Stopped before grading began.", interruption -> {
             interruption.stopping(Interruption.WRITING, grading::stop);
@@ -272,7 +272,8 @@ public final class GradeCommand implements Callable<Integer> {
         build.checkFree(checks);
         String name = String.valueOf(folder.toAbsolutePath().normalize().getFileName());
         grading.grade(HandIn.of(name, folder), build, "", gradescope != null, soFar -> {
-            writeFiles(new GradeTable(points, checks, List.of(soFar)));
+            csvFile.ifPresent(file -> file.write(new GradeTable(points, checks, List.of(soFar)).rows()));
+            writeTests(points, grading);
             gradescopeFile.ifPresent(file -> file.write(JsonTree.text(GradescopeResults.of(soFar)) + "\n"));
         });
         return style -> text(grading.grades().getFirst(), chosen, style);
@@ -312,35 +313,36 @@ public final class GradeCommand implements Callable<Integer> {
         for (HandIn submission : roster.submissions()) {
             folderAt(results.resolve(submission.name()), points).checkFree(checks);
         }
-        int count = roster.submissions().size();
-        for (int i = 0; i < count && !grading.isStopped(); i++) {
-            HandIn submission = roster.submissions().get(i);
+        roster.warnings().forEach(warning -> Console.warn(spec.commandLine(), Visible.of(warning)));
+        ClassTable table = new ClassTable(points, checks, grading, csvFile);
+        Optional<OutputFile> kept = table.fill(roster.submissions(), (submission, number) -> {
             String name = submission.name();
-            String place = (i + 1) + " of " + count + ", " + name;
+            String place = number + " of " + roster.submissions().size() + ", " + name;
             if (!quiet && !Console.showsProgress()) {
                 Console.note(spec.commandLine(), "Grading " + Visible.of(place));
             }
             grading.grade(submission, folderAt(results.resolve(name), points), place + ": ", true, grade -> {});
-            writeFiles(new GradeTable(points, checks, grading.grades()));
-        }
+            writeTests(points, grading);
+        });
+        kept.ifPresent(file -> Console.warn(
+                spec.commandLine(), "grading was stopped, so " + file.path() + " still has the earlier table"));
         List<String> notes = new ArrayList<>();
-        if (grading.grades().size() < count) {
-            notes.add("Stopped before " + CountText.of(count - grading.grades().size(), "other submission") + ".");
-        }
         if (!roster.leftOut().isEmpty()) {
             notes.add("Left out: " + String.join(", ", roster.leftOut()) + ".");
         }
+        if (json) {
+            notes.forEach(note -> Console.note(spec.commandLine(), Visible.of(note)));
+        }
         String reports = "Reports: " + results.resolve("NAME").resolve(GradeFolder.REPORT);
-        return style -> new GradeTable(points, checks, grading.grades()).text(style, notes, reports);
+        return style -> table.soFar().text(style, notes, reports);
     }
 
     private GradeFolder folderAt(Path path, Points points) {
         return new GradeFolder(points, path, sentence -> Console.warn(spec.commandLine(), sentence));
     }
 
-    private void writeFiles(GradeTable table) {
-        csvFile.ifPresent(file -> file.write(table.rows()));
-        junit.write(() -> GradeTests.of(table.points().title(), table.grades(), each));
+    private void writeTests(Points points, Grading grading) {
+        junit.write(() -> GradeTests.of(points.title(), grading.grades(), each));
     }
 
     private void print(String text) {

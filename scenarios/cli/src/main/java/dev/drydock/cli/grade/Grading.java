@@ -7,26 +7,27 @@ import dev.drydock.course.grade.Outcome;
 import dev.drydock.course.grade.Points;
 import dev.drydock.course.grade.examine.Examination;
 import dev.drydock.course.grade.results.GradeText;
-import dev.drydock.course.grade.session.ChildExaminer;
 import dev.drydock.course.grade.session.GradeFolder;
 import dev.drydock.course.grade.session.Grader;
 import dev.drydock.course.grade.submission.HandIn;
 import dev.drydock.scenario.text.Visible;
 import java.io.PrintWriter;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
-/** Grades submissions one after the other, each in its own child JVM, until it is stopped. */
+/** Grades submissions one after the other, until it is stopped. */
 final class Grading {
     private final Grader grader;
     private final List<Check> chosen;
-    private final boolean startsPrograms;
+    private final Function<Examination.Job, Examination> examinations;
     private final Optional<PrintWriter> progress;
-    private final List<Grade> grades = new ArrayList<>();
-    private ChildExaminer current;
+    private final Map<String, Grade> grades = new LinkedHashMap<>();
+    private Examination current;
     private boolean stopped;
 
     /** @param progress gets a line that names the current check, if it is a terminal */
@@ -35,11 +36,11 @@ final class Grading {
             List<Check> chosen,
             Optional<Long> seed,
             boolean playsSaved,
-            boolean startsPrograms,
+            Function<Examination.Job, Examination> examinations,
             Optional<PrintWriter> progress) {
         this.chosen = chosen;
         this.grader = new Grader(points, points.withNeeds(chosen), seed, playsSaved, this::start);
-        this.startsPrograms = startsPrograms;
+        this.examinations = examinations;
         this.progress = progress.filter(any -> Console.showsProgress());
     }
 
@@ -47,7 +48,7 @@ final class Grading {
         if (stopped) {
             throw new CancellationException();
         }
-        current = new ChildExaminer(job, GradeWorker.command(startsPrograms));
+        current = examinations.apply(job);
         return current;
     }
 
@@ -63,9 +64,14 @@ final class Grading {
         return stopped;
     }
 
-    /** Returns the grades so far. The last one is unfinished if grading was stopped. */
+    /** Returns the grades so far. Those that grading has not completed are unfinished. */
     List<Grade> grades() {
-        return List.copyOf(grades);
+        return List.copyOf(grades.values());
+    }
+
+    /** Gives a submission an unfinished grade until its turn comes. */
+    void expect(HandIn submission) {
+        grades.put(submission.name(), grader.waiting(submission).counting(chosen));
     }
 
     /**
@@ -75,12 +81,10 @@ final class Grading {
      * @param isSent whether the report is for a student on another machine
      */
     void grade(HandIn submission, GradeFolder out, String place, boolean isSent, Consumer<Grade> afterEach) {
-        int number = grades.size();
         try {
             grader.grade(submission, out, soFar -> {
                 Grade grade = soFar.counting(chosen);
-                grades.subList(number, grades.size()).clear();
-                grades.add(grade);
+                grades.put(submission.name(), grade);
                 out.writeReport(GradeText.report(grade, isSent));
                 afterEach.accept(grade);
                 show(place + next(grade));

@@ -166,7 +166,13 @@ public final class OutputFile {
         }
     }
 
-    private boolean isStream() {
+    /** Returns true if writing would replace an earlier output. */
+    public boolean hasContent() {
+        return !isStream() && !replaceableText().isBlank();
+    }
+
+    /** Returns true for a pipe or a device, where each write adds to the earlier ones. */
+    public boolean isStream() {
         return target.toString().matches(STREAM) || (Files.exists(target) && !Files.isRegularFile(target));
     }
 

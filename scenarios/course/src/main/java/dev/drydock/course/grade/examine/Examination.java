@@ -27,6 +27,9 @@ public interface Examination extends AutoCloseable {
      */
     Outcome examine(Check check, Optional<Long> seed, Optional<Path> saved);
 
+    /** Ends the current work from any thread, if that is possible. */
+    default void stop() {}
+
     @Override
     default void close() {}
 }

@@ -111,6 +111,7 @@ public final class ChildExaminer implements Examination {
     }
 
     /** Ends the child from another thread. The current request and all later ones throw a {@link CancellationException}. */
+    @Override
     public synchronized void stop() {
         stopped = true;
         if (child != null) {

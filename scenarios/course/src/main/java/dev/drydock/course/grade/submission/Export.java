@@ -2,7 +2,6 @@ package dev.drydock.course.grade.submission;
 
 import dev.drydock.course.grade.Author;
 import dev.drydock.course.grade.Points;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -23,6 +22,7 @@ final class Export {
     private final Map<String, ExportName> names = new TreeMap<>();
     private final Map<String, Author> fromReceipts = new TreeMap<>();
     private final List<String> leftOut = new ArrayList<>();
+    private final CanvasNames canvas;
 
     Export(Points points, List<Upload> uploads) {
         uploads.forEach(upload ->
@@ -32,10 +32,10 @@ final class Export {
                 .filter(entry -> names.get(entry).isReceipt())
                 .toList()
                 .forEach(this::readReceipt);
-        byStudent().stream()
-                .filter(this::areSeveralStudents)
-                .flatMap(List::stream)
-                .forEach(names::remove);
+        Map<String, List<Upload>> others = new TreeMap<>(entries);
+        others.keySet().removeAll(names.keySet());
+        canvas = new CanvasNames(points, others);
+        names.putAll(canvas.accepted());
         for (String entry : entries.keySet()) {
             if (entry.endsWith("/") || Submission.mayBeWhole(points, entry)) {
                 names.computeIfAbsent(entry, ExportName::plain);
@@ -48,15 +48,7 @@ final class Export {
     /** A receipt has the full name, a user name that may contain underscores, and the files that Blackboard has renamed. */
     private void readReceipt(String entry) {
         ExportName receipt = names.get(entry);
-        String text;
-        try (Scratch scratch = new Scratch()) {
-            text = new StudentFile(
-                            entry, entries.get(entry).getFirst().content().on(scratch), 0)
-                    .text()
-                    .orElse("");
-        } catch (IOException | IllegalArgumentException unreadable) {
-            return;
-        }
+        String text = entries.get(entry).getFirst().read(StudentFile::text).orElse("");
         RECEIPT_NAME
                 .matcher(text)
                 .results()
@@ -72,21 +64,15 @@ final class Export {
         });
     }
 
-    /** A teacher's own names can look like Canvas's, as {@code lab_1_2026001_Raft.java} does. Canvas numbers its copies. */
-    private boolean areSeveralStudents(List<String> group) {
-        List<String> files = group.stream()
-                .map(names::get)
-                .filter(name -> name.upload() > 0)
-                .map(ExportName::file)
-                .toList();
-        return files.stream().anyMatch(file -> Collections.frequency(files, file) > 2);
-    }
-
     private Collection<List<String>> byStudent() {
         return names.keySet().stream()
                 .collect(Collectors.groupingBy(
                         entry -> names.get(entry).student(), LinkedHashMap::new, Collectors.toList()))
                 .values();
+    }
+
+    List<String> warnings() {
+        return canvas.warnings();
     }
 
     /** Returns the entries that belong to no student, each with the reason. */

@@ -24,7 +24,11 @@ record ExportName(String student, Author author, String attempt, long upload, St
     private static final Pattern BLACKBOARD =
             Pattern.compile("(.+?_([^_]+))_attempt_(\\d{4}(?:-\\d\\d){5})(?:_([^/]+)|\\.txt)");
 
-    /** @param entry ends with a slash if it is a folder */
+    /**
+     * Reads a name from Moodle or Blackboard, whose own words identify them.
+     *
+     * @param entry ends with a slash if it is a folder
+     */
     static Optional<ExportName> of(String entry) {
         Matcher moodle = MOODLE.matcher(entry);
         if (moodle.matches()) {
@@ -42,6 +46,11 @@ record ExportName(String student, Author author, String attempt, long upload, St
                     0,
                     Objects.requireNonNullElse(blackboard.group(4), "")));
         }
+        return Optional.empty();
+    }
+
+    /** Reads a name as if it came from Canvas; {@link CanvasNames} decides whether it does. */
+    static Optional<ExportName> asCanvas(String entry) {
         return CANVAS.stream()
                 .map(pattern -> pattern.matcher(entry))
                 .filter(Matcher::matches)

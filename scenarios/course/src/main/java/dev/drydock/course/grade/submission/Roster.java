@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 public final class Roster implements AutoCloseable {
     private final Optional<Zip> zip;
     private final List<HandIn> submissions;
+    private final List<String> warnings;
     private final List<String> leftOut = new ArrayList<>();
 
     /**
@@ -33,6 +34,7 @@ public final class Roster implements AutoCloseable {
         }
         Export export = new Export(points, zip.map(this::inZip).orElseGet(() -> inFolder(all, points, out)));
         submissions = export.students();
+        warnings = export.warnings();
         leftOut.addAll(export.leftOut());
         if (submissions.isEmpty()) {
             close();
@@ -50,15 +52,25 @@ public final class Roster implements AutoCloseable {
         return List.copyOf(leftOut);
     }
 
+    /** Says what was assumed where the names of files are ambiguous. */
+    public List<String> warnings() {
+        return warnings;
+    }
+
     private List<Upload> inZip(Zip export) {
         List<Upload> files = new ArrayList<>(export.files());
+        List<String> names = export.names();
         while (true) {
             files.stream()
                     .filter(file -> FileNames.leadsOutside(file.top()))
                     .forEach(file -> leftOut.add(file.name() + " (a path outside the zip)"));
-            files.removeIf(file -> FileNames.leadsOutside(file.top())
-                    || FileNames.isClutter(file.top().replace("/", "")));
+            files.removeIf(file -> isSkipped(file.top()));
             List<String> tops = files.stream().map(Upload::top).distinct().toList();
+            names.stream()
+                    .map(name -> name.replaceFirst("/.*", "/"))
+                    .distinct()
+                    .filter(top -> !top.isEmpty() && !tops.contains(top) && !isSkipped(top))
+                    .forEach(top -> leftOut.add(top + " (an empty folder or a link)"));
             if (tops.size() != 1
                     || !tops.getFirst().endsWith("/")
                     || ExportName.of(tops.getFirst()).isPresent()) {
@@ -66,7 +78,15 @@ public final class Roster implements AutoCloseable {
             }
             // The zip was made from the folder of all submissions.
             files.replaceAll(file -> file.named(file.belowTop()));
+            names = names.stream()
+                    .filter(name -> name.startsWith(tops.getFirst()))
+                    .map(name -> name.substring(tops.getFirst().length()))
+                    .toList();
         }
+    }
+
+    private static boolean isSkipped(String top) {
+        return FileNames.leadsOutside(top) || FileNames.isClutter(top.replace("/", ""));
     }
 
     private List<Upload> inFolder(Path folder, Points points, Path out) {

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A file or folder that a student has handed in, which may still be inside a zip.
@@ -23,6 +25,15 @@ record Upload(String name, int age, Content content) {
                 FileNames.of(path) + (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) ? "/" : ""),
                 0,
                 scratch -> path);
+    }
+
+    /** Unpacks a file for as long as the reader needs it. Returns nothing if it is damaged. */
+    <T> Optional<T> read(Function<StudentFile, Optional<T>> reader) {
+        try (Scratch scratch = new Scratch()) {
+            return reader.apply(new StudentFile(name, content.on(scratch), age));
+        } catch (IOException | IllegalArgumentException unreadable) {
+            return Optional.empty();
+        }
     }
 
     Upload named(String other) {

@@ -39,6 +39,11 @@ final class Zip implements AutoCloseable {
                 .toList();
     }
 
+    /** Lists the names of all entries, including folders and links. */
+    List<String> names() {
+        return Collections.list(zip.getEntries()).stream().map(Zip::name).toList();
+    }
+
     /** Many archivers write UTF-8 without saying so. Windows writes the code page of DOS, and sometimes backslashes. */
     private static String name(ZipArchiveEntry entry) {
         boolean isDos = entry.getNameSource() == ZipArchiveEntry.NameSource.NAME

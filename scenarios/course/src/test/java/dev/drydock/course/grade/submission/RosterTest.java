@@ -111,6 +111,26 @@ final class RosterTest {
     }
 
     @Test
+    void anEmptyFolderInAZipIsNamed() throws IOException {
+        assertThat(rows(zip("all/", "", "all/ann/Raft.java", WORK, "all/ben/", "", "all/cem/Raft.java", WORK)))
+                .hasSize(3)
+                .endsWith("ben/ (an empty folder or a link)");
+    }
+
+    @Test
+    void twoSolutionsAreOneStudentsOnlyAmongOtherNames() throws IOException {
+        try (Roster roster = roster(RAFT, zip("a_1_1_Raft.java", WORK, "a_1_2_Mine.java", WORK))) {
+            assertThat(roster.submissions()).hasSize(2);
+            assertThat(roster.warnings()).singleElement().asString().contains("a_1_* may not come from Canvas");
+        }
+        try (Roster roster = roster(
+                RAFT, zip("a_1_1_Raft.java", WORK, "a_1_2_Mine.java", WORK, "b_2_3_b.zip", "", "c_3_text.html", ""))) {
+            assertThat(roster.submissions()).hasSize(3);
+            assertThat(roster.warnings()).singleElement().asString().contains("as on Canvas: a_1_*;");
+        }
+    }
+
+    @Test
     void moodleZippedAgainOnWindows() throws IOException {
         assertThat(rows(encoded(
                         Charset.forName("IBM437"),
