@@ -65,6 +65,23 @@ class ContinuationTest {
     }
 
     @Test
+    void aRequestBehindTheBacklogOfApplyingIsRefusedAndNotLost() {
+        Tape tape = new Tape(3);
+        TrialRun run = Trials.of(spec("""
+            scenario: backlog
+            duration: 1s
+            nodes: { group: { protocol: raft, count: 3, leader: n1 }, cpu: { perApply: 10ms }, raft: { maxPending: 20 } }
+            workload: { arrivals: { constant: 150/s }, operations: { write: 100% } }
+            """), 1, null, tape);
+        while (run.step()) {
+            // No node goes down.
+        }
+        assertThat(tape.messages().losses(0, Long.MAX_VALUE))
+                .isNotEmpty()
+                .allMatch(loss -> loss.why().sentence("write", "a client", "n1").contains("is refused"));
+    }
+
+    @Test
     void aMessageThatWaitsForTheProcessorBelongsToTheStepThatSentIt() {
         Tape tape = new Tape(3);
         TrialRun run = Trials.of(spec(SCENARIO.replace("disk: { sync: 2ms }", "cpu: { perSend: 1ms }")), 1, null, tape);

@@ -113,9 +113,13 @@ final class NodeEvents<S> {
 
     /** A message that waited for the processor, or for the end of a pause, was lost because the node went down. */
     void dropped(int from, Object message) {
+        dropped(from, message, MessageLoss.RECEIVER_DOWN);
+    }
+
+    void dropped(int from, Object message, MessageLoss why) {
         if (witness != null) {
             int sender = from < count ? from + 1 : Witness.CLIENTS;
-            witness.lost(simulation.now(), sender, id.number(), message, MessageLoss.RECEIVER_DOWN);
+            witness.lost(simulation.now(), sender, id.number(), message, why);
         }
     }
 }
