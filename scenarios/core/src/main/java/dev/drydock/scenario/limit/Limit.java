@@ -170,11 +170,18 @@ public enum Limit {
             PresetConditions::removesQuorum),
 
     @ShownIf(
-            "the answer is about latency, throughput or losses, with `nodes.like` and clients that write to the nearest node or stay with one")
+            "the answer is about latency, throughput or losses, or redirects lose operations, with `nodes.like` and clients that write to the nearest node or stay with one")
     PRESET_REDIRECTS(
             GROUPS,
             "Followers redirect writes here. Those of etcd and ZooKeeper forward them, and take the work for those clients off the leader.",
             PresetConditions::redirectsWrites),
+
+    @ShownIf(
+            "clients send linearizable reads to a group like ZooKeeper, and the answer is about their latency or the capacity")
+    ZOOKEEPER_READS(
+            GROUPS,
+            "Reads are linearizable here. Without sync, those of ZooKeeper are local and may be stale: set nodes.raft.reads to stale.",
+            PresetConditions::syncsReads),
 
     @ShownIf("a group like etcd has learners, and clients send linearizable reads to the nearest node")
     ETCD_LEARNER_READS(

@@ -1,13 +1,17 @@
 package dev.drydock.scenario.limit;
 
 import dev.drydock.raft.RaftOptions;
+import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
+import dev.drydock.record.Traits;
+import dev.drydock.record.course.OperationCause;
 import dev.drydock.scenario.Nodes;
 import dev.drydock.scenario.Preset;
 import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.operator.OperatorSpec;
 import dev.drydock.sim.operator.RandomTask;
 import dev.drydock.sim.operator.Task;
+import dev.drydock.sim.workload.ArrivalSpec;
 import dev.drydock.sim.workload.Contact;
 import dev.drydock.sim.workload.WorkloadSpec;
 import java.util.Optional;
@@ -52,12 +56,28 @@ final class PresetConditions {
     }
 
     static boolean redirectsWrites(Situation at) {
-        return (at.movesLatency(Double.POSITIVE_INFINITY) || asksOfCounts(at))
+        boolean loses = at.results().causes().stream()
+                .anyMatch(each -> each.fate().isLoss() && each.cause().name().equals(OperationCause.REDIRECT.id()));
+        return (loses || at.movesLatency(Double.POSITIVE_INFINITY) || asksOfCounts(at))
                 && holds(at, cluster -> cluster.group().count() > 1)
                 && clients(
                         at,
                         load -> load.operations().read() < 1
                                 && (load.stays() || load.clients().contact().equals(Optional.of(Contact.NEAREST))));
+    }
+
+    static boolean syncsReads(Situation at) {
+        boolean latency = at.asked().stream()
+                .map(MeasureSummary::measure)
+                .anyMatch(each -> each.is(Traits.Kind.LATENCY)
+                        && (each.name().contains("read.") || each.name().contains("all.")));
+        boolean atCapacity =
+                GroupConditions.isOverloaded(at) || clients(at, load -> load.starts() instanceof ArrivalSpec.Closed);
+        return at.isLike(Preset.ZOOKEEPER)
+                && (latency || (atCapacity && asksOfCounts(at)))
+                && !at.trial().readsMayBeStale()
+                && holds(at, cluster -> cluster.group().count() > 1)
+                && clients(at, load -> load.operations().read() > 0);
     }
 
     static boolean readsAtLearner(Situation at) {

@@ -89,6 +89,15 @@ final class LimitCases {
                 """.formatted(system, group, task);
     }
 
+    private static String staying(String answer) {
+        return """
+                duration: 1s
+                nodes: { like: zookeeper, group: { protocol: raft, count: 3 } }
+                workload: { arrivals: { constant: 20/s }, clients: { stay: true } }
+                answer: %s
+                """.formatted(answer);
+    }
+
     private static String nearest(String key) {
         return """
                 duration: 1s
@@ -383,6 +392,18 @@ final class LimitCases {
                     "like: etcd, ",
                     ""),
             of(Limit.PRESET_REDIRECTS, nearest("contact"), "contact", "reads", "like: etcd, ", ""),
+            of(Limit.PRESET_REDIRECTS, staying("outage"), "stay: true", "contact: nearest"),
+            of(
+                    Limit.ZOOKEEPER_READS,
+                    staying("read.p99"),
+                    "read.p99",
+                    "write.p99",
+                    "read.p99",
+                    "throughput",
+                    "zookeeper",
+                    "etcd",
+                    "zookeeper",
+                    "zookeeper, raft: { reads: stale }"),
             of(
                     Limit.ETCD_LEARNER_READS,
                     nearest("reads"),
