@@ -162,6 +162,23 @@ class HotMachinesTest {
         assertThat(Answer.of(run).orElseThrow()).contains("m3 has 33 % of the average");
     }
 
+    @ParameterizedTest
+    @Tag("simulation")
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                SPREAD + "nodes.cpu.perRequest=20ms; faults=[{at: 5s, for: 2s, slow: m1, factor: 20}] | m3 has 50 %",
+                "nodes.group.leader=m3; nodes.cpu.perApply=8ms | m3 has 50 %",
+                "nodes.group.leader=m3; nodes.cpu.perRequest=8ms | m3 led 12",
+            })
+    void aWeakMachineIsExplainedByWhatAddsToItsWork(String settings, String words) {
+        RunRecord run = run("machines={groups: [{count: 2, cpu: 1}, {count: 1, cpu: 1, speed: 0.4}]}; duration=20s;"
+                + " nodes.raft={heartbeat: 1s, electionTimeout: 5s..6s}; workload.arrivals={constant: 36/s};"
+                + " workload.timeout=1s; workload.giveUp=1s; answer=shards.busy.max; " + settings);
+
+        assertThat(Answer.of(run).orElseThrow()).contains(words);
+    }
+
     @Test
     void placesAreNoKeyIfAllAreEquallyFar() {
         assertThat(Answer.of(run("machines.zones=[a, b, c]; network.latency=5ms; answer=write.p50"))

@@ -3,7 +3,6 @@ package dev.drydock.verdict;
 import static dev.drydock.record.course.MachineLoads.average;
 
 import dev.drydock.record.FaultBand;
-import dev.drydock.record.Measures;
 import dev.drydock.record.NodeResource;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.ShardMeasures;
@@ -15,9 +14,7 @@ import dev.drydock.record.course.MachineLoads;
 import dev.drydock.record.course.MachineLoads.Period;
 import dev.drydock.record.course.OperationCause;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -33,28 +30,16 @@ import java.util.stream.Stream;
  */
 public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
 
-    private static final double FULL = 0.9;
-
-    /** Beside a full machine, an average utilisation from this on leaves little to gain by balancing. */
-    private static final double NEARLY_FULL = 0.8;
+    static final double FULL = 0.9;
 
     /** A machine that is full for this share of the time limits the group, and only that time is explained. */
     private static final double OFTEN = 0.2;
 
-    /** Chance alone lifts the busiest machine almost this far above the average. */
-    private static final double UNEVEN = 1.25;
-
     /** A shard is hot above this multiple of the average shard's operations. */
-    private static final double HOT = 2;
+    static final double HOT = 2;
 
     /** A machine is named if it is the busiest for this share of the time. */
     private static final double MOSTLY = 0.8;
-
-    /** An operation itself needs far fewer messages than this, even with many replicas. */
-    private static final double MANY_MESSAGES = 50;
-
-    /** Operations that wait for processors for less than this share of the busy time are not most of the work on all replicas. */
-    private static final double LITTLE_WORK = 0.1;
 
     /** Why it is busier. */
     public enum Reason {
@@ -225,7 +210,7 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
         return values.size() == 1 ? Optional.of(values.getFirst()) : Optional.empty();
     }
 
-    /** The judgement of one trial. */
+    /** The busiest machine of one trial. */
     public static final class InTrial {
 
         private final TrialRecord trial;
@@ -234,10 +219,10 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
         private final List<Period> all;
 
         /** The periods that are explained. */
-        private final List<Period> periods;
+        final List<Period> periods;
 
         /** The busiest machine over the whole measured time; of several full ones, the busiest with the warm-up. */
-        private final int overall;
+        final int overall;
 
         private final Reason reason;
 
@@ -254,7 +239,7 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
                     .max(Comparator.comparingDouble(
                             machine -> loads.withWarmup().of(heat, machine)))
                     .orElse(whole.highest(heat));
-            this.reason = judge();
+            this.reason = new HeatJudge(this, trial, loads, heat).judge();
         }
 
         private static Optional<InTrial> of(TrialRecord trial, MachineLoads loads, String measure) {
@@ -271,7 +256,7 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
         }
 
         /** Utilisation cannot rank machines that are full at once, so the rest of the trial does. */
-        private int busiest(Period period) {
+        int busiest(Period period) {
             return heat == Quantity.BUSY && period.of(heat, overall) >= FULL ? overall : period.highest(heat);
         }
 
@@ -285,129 +270,32 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
                     .toList();
         }
 
-        private double hot(Quantity quantity) {
+        double hot(Quantity quantity) {
             return average(periods, period -> period.of(quantity, busiest(period)));
         }
 
-        private double usual(Quantity quantity) {
+        double usual(Quantity quantity) {
             return average(periods, period -> period.mean(quantity));
         }
 
-        private double factor(Quantity quantity) {
-            return usual(quantity) > 0 ? hot(quantity) / usual(quantity) : 1;
-        }
-
-        private boolean isFull() {
+        boolean isFull() {
             return heat == Quantity.BUSY && hot(heat) >= FULL;
         }
 
-        private long lostMachines() {
+        long lostMachines() {
             return IntStream.range(0, loads.names().size())
                     .filter(machine -> isFull() && average(periods, period -> period.of(Quantity.DOWN, machine)) > 0.5)
                     .count();
         }
 
-        /** The largest factor is the reason, unless the machines hardly differ. */
-        private Reason judge() {
-            if (heat == Quantity.BUSY && lostMostTo(OperationCause.SLOW_PROCESSOR)) {
-                return Reason.SLOWED;
-            }
-            Map<Reason, Double> factors = factors();
-            double together = factors.values().stream().reduce(1.0, (one, other) -> one * other);
-            // Resends from a full machine can fill the others, so what counts is whether they had room before.
-            boolean filledAlone = loads.firstBusy(overall, FULL)
-                    .filter(first -> first.mean(heat) < FULL)
-                    .isPresent();
-            double rest = Math.max(factor(heat) / together, slowdown());
-            boolean even = isFull()
-                    ? usual(heat) >= NEARLY_FULL && (!filledAlone || Math.max(together, slowdown()) < UNEVEN)
-                    : Math.max(factor(heat), slowdown()) < UNEVEN;
-            boolean fullReplica = heat == Quantity.BUSY
-                    && hot(heat) < NEARLY_FULL
-                    && trial.measures().getOrDefault(NodeResource.CPU.measure(NodeResource.MAX), 0.0) >= FULL;
-            if (even && isMostlyHeartbeats()) {
-                return Reason.HEARTBEATS;
-            } else if (even) {
-                return isFull() ? Reason.ALL_FULL : fullReplica ? Reason.FULL_REPLICA : Reason.EVEN;
-            }
-            if (slowdown() > Math.sqrt(Math.max(UNEVEN, rest))) {
-                factors.put(Reason.SLOWED, rest);
-            } else if (fullReplica) {
-                // Its machine has room, so the other leaders there do not matter.
-                factors.keySet().retainAll(List.of(Reason.SMALLER, Reason.FEW_SHARDS));
-                factors.put(Reason.FULL_REPLICA, Math.max(UNEVEN, Math.max(rest, hottestShard())));
-            } else {
-                factors.put(
-                        factor(Quantity.REPLICAS) > Math.sqrt(Math.max(1, rest))
-                                ? Reason.MANY_REPLICAS
-                                : isSlowed() ? Reason.SLOWED : Reason.OTHER_WORK,
-                        rest);
-            }
-            Reason largest = factors.keySet().stream()
-                    .max(Comparator.comparingDouble(factors::get))
-                    .orElseThrow();
-            return (largest == Reason.MANY_LEADERS || largest == Reason.MORE_OPERATIONS) && leadersKeepMoving()
-                    ? Reason.MOVING
-                    : largest;
-        }
-
-        /** Returns by what factor its size, its leaders and their shards each lift the machine above the average. */
-        private Map<Reason, Double> factors() {
-            Map<Reason, Double> factors = new EnumMap<>(Reason.class);
-            factors.put(Reason.SMALLER, heat == Quantity.BUSY ? 1 / factor(Quantity.SIZE) : 1);
-            double leaders = hot(Quantity.LEADERS) > 0 ? factor(Quantity.LEADERS) : 1;
-            double asked = leaders * skew(hot(Quantity.LEADERS));
-            double shard = skew(usual(Quantity.LEADERS));
-            factors.put(Reason.HOT_SHARD, shard);
-            factors.put(hot(Quantity.LEADERS) <= 1 ? Reason.FEW_SHARDS : Reason.MANY_LEADERS, asked / shard);
-            if (heat != Quantity.LEADERS && hot(Quantity.LOAD) > 0 && !(isFull() && usual(heat) >= FULL)) {
-                // A full machine answers less than it is asked; if all are full, their answers tell nothing.
-                factors.put(Reason.MORE_OPERATIONS, Math.max(factor(Quantity.LOAD) / asked, isFull() ? 1 : 0));
-            }
-            return factors;
-        }
-
         /** Returns the operations of the hottest shard, as a multiple of the average shard's. */
-        private double hottestShard() {
+        double hottestShard() {
             return trial.measures().getOrDefault(ShardMeasures.HOTTEST, 0.0)
                     * usual(Quantity.LEADERS)
                     * (double) (loads.names().size() - lostMachines());
         }
 
-        /** Returns the factor by which a hot shard raises its operations, if it has this many leaders. */
-        private double skew(double leaders) {
-            if (heat == Quantity.LEADERS
-                    || hottestShard() <= HOT
-                    || hot(Quantity.TOP_SHARD) <= usual(Quantity.TOP_SHARD)) {
-                return 1;
-            }
-            double share = trial.measures().get(ShardMeasures.HOTTEST);
-            double otherShard = (1 - share) / (1 - share / hottestShard());
-            return otherShard + (hottestShard() - otherShard) / Math.max(1, leaders);
-        }
-
-        /** Returns the factor by which faults stretched the operations' time on CPUs; 0 if none did. */
-        private double slowdown() {
-            double slowed = heat == Quantity.BUSY ? secondsEach(OperationCause.SLOW_PROCESSOR.id()::equals) : 0;
-            return slowed > 0 ? 1 + slowed / secondsEach(OperationCause.PROCESSOR.id()::equals) : 0;
-        }
-
-        /** Returns true if a fault slowed it for most of the time, even if no operation waited for it. Services would be other work. */
-        private boolean isSlowed() {
-            return heat == Quantity.BUSY
-                    && !trial.measures().containsKey(Measures.ARRIVALS)
-                    && 2 * periods.stream().filter(this::isSlowedIn).count() > periods.size();
-        }
-
-        private boolean isSlowedIn(Period period) {
-            String name = loads.names().get(busiest(period));
-            return trial.faults().stream()
-                    .filter(fault -> fault.fromNanos() < period.untilNanos && period.fromNanos < fault.untilNanos())
-                    .map(FaultBand::disruption)
-                    .anyMatch(fault -> fault.slowsNodes() && fault.nodes().contains(name));
-        }
-
-        private boolean lostMostTo(OperationCause cause) {
+        boolean lostMostTo(OperationCause cause) {
             return trial.causes().stream()
                     .filter(each -> each.fate().isLoss())
                     .max(Comparator.comparingDouble(each -> (double) each.count()))
@@ -416,7 +304,7 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
         }
 
         /** Returns the mean time that an operation spent on the causes with some names. */
-        private double secondsEach(Predicate<String> cause) {
+        double secondsEach(Predicate<String> cause) {
             return trial.times().stream()
                     .filter(time -> time.measure().equals("all"))
                     .flatMap(time -> time.parts().stream())
@@ -425,44 +313,7 @@ public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
                     .sum();
         }
 
-        /** Services, lost operations and elections are other work, which cannot be told apart here. */
-        private boolean isMostlyHeartbeats() {
-            double secondsEach = secondsEach(OperationCause.PROCESSOR.id()::equals);
-            return heat == Quantity.BUSY
-                    && loads.has(Quantity.LEADERS)
-                    && Stream.of(Measures.ARRIVALS, Measures.LOST_OPERATIONS, ShardMeasures.LEADER_CHANGES)
-                            .allMatch(other -> trial.measures().getOrDefault(other, 0.0) == 0)
-                    && trial.measures().getOrDefault(Measures.MESSAGES_PER_OPERATION, 0.0) >= MANY_MESSAGES
-                    && usual(Quantity.LOAD) * secondsEach < LITTLE_WORK * usual(heat) * usual(Quantity.SIZE);
-        }
-
-        /** Compares how far the counts of leaders travel, apart from faults, with how far they get. */
-        private boolean leadersKeepMoving() {
-            double travelled = 0;
-            double[] net = new double[loads.names().size()];
-            List<Period> steps = loads.periods(Quantity.LEADERS);
-            for (int i = 1; i < steps.size(); i++) {
-                Period before = steps.get(i - 1);
-                Period after = steps.get(i);
-                if (Recovery.faults(trial).stream()
-                        .noneMatch(fault ->
-                                fault.fromNanos() < after.untilNanos && before.fromNanos < fault.untilNanos())) {
-                    for (int machine = 0; machine < net.length; machine++) {
-                        double change = after.of(Quantity.LEADERS, machine) - before.of(Quantity.LEADERS, machine);
-                        travelled += Math.abs(change);
-                        net[machine] += change;
-                    }
-                }
-            }
-            double needed = 0;
-            for (double change : net) {
-                needed += Math.abs(change);
-            }
-            return machine().isEmpty()
-                    && travelled > 2 * needed + 4 * Math.max(1, hot(Quantity.LEADERS) - usual(Quantity.LEADERS));
-        }
-
-        private Optional<String> machine() {
+        Optional<String> machine() {
             int[] times = new int[loads.names().size()];
             periods.forEach(period -> times[busiest(period)]++);
             return IntStream.range(0, times.length)
