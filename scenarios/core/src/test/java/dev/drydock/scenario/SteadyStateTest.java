@@ -2,7 +2,9 @@ package dev.drydock.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,6 +51,69 @@ class SteadyStateTest {
     void aGroupHasNoneIfItsLoadRatherThanAFaultPilesOperationsUp(
             double overloaded, String cpu, String arrivals, String fault) {
         assertThat(group(cpu, arrivals, fault, "")).containsEntry("overloaded", overloaded);
+    }
+
+    /** The capacity is 20/s. A follower's faults do not change it; one that passes must leave time to see the backlog grow. */
+    @ParameterizedTest
+    @Tag("simulation")
+    @CsvSource(delimiter = '|', textBlock = """
+        1 | constant: 30/s | 60s | ''
+        1 | constant: 40/s | 1s  | ''
+        0 | constant: 10/s | 1s  | ''
+        1 | profile: [ { at: 0s, rate: 32/s }, { at: 19900ms, rate: 30/s } ] | 60s | ''
+        0 | spike: { rate: 10/s, peak: 32/s, at: 1s, for: 18900ms }          | 60s | ''
+        1 | constant: 15/s | 60s | { at: 11s, slow: n1, factor: 4 }
+        1 | constant: 15/s | 60s | { at: 16s, slow: n1, factor: 4 }
+        0 | constant: 5/s  | 60s | { at: 16s, slow: n1, factor: 2 }
+        0 | constant: 15/s | 60s | { at: 11s, slow: n1, factor: 4, for: 8s }
+        0 | constant: 15/s | 1s  | { at: 11s, slow: n1, factor: 4, for: 8s }
+        """)
+    void aLoadAboveTheCapacityAtTheEndIsAnOverloadWhateverHappensToAFollower(
+            double overloaded, String arrivals, String patience, String fault) {
+        for (String harmless : List.of(
+                "",
+                "{ at: 0s, crash: n3 },",
+                "{ at: 12s, crash: n3 },",
+                "{ at: 19s, isolate: n3 },",
+                "{ at: 12s, slow: n3, factor: 1.1, for: 100ms },",
+                "{ at: 12s, slow: n3, factor: 1.1, for: 6s },",
+                "{ at: 17s, slow: n3, factor: 1.1 },")) {
+            String scenario = """
+                duration: 20s
+                nodes:
+                  cpu: { perApply: 50ms }
+                  group: { protocol: raft, count: 3, leader: n1 }
+                  raft: { heartbeat: 1s, electionTimeout: 5s..9s }
+                workload: { arrivals: { %s }, operations: { write: 100%% }, keys: { uniform: 1000 }, timeout: %s, giveUp: %s }
+                faults: [ %s %s ]
+                """.formatted(arrivals, patience, patience, harmless, fault);
+
+            assertThat(InlineTrials.trial(scenario).measures().get("overloaded"))
+                    .as(harmless)
+                    .isEqualTo(overloaded);
+        }
+    }
+
+    /** With a drift, the capacity is not calculated. */
+    @ParameterizedTest
+    @CsvSource({
+        "1, 150, ''",
+        "0, 50, ''",
+        "1, 150, 'drift: [ { at: 1s, speed: 1.01 } ]'",
+        "0, 50, 'drift: [ { at: 1s, speed: 1.01 } ]'"
+    })
+    void aSpikeExcusesAServiceOnlyIfItCanServeTheFinalRate(double overloaded, int rate, String servers) {
+        String scenario = """
+            duration: 20s
+            services:
+              api:
+                traffic: { arrivals: { profile: [ { at: 0s, rate: 160/s }, { at: 19s, rate: 160/s }, { at: 19900ms, rate: %d/s } ] } }
+                balancer: { policy: random }
+                work: 10ms
+                servers: { %s }
+            """.formatted(rate, servers);
+
+        assertThat(InlineTrials.trial(scenario).measures().get("overloaded")).isEqualTo(overloaded);
     }
 
     @Test

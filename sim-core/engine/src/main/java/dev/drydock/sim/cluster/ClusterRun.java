@@ -30,12 +30,9 @@ import dev.drydock.sim.network.Network;
 import dev.drydock.sim.node.Replicas;
 import dev.drydock.sim.node.Resident;
 import dev.drydock.sim.node.SimNode;
-import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.shard.ShardView;
 import dev.drydock.sim.trace.Tracing;
-import dev.drydock.sim.workload.ArrivalSpec;
 import dev.drydock.sim.workload.GroupEntry;
-import dev.drydock.sim.workload.Saturation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -331,7 +328,7 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, S
                 store.recorder.answers.measure(measures);
             }
             if (!isOver()) {
-                measureOverload(spec.workload().orElseThrow().starts(), measures);
+                new GroupOverload(spec, store, bands(), end).measure(measures);
             }
             if (ofGuests != null && before != null && !isOver()) {
                 ofGuests.measure(cluster.network.traffic().messages() - before.messages(), measures);
@@ -349,60 +346,6 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, S
             ofGroups.add(own);
             ofGroups.addUnended(unended);
         }
-    }
-
-    private void measureOverload(ArrivalSpec arrivals, Map<String, Double> measures) {
-        if (arrivals instanceof ArrivalSpec.Closed || arrivals instanceof ArrivalSpec.Paced) {
-            return;
-        }
-        // What slows nodes for the whole second half is part of their capacity.
-        List<FaultBand> faults = bands().stream()
-                .filter(fault ->
-                        !fault.disruption().slowsNodes() || fault.fromNanos() > end / 2 || fault.untilNanos() < end)
-                .toList();
-        Optional<FaultBand> spike = Saturation.spike(arrivals, end - 1);
-        store.recorder.operations.measureOverload(
-                Stream.concat(faults.stream(), spike.stream()).toList(), measures);
-        boolean storm = hadStorm();
-        if (storm) {
-            store.causes.blameStorm();
-        }
-        if (store.causes.load.endsCollapsed()
-                && (storm || faults.stream().allMatch(fault -> fault.untilNanos() <= end / 2))) {
-            measures.put(Measures.OVERLOADED, 1.0);
-        }
-        boolean oneNodeDidAll = store.groups.size() == 1
-                && cluster.destination.answeringNodes() == 1
-                && measures.getOrDefault(Measures.LOST_OPERATIONS, 1.0) == 0;
-        if (oneNodeDidAll && bands().isEmpty() && !runsInContainers() && saturatesOneNode(arrivals)) {
-            measures.put(Measures.OVERLOADED, 1.0);
-        }
-    }
-
-    /**
-     * The load of calling services depends on the answers. The capacity is not known for containers, slowed nodes, and
-     * proposers that all compete for each slot.
-     */
-    private boolean hadStorm() {
-        return store.causes.load.hasFutileResends()
-                && spec.callers().isEmpty()
-                && !runsInContainers()
-                && (store.causes.condition().hasLeaders()
-                        || store.protocol.tuning().conflicts())
-                && store.groups.stream()
-                        .noneMatch(group -> group.destination.diagnosis().wasSlowedAfter(end - 1))
-                && store.causes.load.isStorm(OperationCost.of(store), store.lastDisturbance());
-    }
-
-    /** Returns true if the requests and their replies alone use up the processor of one node. */
-    private boolean saturatesOneNode(ArrivalSpec arrivals) {
-        double perNano = arrivals.meanPerSecond().orElse(0.0) / 1e9;
-        List<Distribution> parts = Stream.of(spec.cpu().perRequest(), spec.cpu().perSend())
-                .flatMap(Optional::stream)
-                .toList();
-        double cores = Math.min(1, spec.cpu().sharedMillicores().orElse(1000) / 1000.0);
-        double load = perNano * parts.stream().mapToDouble(Distribution::mean).sum() / cores;
-        return parts.stream().anyMatch(work -> Saturation.isCertain(arrivals, work, load));
     }
 
     @Override

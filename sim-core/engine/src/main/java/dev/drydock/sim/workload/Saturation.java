@@ -4,6 +4,7 @@ import dev.drydock.record.FaultBand;
 import dev.drydock.sim.random.Distribution;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.DoublePredicate;
 
 /**
  * Decides from rates alone that a queue without a limit has no steady state. Near the capacity it grows too slowly and too
@@ -52,8 +53,12 @@ public final class Saturation {
         return isStationary(arrivals) ? arrivals.meanPerSecond() : Optional.empty();
     }
 
-    /** Returns the time in which a profile is above its final rate; empty unless that is over by the end of the load. */
-    public static Optional<FaultBand> spike(ArrivalSpec arrivals, long end) {
+    /**
+     * Returns the time in which a profile is above its final rate; empty unless that is over by the end of the load.
+     *
+     * @param tooMuch tests the final rate per second: a load that remains above the capacity is no spike
+     */
+    public static Optional<FaultBand> spike(ArrivalSpec arrivals, long end, DoublePredicate tooMuch) {
         if (arrivals instanceof ArrivalSpec.Profile profile) {
             List<ArrivalSpec.Point> points = profile.points();
             int first = -1;
@@ -64,7 +69,9 @@ public final class Saturation {
                     last = i;
                 }
             }
-            if (first >= 0 && points.get(last + 1).atNanos() <= end) {
+            if (first >= 0
+                    && points.get(last + 1).atNanos() <= end
+                    && !tooMuch.test(points.getLast().perSecond())) {
                 return Optional.of(new FaultBand(
                         "spike",
                         points.get(Math.max(0, first - 1)).atNanos(),

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 
 /**
  * Decides whether a service or a group has no steady state: the number of its requests in flight grows in each quarter of
@@ -34,7 +35,7 @@ final class Backlog {
         this.inFlight = new IntervalMeans(start, part, end);
     }
 
-    /** Returns the times at which {@link #grows(Waiting, long)} divides a load that ends at this time. */
+    /** Returns the times at which {@link #grows(Waiting, long, long)} divides a load that ends at this time. */
     static long[] bounds(long end) {
         Backlog backlog = new Backlog(end);
         long[] bounds = new long[PARTS + 1];
@@ -75,20 +76,38 @@ final class Backlog {
         return atServers.size() >= PARTS && grows(atServers);
     }
 
+    /** Returns true if clearly fewer requests ended than this rate brings, in every part. */
+    boolean fallsShortOf(double perSecond) {
+        List<Double> means = inFlight.means();
+        double due = perSecond * (double) part / 1e9;
+        return IntStream.range(1, PARTS)
+                .mapToDouble(i -> (double) (arrivals[i - 1] + arrivals[i]) / 2 - (means.get(i) - means.get(i - 1)))
+                .allMatch(ended -> isGrowth(due - ended, due));
+    }
+
+    /** Returns the same for a group. The first half counts too, because a long queue can lower a group's throughput. */
+    static boolean fallsShortOf(Waiting operations, double perSecond, long end) {
+        long part = end / PARTS;
+        double due = perSecond * (double) part / 1e9;
+        return IntStream.range(0, PARTS)
+                .mapToLong(i -> operations.answeredAfter(i * part) - operations.answeredAfter((i + 1) * part))
+                .allMatch(ended -> isGrowth(due - (double) ended, due));
+    }
+
     /** Returns true if a backlog has grown by more than chance explains, while this number of requests arrived. */
     static boolean isGrowth(double more, double arrivals) {
         return more > Math.max(LEAST_GROWTH, Math.sqrt(arrivals));
     }
 
     /**
-     * Returns true if the operations of a group piled up until a time, although it still answered some. Works from what
+     * Returns true if the operations of a group piled up between two times, although it still answered some. Works from what
      * is recorded anyway, so it adds nothing to the cost of an operation while the trial runs.
      */
-    static boolean grows(Waiting operations, long end) {
-        Backlog backlog = new Backlog(end);
+    static boolean grows(Waiting operations, long since, long end) {
+        Backlog backlog = new Backlog(end - since);
         List<Double> means = new ArrayList<>();
         for (int i = 0; i < PARTS; i++) {
-            long from = backlog.start + i * backlog.part;
+            long from = since + backlog.start + i * backlog.part;
             means.add(operations.meanNumber(from, from + backlog.part));
             backlog.arrivals[i] = operations.begunAfter(from) - operations.begunAfter(from + backlog.part);
         }

@@ -1,5 +1,6 @@
 package dev.drydock.record.course;
 
+import dev.drydock.record.FaultBand;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
@@ -34,6 +35,9 @@ public final class LoadCourse {
     private final long[] lateOverloaded;
     private final long lateFrom;
 
+    /** The time that late operations spent on overload, minus their other time. */
+    private double queueingLead;
+
     LoadCourse(Window window, int shards) {
         part = window.endNanos() / PARTS + 1;
         lateFrom = Math.max(window.warmupNanos(), window.endNanos() / 4 * 3);
@@ -57,6 +61,33 @@ public final class LoadCourse {
             lost[partOf(began)]++;
             resendsOfLost[partOf(began)] += resends;
         }
+    }
+
+    void spent(long began, OperationCause cause, double nanos) {
+        if (began >= lateFrom) {
+            queueingLead += cause.isOverload() ? nanos : -nanos;
+        }
+    }
+
+    /** Returns true if the operations of the last quarter of the load spent most of their time at CPUs, disks or links. */
+    public boolean endsQueueing() {
+        return queueingLead > 0;
+    }
+
+    /** Returns true if the losses began with a passing fault, and a usable load could still be working off its backlog at the end. */
+    public boolean mayExplainCollapse(FaultBand fault) {
+        int first = partOf(fault.fromNanos());
+        double drained = (double) fault.fromNanos() + (double) (fault.untilNanos() - fault.fromNanos()) / (1 - USABLE);
+        return partOf(fault.untilNanos()) >= PARTS / 2
+                && drained >= (double) (PARTS * part)
+                && 2 * lostShare(Math.max(0, first - PARTS / 8), first) < lostShare(PARTS / 4 * 3, PARTS);
+    }
+
+    private double lostShare(int from, int until) {
+        return IntStream.range(from, until).mapToLong(at -> lost[at]).sum()
+                / (double) Math.max(
+                        1,
+                        IntStream.range(from, until).mapToLong(at -> begun[at]).sum());
     }
 
     private int partOf(long time) {

@@ -151,7 +151,8 @@ public final class OperationCauses {
         times.shareWith(splits.computeIfAbsent(kind, any -> new TimeSplit()));
     }
 
-    void spent(int shard, int cause, long nanos) {
+    void spent(int shard, long began, int cause, long nanos) {
+        load.spent(began, OperationCause.ALL[cause], (double) nanos * times.weight());
         times.add(cause, nanos);
         ofTimes.add(cause, shard, (double) nanos * times.weight());
     }
@@ -173,6 +174,7 @@ public final class OperationCauses {
 
     void lost(int shard, Operation operation, OperationCause cause, int resent) {
         load.lost(shard, operation.intendedNanos(), cause, resent);
+        load.spent(operation.intendedNanos(), cause, (double) operation.latencyNanos());
         ofLosses.add(cause.number(), shard, 1);
         int lead = overloadLead[shard] + (cause.isOverload() ? 1 : -1);
         overloadLead[shard] = Math.max(-ClientProgress.STALLED, Math.min(ClientProgress.STALLED, lead));

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
@@ -303,13 +304,24 @@ public final class OperationStats {
      * the second half of the load, the backlog must have been growing before or after it too.
      */
     public void measureOverload(List<FaultBand> faults, Map<String, Double> measures) {
+        measureOverload(List.of(0L), faults, measures);
+    }
+
+    /** Adds the same, for the load from any of these times on, at which the capacity changed for good. */
+    public void measureOverload(List<Long> starts, List<FaultBand> faults, Map<String, Double> measures) {
         if (ok + failed + unknown == 0) {
             return;
         }
-        boolean grows = Backlog.grows(waiting, end)
-                && !Backlog.isExplainedBy(
-                        faults, end, from -> Backlog.grows(waiting, from), until -> Backlog.rises(waiting, until, end));
+        LongPredicate grewUntil =
+                time -> starts.stream().anyMatch(start -> start < time && Backlog.grows(waiting, start, time));
+        boolean grows = grewUntil.test(end)
+                && !Backlog.isExplainedBy(faults, end, grewUntil, until -> Backlog.rises(waiting, until, end));
         measures.put(Measures.OVERLOADED, grows ? 1.0 : 0.0);
+    }
+
+    /** Returns true if the throughput stayed clearly below this rate throughout the load. */
+    public boolean fallsShortOf(double perSecond) {
+        return Backlog.fallsShortOf(waiting, perSecond, end);
     }
 
     /**

@@ -348,6 +348,11 @@ public final class ServiceStats {
         return backlog.grows(moving ? unanswered.overdue(sojourn()) : 0) || isBuried();
     }
 
+    /** Returns true if the backlog grew, and the throughput meanwhile stayed clearly below this rate. */
+    public boolean fallsShortOf(double perSecond) {
+        return backlogGrows(true) && backlog.fallsShortOf(perSecond);
+    }
+
     private boolean isBuried() {
         return lateFailures() > 0.5 && backlog.growsAtServers();
     }

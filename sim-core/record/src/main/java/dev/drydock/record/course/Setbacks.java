@@ -21,6 +21,7 @@ public final class Setbacks {
     /** The time is accounted for up to here. */
     private long since;
 
+    private long began;
     private int timeouts;
     private int retried;
 
@@ -57,6 +58,7 @@ public final class Setbacks {
         if (retried > 0) {
             Arrays.fill(retries, 0);
         }
+        began = intended;
         since = intended;
         timeouts = 0;
         retried = 0;
@@ -174,7 +176,7 @@ public final class Setbacks {
     public void split() {
         for (int cause = 0; cause < nanos.length; cause++) {
             if (nanos[cause] != 0) {
-                causes.spent(shard, cause, nanos[cause]);
+                causes.spent(shard, began, cause, nanos[cause]);
             }
         }
     }

@@ -45,8 +45,9 @@ final class SteadyStates {
         this.passing = Stream.concat(
                         group.passing().stream(),
                         spec.services().stream()
-                                .flatMap(service ->
-                                        new Disturbances(service, spec.measure().durationNanos()).passing().stream()))
+                                .flatMap(service -> new Disturbances(
+                                                service, spec.measure().durationNanos())
+                                        .passing(of(service).stats::fallsShortOf).stream()))
                 .toList();
         this.model = new LoadModel(spec, new Seen());
         this.declared = all.size() == 1 ? model : new LoadModel(spec, TrialFindings.NOTHING);

@@ -8,6 +8,7 @@ import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.workload.Saturation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.DoublePredicate;
 import java.util.stream.Stream;
 
 /** Sorts the faults and spikes of a service into those that pass within the load and those that stay. Random times count as their means. */
@@ -21,14 +22,14 @@ public final class Disturbances {
         this.end = end;
     }
 
-    /** Returns the faults, outages and spikes that are over by the end of the load. */
-    public List<FaultBand> passing() {
+    /** Returns the faults, outages and spikes that are over by the end of the load; see {@link Saturation#spike}. */
+    public List<FaultBand> passing(DoublePredicate tooMuch) {
         List<FaultBand> bands = new ArrayList<>();
         all().filter(this::passes)
                 .forEach(fault ->
                         bands.add(new FaultBand("fault", (long) fault.at().mean(), (long) until(fault))));
         service.traffic()
-                .flatMap(traffic -> Saturation.spike(traffic.arrivals(), end))
+                .flatMap(traffic -> Saturation.spike(traffic.arrivals(), end, tooMuch))
                 .ifPresent(bands::add);
         return bands;
     }
