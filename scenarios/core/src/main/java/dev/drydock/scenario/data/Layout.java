@@ -50,7 +50,7 @@ record Layout(char separator, boolean escaped) {
         try (DataFile.Pass pass = file.open();
                 CSVParser parser = CSVParser.builder()
                         .setFormat(format.get())
-                        .setReader(pass)
+                        .setReader(new ErrorCells(pass))
                         .get()) {
             var records = parser.iterator();
             while (records.hasNext()) {

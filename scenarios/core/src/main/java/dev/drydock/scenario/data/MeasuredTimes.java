@@ -204,7 +204,7 @@ public record MeasuredTimes(List<Long> nanos, List<Long> counts) {
                         + "), which do not show how the times are distributed: use the times themselves, times with"
                         + " their counts (latency,count), or { lognormal: { median: 1ms, p99: 8ms } }")
                 .because(
-                        "the rows must be requests, not percentiles or averages: export single requests, or a histogram");
+                        "the rows must be requests, not percentiles, averages or sums: export single requests, or a histogram");
     }
 
     /**

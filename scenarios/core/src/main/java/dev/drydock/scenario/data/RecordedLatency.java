@@ -24,7 +24,7 @@ public record RecordedLatency(String backend, double[] nanos, Optional<Double> p
 
     /** Words in the name of a column that summarises many requests. In brackets, min is a unit. */
     private static final Pattern SUMMARY = Pattern.compile("(?i)(?<![a-z\\d])((t?p|q|pct)[(_]?\\d\\d|\\d\\d(th| ?%)"
-            + "|(percentile|quantile|avg|average|mean|median|max|maximum|minimum|min(?![)\\]]))(?![a-z]))");
+            + "|(percentile|quantile|sum|avg|average|mean|median|max|maximum|minimum|min(?![)\\]]))(?![a-z]))");
 
     /** Returns true if a file begins like a histogram or a log. */
     public static boolean isIn(String start) {

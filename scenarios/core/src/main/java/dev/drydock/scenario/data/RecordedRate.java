@@ -1,5 +1,7 @@
 package dev.drydock.scenario.data;
 
+import dev.drydock.protocol.text.TimeText;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -28,6 +30,8 @@ final class RecordedRate {
                             table,
                             "column " + (column.index() + 1)
                                     + " may count requests. If so, call it count, in a CSV file"));
+        } else if (counts.isPresent() && Cells.key(latency.name()).contains("total")) {
+            doubt(table, "totals beside a count may be sums of many latencies");
         }
         List<Column> dates = others.stream().filter(Log::isOfDates).toList();
         if (dates.isEmpty() && !ofTool) {
@@ -35,13 +39,24 @@ final class RecordedRate {
         }
         try {
             List<Long> at = arrivals(table, dates, counts.isPresent() ? Spread.NONE : Spread.EVEN);
-            if (counts.isPresent()) {
-                // Each timestamp stands for a period, including the last.
-                List<Long> periods = at.stream().distinct().toList();
-                return total(table, counts.get())
-                        .flatMap(total -> perSecond(periods).map(rate -> rate * total / periods.size()));
+            // With a count, each timestamp stands for a period, including the last.
+            List<Long> times = counts.isPresent() ? at.stream().distinct().toList() : at;
+            long step = ofTool ? 0 : step(times);
+            double paused = step > 0
+                    ? (double) (times.getLast() - step * (times.size() - 1))
+                    : Pauses.total(times.stream().mapToLong(Long::longValue).toArray());
+            if (needed && paused > Pauses.NOTED * times.getLast().doubleValue()) {
+                table.data()
+                        .note(
+                                "finds no request for " + TimeText.rounded(paused) + " in "
+                                        + table.data().quoted() + ", so the rate may be too low; --rate sets it",
+                                "export one period");
             }
-            if (!ofTool && arePeriodic(at)) {
+            if (counts.isPresent()) {
+                return total(table, counts.get())
+                        .flatMap(total -> perSecond(times).map(rate -> rate * total / times.size()));
+            }
+            if (step > 0) {
                 doubt(table, "they are evenly spaced, like the averages or percentiles of a dashboard");
             }
             return perSecond(at);
@@ -83,10 +98,21 @@ final class RecordedRate {
                         Double.isFinite(total) && !Cells.key(counts.name()).startsWith("weight"));
     }
 
-    private static boolean arePeriodic(List<Long> at) {
-        return at.size() > 2
-                && at.get(1) >= SECOND
-                && IntStream.range(1, at.size()).allMatch(i -> at.get(i) - at.get(i - 1) == at.get(1));
+    /** Returns the time between most rows, if it is the same and at least a second; otherwise 0. */
+    private static long step(List<Long> at) {
+        long[] steps = IntStream.range(1, at.size())
+                .mapToLong(i -> at.get(i) - at.get(i - 1))
+                .sorted()
+                .toArray();
+        long median = steps.length < 2 ? 0 : steps[steps.length / 2];
+        return median >= SECOND
+                        && 3
+                                        * Arrays.stream(steps)
+                                                .filter(step -> step == median)
+                                                .count()
+                                >= 2L * steps.length
+                ? median
+                : 0;
     }
 
     private static void doubt(Table table, String why) {

@@ -18,8 +18,6 @@ final class Survey {
     private static final int KEPT = 60;
     private static final int MOST_COLUMNS = 4096;
     private static final int KEPT_AT_END = 6;
-    private static final Pattern ERROR =
-            Pattern.compile("(?m)^#(?=(DIV/0|REF|VALUE|NUM|NULL|SPILL|CALC)!|N/A|NAME\\?|####)");
     /** A line of digits grouped by spaces, as between thousands. */
     private static final Pattern GROUPED = Pattern.compile("(?m)^[ \\t]*\\d{1,3}(?: \\d{3})+[ \\t]*$");
 
@@ -103,10 +101,7 @@ final class Survey {
      *
      * @throws IllegalArgumentException with a sentence for the user if quotes are malformed under every separator
      */
-    static Survey of(String original) {
-        // An error value of a spreadsheet, such as #REF!, at the start of a line is not a comment.
-        String text =
-                original.indexOf('#') < 0 ? original : ERROR.matcher(original).replaceAll(" $0");
+    static Survey of(String text) {
         Optional<Survey> best = Optional.empty();
         Optional<LineFault> broken = Optional.empty();
         for (char separator : SEPARATORS) {
@@ -144,7 +139,7 @@ final class Survey {
             return Optional.empty();
         }
         String tabbed = text.lines()
-                .map(line -> line.replaceFirst("^#\\s+", "#").strip())
+                .map(line -> line.replaceFirst("^#{2,}", "#").strip())
                 .map(line -> SPACES.matcher(line).replaceAll("\t"))
                 .collect(Collectors.joining("\n"));
         Survey survey = new Survey(tabbed, new Layout('\t', false));

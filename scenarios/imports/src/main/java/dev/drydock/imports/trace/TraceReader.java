@@ -6,14 +6,13 @@ import dev.drydock.imports.draft.InputFile;
 import dev.drydock.imports.draft.Place;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.TimeText;
+import dev.drydock.scenario.data.Pauses;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.apache.commons.math3.util.FastMath;
 
 /** Reads traces in the JSON of OTLP or Jaeger. The spans of a trace may be in any order, and in any of the files. */
 public final class TraceReader implements ImportReader {
@@ -87,13 +86,8 @@ public final class TraceReader implements ImportReader {
                         entry.service.name, any -> LongStream.builder().add(0).add(period))
                 .add(entry.start - first));
         starts.forEach((service, own) -> {
-            long[] at = own.build().sorted().toArray();
-            double pause = (double) IntStream.range(1, at.length)
-                    .mapToLong(i -> at[i] - at[i - 1])
-                    .max()
-                    .orElse(0);
-            double share = pause / (double) period;
-            if (share > 0.1 && FastMath.pow(1 - share, at.length - 3) < 1e-4) {
+            double pause = Pauses.total(own.build().sorted().toArray());
+            if (pause > Pauses.NOTED * (double) period) {
                 draft.notes()
                         .add("No trace starts for " + TimeText.rounded(pause) + " at " + service
                                 + ", so its rate may be too low; --rate sets it.");

@@ -2,6 +2,7 @@ package dev.drydock.imports.fit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.drydock.imports.draft.Draft;
@@ -9,10 +10,12 @@ import dev.drydock.imports.draft.DraftService;
 import dev.drydock.imports.draft.ImportReader.Load;
 import dev.drydock.imports.draft.InputFile;
 import dev.drydock.imports.draft.Timings;
+import dev.drydock.protocol.InputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +24,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,10 +59,12 @@ class LatencyFormsTest {
             timestamp,latency_ms       | 04/03/2026 CLOCK,MS        | rate  | day or month first
             timestamp,latency_ms       | 2026-02-30 CLOCK,MS        | rate  | does not exist
             day,latency_ms             | 2026-03-04,MS              | rate  | time of day
-            Time,p99_ms                | DATE,MS                    |       | not percentiles or averages
-            Time,p50_ms,p99_ms         | DATE,MS,MS                 |       | not percentiles or averages
-            Time,avgLatencyMs,count    | DATE,MS,COUNT              |       | not percentiles or averages
-            Time,95th percentile       | DATE,MSms                  |       | not percentiles or averages
+            Time,p99_ms                | DATE,MS                    |       | not percentiles, averages
+            Time,p50_ms,p99_ms         | DATE,MS,MS                 |       | not percentiles, averages
+            Time,avgLatencyMs,count    | DATE,MS,COUNT              |       | not percentiles, averages
+            Time,95th percentile       | DATE,MSms                  |       | not percentiles, averages
+            timestamp,sum_ms,count     | DATE,MS,COUNT              |       | sums
+            Time,latencySumMs          | DATE,MS                    |       | sums
             latency_ms,hunter2_ms      | MS,4                       |       | one column of latencies, not 2
             latency_ms,count,weight    | MS,COUNT,1                 |       | one column of counts
             timestamp,latency_ms       | DATE,-MS                   |       | must not be negative
@@ -115,6 +121,67 @@ class LatencyFormsTest {
                         .notes()
                         .toString())
                 .contains("column 3 may count", "evenly spaced", "not --unit");
+        assertThat(read("at,total_ms,count\n" + rows(load(0), "DATE,MS,COUNT"), "")
+                        .notes())
+                .anyMatch(note -> note.contains("sums"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            timestamp,latency_ms       | DATE,MS       | 2  | 36000
+            timestamp,latency_ms       | DATE,MS       | 12 | 3600
+            timeStamp,elapsed,label    | EPOCH,MS,a    | 2  | 36000
+            timestamp,latency_ms,count | DATE,MS,COUNT | 2  | 36000
+            timestamp,latency_ms,count | DATE,MS,COUNT | 2  | 10
+            """)
+    void aGapBetweenExportsIsNoted(String heading, String row, int exports, long secondsApart) throws IOException {
+        List<Request> load = IntStream.range(0, exports)
+                .boxed()
+                .flatMap(i ->
+                        load(i).stream().map(each -> new Request(each.at() + i * secondsApart * 1000, each.millis())))
+                .toList();
+        String text = heading + "\n" + rows(load, row);
+        assertThat(read(text, "").notes()).anyMatch(note -> note.contains("may be too low"));
+        assertThat(read(text, "rate").notes()).isEmpty();
+    }
+
+    @Test
+    void aDashboardIsNotedWhicheverRowIsMissing() throws IOException {
+        for (int missing = 0; missing < 6; missing++) {
+            StringBuilder text = new StringBuilder("timestamp,latency_ms\n");
+            for (int i = 0; i < 6; i++) {
+                text.append(i == missing ? "" : line("DATE,MS", START + i * 60_000L, 100 + i % 2));
+            }
+            assertThat(read(text.toString(), "").notes()).anyMatch(note -> note.contains("evenly spaced"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            latency_ms,timestamp | MS,DATE  | CELL,DATE
+            timestamp,latency_ms | DATE,MS  | CELL,MS
+            latency_ms           | MS       | CELL
+            latency_ms           | MS,5     | CELL
+            latency_ms timestamp | MS EPOCH | CELL EPOCH
+            le,count             | LE,COUNT | CELL,7
+            """)
+    void aSpreadsheetsErrorIsNoComment(String heading, String row, String broken) throws IOException {
+        List<String> rows = (row.contains("LE") ? buckets(row, "\n") : rows(load(0), row))
+                .lines()
+                .toList();
+        SoftAssertions softly = new SoftAssertions();
+        for (int at : new int[] {0, 20, rows.size()}) {
+            List<String> lines = new ArrayList<>(rows);
+            lines.add(at, line(broken, START, 100).strip());
+            String text = heading + "\n" + String.join("\n", lines);
+            assertThat(read(text.replace("CELL", "# NOTE!"), "").services()).hasSize(1);
+            for (String cell : List.of("#N/A", "#DIV/0!", "#ERROR!", "#WERT!", "#NV")) {
+                softly.assertThat(catchThrowable(() -> read(text.replace("CELL", cell), "")))
+                        .as("%s in row %d", cell, at)
+                        .isInstanceOf(InputException.class);
+            }
+        }
+        softly.assertAll();
     }
 
     @Test
