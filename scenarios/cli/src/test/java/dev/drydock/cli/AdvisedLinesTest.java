@@ -15,12 +15,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a search for a cure simulates is what {@code import} makes of the file with the advised lines. */
 @Tag("simulation")
@@ -43,6 +46,7 @@ class AdvisedLinesTest {
             l balancer.health.active.timeout=300ms
             m balancer.health.outliers.baseEjectionTime=4s
             n balancer.health.slowStart={}
+            o balancer.policy=two-choices
             """;
 
     @TempDir
@@ -55,10 +59,16 @@ class AdvisedLinesTest {
     /** The last column has the changes that the proxy can make. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            nginx   | server ... max_fails=3 fail_timeout=30s;                      | abdehjm
-            nginx   | proxy_next_upstream off;, server ... max_fails=0;             | abcdehijklm
-            nginx   | proxy_next_upstream error http_500;                           | abcdehm
-            nginx   | grpc_pass grpc://api;                                         | abcdehjm
+            nginx   | server ... max_fails=3 fail_timeout=30s;                      | abdehjmo
+            nginx   | proxy_next_upstream off;, server ... max_fails=0;             | abcdehijklmo
+            nginx   | proxy_next_upstream error http_500;                           | abcdehmo
+            nginx   | grpc_pass grpc://api;                                         | abcdehjmo
+            nginx   | grpc_pass grpc://api;, grpc_next_upstream off;                | abcdehjmo
+            nginx   | fastcgi_pass api;, fastcgi_next_upstream off;                 | abcdehjmo
+            nginx   | uwsgi_pass api;, uwsgi_next_upstream error http_500 http_503; | abcdehmo
+            nginx   | memcached_pass api;                                           | jo
+            nginx   | stream, proxy_next_upstream off;, proxy_connect_timeout 1s;   | abcdehjmo
+            nginx   | server 127.0.0.1:9005 backup;                                 | abdehjm
             haproxy | timeout server 9s                                             | abcdehijklmn
             haproxy | option redispatch, server ... check inter 5s                  | abcdehijkmn
             haproxy | option httpchk, server ... check observe layer7               | abcdehijln
@@ -78,9 +88,13 @@ class AdvisedLinesTest {
                     List.of("services.api." + change.substring(2)),
                     load,
                     PROTOCOLS);
-            if (applied.possible() && !applied.lines().isEmpty()) {
+            if (applied.possible()
+                    && applied.lines().stream().anyMatch(each -> !each.lines().isEmpty())) {
                 List<String> lines = applied.lines().getFirst().lines();
-                ProxyFile file = new ProxyFile(proxy, own);
+                // A scenario without health may also be written by hand, for a file with nginx's default.
+                // A new policy does not change what counts as a failure.
+                ProxyFile file = new ProxyFile(
+                        proxy, change.contains("policy") ? own : own.replace(", server ... max_fails=0;", ""));
                 lines.forEach(file::apply);
                 softly.assertThat(behaviour(imported(file).scenario()))
                         .as("%s: %s", change, lines)
@@ -88,11 +102,51 @@ class AdvisedLinesTest {
                 softly.assertThat(lines)
                         .filteredOn(line -> line.startsWith("server"))
                         .hasSizeLessThan(2);
+                if (lines.toString().matches(".*(all-retryable|response-timeout|http_500|non_idempotent).*")) {
+                    softly.assertThat(lines).anyMatch(line -> line.matches("#.* idempotent.*"));
+                }
                 advised.append(change.charAt(0));
             }
         }
         softly.assertThat(advised.toString()).isEqualTo(possible);
         softly.assertAll();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{ most: 2 }", "{ on: [timed-out], elsewhere: false }", "{ on: [rejected] }"})
+    void envoysRetriesGiveTheScenarioThatWasTried(String retries) throws IOException {
+        Importer.Result original = envoy(List.of("route: { }"));
+        ScenarioText text = new ScenarioText("api.yaml", original.text());
+        Function<List<String>, Scenario> load =
+                set -> ScenarioRun.of(text, set.toArray(String[]::new)).loaded().scenario();
+        ProxyChanges.Applied applied = ProxyChanges.applied(
+                original.scenario(),
+                () -> text.document(List.of()).root(),
+                List.of("services.api.caller.retries=" + retries),
+                load,
+                PROTOCOLS);
+
+        assertThat(applied.lines().getFirst().lacking()).isEmpty();
+        assertThat(behaviour(envoy(applied.lines().getFirst().lines()).scenario()))
+                .isEqualTo(behaviour(load.apply(applied.set())));
+    }
+
+    private Importer.Result envoy(List<String> lines) throws IOException {
+        Map<Boolean, String> ofRoute = lines.stream()
+                .collect(Collectors.partitioningBy(line -> line.startsWith("route:"), Collectors.joining("\n    ")));
+        String text =
+                """
+                static_resources:
+                  listeners:
+                  - filter_chains:
+                    - filters:
+                      - name: envoy.filters.network.http_connection_manager
+                        typed_config: { route_config: { virtual_hosts: [{ routes: [{ match: { prefix: / }, %s }] }] } }
+                  clusters:
+                  - name: api
+                    %s
+                """.formatted(ofRoute.get(true).replace("route: {", "route: { cluster: api,"), ofRoute.get(false));
+        return Importer.read(List.of(Files.writeString(folder.resolve("envoy.yaml"), text)), ImportChoices.NONE);
     }
 
     private static List<Object> behaviour(Scenario scenario) {
@@ -105,7 +159,7 @@ class AdvisedLinesTest {
             nginx   | server ... fail_timeout=10000s; | crash    | latency.p99 < 1ms | s2, up since 7 s, was still kept out by fail_timeout
             haproxy | server ... check fall 1 rise 99 | crash    | latency.p99 < 1ms | s2, up since 7 s, was still kept out by rise
             nginx   | proxy_next_upstream off;        | crash    | errors < 0.01%    | until max_fails was reached
-            nginx   | ''                              | sinkhole | errors < 0.01%    | proxy_next_upstream does not count status 500
+            nginx   | fastcgi_pass api;               | sinkhole | errors < 0.01%    | max_fails does not count status 500
             """)
     void aCauseNamesTheSettingOfTheFile(String proxy, String own, String fault, String bound, String cause)
             throws IOException {
@@ -132,6 +186,6 @@ class AdvisedLinesTest {
 
         assertThat(Done.drydock(command.toArray()).out().replace('\n', ' '))
                 .contains(cause)
-                .doesNotContain("health.");
+                .doesNotContain("health.", "and proxy_");
     }
 }

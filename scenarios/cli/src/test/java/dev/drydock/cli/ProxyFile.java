@@ -10,12 +10,13 @@ import java.util.stream.Stream;
 public final class ProxyFile {
     private static final String SERVER = "server ...";
     private static final String METHOD = "(least_conn|random).*";
+    private static final String LOCATION = "(proxy|grpc|fastcgi|uwsgi|memcached)_.*";
 
     private final boolean nginx;
     private final List<String> directives = new ArrayList<>();
     private String options = "";
 
-    /** Starts with some lines, which commas separate. */
+    /** Starts with some lines, which commas separate. The line {@code stream} selects nginx's TCP proxy. */
     public ProxyFile(String proxy, String lines) {
         nginx = proxy.equals("nginx");
         apply(nginx ? "proxy_pass http://api;" : "mode http");
@@ -57,6 +58,11 @@ public final class ProxyFile {
         if (!nginx) {
             return "listen api\nbind 127.0.0.1:18080\n" + lines(".*") + servers;
         }
+        String upstream = lines("(?!" + LOCATION + "|stream).*") + servers;
+        if (directives.contains("stream")) {
+            return "events {} stream { upstream api { %s } server { listen 127.0.0.1:18080; %s } }"
+                    .formatted(upstream, lines(LOCATION).replace("http://", ""));
+        }
         return """
                 pid nginx.pid;
                 events { worker_connections 1000; }
@@ -66,7 +72,7 @@ public final class ProxyFile {
                   upstream api { %s }
                   server { listen 127.0.0.1:18080; location / { %s } }
                 }
-                """.formatted(lines("(?!proxy_|grpc_).*") + servers, lines("(proxy|grpc)_.*"));
+                """.formatted(upstream, lines(LOCATION));
     }
 
     private String lines(String pattern) {

@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -24,22 +25,30 @@ public final class Assumptions {
 
     private Assumptions() {}
 
-    /** Returns at most two sentences. A value that a setting, a sweep or a search replaces is no guess. */
-    public static List<String> of(ScenarioRun run) {
+    /** Returns the file as it was written; empty if it has no guess and ignores nothing. */
+    static Optional<YamlValue> file(ScenarioRun run) {
         String text = run.source().text();
         List<Setting> listed = run.settings().stream()
                 .filter(each -> each.path().endsWith("." + IGNORED))
                 .toList();
         if (!text.contains(MARK) && !text.contains(IGNORED) && listed.isEmpty()) {
-            return List.of();
+            return Optional.empty();
         }
-        YamlValue root;
         try {
-            root = run.source().unmodelled(listed).root();
+            return Optional.of(run.source().unmodelled(listed).root());
         } catch (Mistakes e) {
             // The source of a generated scenario need not be a scenario itself.
-            return List.of();
+            return Optional.empty();
         }
+    }
+
+    /** Returns at most two sentences. A value that a setting, a sweep or a search replaces is no guess. */
+    public static List<String> of(ScenarioRun run) {
+        return file(run).map(root -> of(run, root)).orElse(List.of());
+    }
+
+    private static List<String> of(ScenarioRun run, YamlValue root) {
+        String text = run.source().text();
         List<String> guesses = new ArrayList<>();
         collect(root, false, text.lines().toList(), guesses);
         Stream.concat(

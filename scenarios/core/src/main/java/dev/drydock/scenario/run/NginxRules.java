@@ -1,5 +1,8 @@
 package dev.drydock.scenario.run;
 
+import dev.drydock.balance.proxy.Method;
+import dev.drydock.engine.balance.Priorities;
+import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,18 +16,24 @@ final class NginxRules extends ProxyRules {
 
     private final int servers;
 
-    /** The start of the location's directives, such as {@code grpc_}. */
+    private final boolean stream;
+
+    /** The module that passes requests on, such as {@code grpc}; empty if it is unknown, or there are several. */
     private final String module;
 
     /** @param listed the names of the directives that the import has approximated */
     NginxRules(Map<String, String> values, int servers, List<String> listed) {
         super(values);
         this.servers = servers;
-        this.module = listed.stream()
-                .filter(name -> name.matches("[a-z]+_next_upstream"))
-                .map(name -> name.replace("next_upstream", ""))
-                .findFirst()
-                .orElse("proxy_");
+        this.stream = listed.contains("stream");
+        List<String> modules = listed.stream()
+                .filter(name -> name.matches("[a-z]+_(pass|next_upstream)"))
+                .map(name -> name.substring(0, name.indexOf('_')))
+                .distinct()
+                .toList();
+        // A list that was cut short ends with the number of the others.
+        boolean unknown = modules.size() > 1 || listed.stream().anyMatch(name -> name.matches("\\d+|memcached_pass"));
+        this.module = unknown ? "" : modules.isEmpty() ? "proxy" : modules.getFirst();
     }
 
     @Override
@@ -38,7 +47,7 @@ final class NginxRules extends ProxyRules {
         }
         boolean touched = any(changed, RETRIES) || any(changed, HEALTH);
         if (touched && !retried().isEmpty()) {
-            values.put(RETRIES + "on", retried().toString());
+            values.put(RETRIES + "on", stream ? "[rejected]" : retried().toString());
             values.put(RETRIES + "most", "" + Math.min(number(RETRIES + "most"), servers - 1));
         }
         if (touched && (has(ACTIVE) || has(OUTLIERS))) {
@@ -75,13 +84,25 @@ final class NginxRules extends ProxyRules {
     List<String> take(Set<String> changed) {
         List<String> lines = new ArrayList<>();
         List<String> on = retried();
+        if (module.isEmpty() && changed.removeIf(key -> key.startsWith("caller."))) {
+            changed.add("caller.");
+        }
+        if ((stream || module.isEmpty()) && changed.removeIf(key -> key.startsWith("balancer.connections."))) {
+            changed.add("balancer.connections.");
+        }
+        // By default, nginx would eject for what now counts as a failure.
+        if ((any(changed, RETRIES) || changed.contains(TIMEOUT)) && servers > 1 && !has(ACTIVE) && !has(OUTLIERS)) {
+            lines.add("server ... max_fails=0;");
+        }
         if (on.isEmpty() && changed.removeIf(key -> key.startsWith(RETRIES))) {
             lines.add("proxy_next_upstream off;");
-        } else if (changed.remove(RETRIES + "on")) {
+        } else if (stream && on.equals(List.of("rejected")) && changed.remove(RETRIES + "on")) {
+            lines.add("proxy_next_upstream on;");
+        } else if (!stream && changed.remove(RETRIES + "on")) {
             lines.add("proxy_next_upstream" + (on.contains("rejected") ? " error" : "")
                     + (on.contains("timed-out") ? " timeout" : "")
                     + (on.contains("failed") ? " http_500" : "")
-                    + (module.equals("grpc_") && !on.equals(List.of("rejected")) ? " non_idempotent;" : ";"));
+                    + (module.equals("grpc") && !on.equals(List.of("rejected")) ? " non_idempotent;" : ";"));
         }
         changed.removeIf(key -> key.matches(".*\\.(elsewhere|checkUnejects)") && "true".equals(values.get(key)));
         if (has(OUTLIERS) && !on.contains("failed") && changed.removeIf(key -> key.startsWith(OUTLIERS))) {
@@ -102,7 +123,13 @@ final class NginxRules extends ProxyRules {
     }
 
     @Override
+    boolean allows(Method method, ServiceSpec service) {
+        return !method.name().matches("random.*|.*hash")
+                || !service.servers().priorities().levels().contains(Priorities.BACKUP);
+    }
+
+    @Override
     String spelled(String line) {
-        return line.replace("proxy_", module);
+        return stream ? line.replace("read_", "") : line.replace("proxy_", module + "_");
     }
 }

@@ -64,7 +64,11 @@ public final class ProxyChanges {
         this.rules = switch (proxy) {
             case NGINX -> Optional.of(new NginxRules(values, servers, listed));
             case HAPROXY -> Optional.of(new HaproxyRules(values, listed));
-            case ENVOY, ISTIO -> Optional.empty();
+            case ENVOY ->
+                "tcp-proxy".equals(values.get("balancer.connections.mode"))
+                        ? Optional.empty()
+                        : Optional.of(new EnvoyRules(values));
+            case ISTIO -> Optional.empty();
         };
     }
 
@@ -93,15 +97,7 @@ public final class ProxyChanges {
                     || wanted.stream().noneMatch(each -> ProxyLines.isOfProxy(service.name(), each))) {
                 continue;
             }
-            List<String> listed = file
-                    .get()
-                    .under("services")
-                    .flatMap(all -> all.under(service.name()))
-                    .flatMap(own -> own.under("ignored"))
-                    .stream()
-                    .flatMap(list -> list.elements().stream())
-                    .map(entry -> entry.text().orElse("").split(" ", 2)[0])
-                    .toList();
+            List<String> listed = listed(Optional.of(file.get()), service);
             Function<Scenario, ProxyChanges> read = scenario -> new ProxyChanges(
                     scenario.services().get(original.services().indexOf(service)), scenario, listed, protocols);
             ProxyChanges before = read.apply(original);
@@ -124,9 +120,25 @@ public final class ProxyChanges {
         return new Applied(set, found, possible);
     }
 
-    /** The rules know all that a proxy can do about retries and health. Anything else that a scenario has can be set somewhere. */
+    private static List<String> listed(Optional<YamlValue> file, ServiceSpec service) {
+        return file
+                .flatMap(root -> root.under("services"))
+                .flatMap(all -> all.under(service.name()))
+                .flatMap(own -> own.under("ignored"))
+                .stream()
+                .flatMap(list -> list.elements().stream())
+                .map(entry -> entry.text().orElse("").split(" ", 2)[0])
+                .toList();
+    }
+
+    /** Returns true if the rules know all that the proxy can do about retries and health. */
+    private boolean hasAllRules() {
+        return proxy == Proxy.NGINX || proxy == Proxy.HAPROXY;
+    }
+
+    /** Whatever a scenario has beyond the rules can be set somewhere. */
     private boolean mayChangeWithoutLine(String key) {
-        return rules.isEmpty()
+        return !hasAllRules()
                 || (ProxyRules.any(values.keySet(), key)
                         && !key.startsWith(ProxyRules.RETRIES)
                         && !key.startsWith(ProxyRules.HEALTH));
@@ -139,7 +151,7 @@ public final class ProxyChanges {
         Set<String> changed = differing(before);
         for (String key : List.copyOf(values.keySet())) {
             table.implied(key).forEach((other, value) -> {
-                if (rules.isPresent()
+                if (hasAllRules()
                         && (changed.contains(other) || (changed.contains(key) && !before.containsKey(other)))) {
                     values.put(other, value);
                 }
@@ -171,11 +183,12 @@ public final class ProxyChanges {
     }
 
     /** Returns for each scenario what sets it apart from the others. */
-    public static List<List<ProxyLines>> among(List<Scenario> scenarios, Protocols protocols) {
+    public static List<List<ProxyLines>> among(
+            List<Scenario> scenarios, Optional<YamlValue> file, Protocols protocols) {
         List<List<ProxyChanges>> all = scenarios.stream()
                 .map(scenario -> scenario.services().stream()
                         .filter(service -> service.proxy().isPresent())
-                        .map(service -> new ProxyChanges(service, scenario, List.of(), protocols))
+                        .map(service -> new ProxyChanges(service, scenario, listed(file, service), protocols))
                         .toList())
                 .toList();
         List<ProxyChanges> others = all.stream().flatMap(List::stream).toList();
@@ -188,7 +201,8 @@ public final class ProxyChanges {
                 .toList();
     }
 
-    static List<ProxyLines.OfVariant> of(List<Variant> variants, Comparing terms, Protocols protocols) {
+    static List<ProxyLines.OfVariant> of(
+            List<Variant> variants, Comparing terms, Optional<YamlValue> file, Protocols protocols) {
         Map<Map<String, String>, List<Variant>> contests = new LinkedHashMap<>();
         for (Variant variant : variants) {
             Map<String, String> shared = new TreeMap<>(variant.settings());
@@ -198,7 +212,7 @@ public final class ProxyChanges {
         List<ProxyLines.OfVariant> found = new ArrayList<>();
         for (List<Variant> contest : contests.values()) {
             List<List<ProxyLines>> all =
-                    among(contest.stream().map(Variant::scenario).toList(), protocols);
+                    among(contest.stream().map(Variant::scenario).toList(), file, protocols);
             for (int i = 0; i < all.size(); i++) {
                 found.add(new ProxyLines.OfVariant(contest.get(i).settings(), all.get(i)));
             }
@@ -226,6 +240,8 @@ public final class ProxyChanges {
                 && values.getOrDefault(ON, "").contains("unrouted")) {
             lacking.add(ON + "=unrouted");
         }
+        boolean resends = (changed.contains(ON) || changed.contains(ProxyRules.RETRIES + "most"))
+                && rules.stream().flatMap(own -> own.retried().stream()).anyMatch(on -> !on.equals("rejected"));
         rules.ifPresent(own -> lines.addAll(own.take(changed)));
         for (String key : changed) {
             if (key.endsWith(".")) {
@@ -237,6 +253,9 @@ public final class ProxyChanges {
             } else {
                 set(key, values.get(key));
             }
+        }
+        if (resends && !lines.isEmpty()) {
+            lines.add("# assumes idempotent requests: a POST that is retried may take effect twice");
         }
         return new ProxyLines(service.name(), proxy.title(), merged(), List.copyOf(lacking));
     }
@@ -289,7 +308,9 @@ public final class ProxyChanges {
                                 .count()
                         <= 1
                 && !values.containsKey("balancer.health.slowStart.window");
-        Method method = table.methodFor(name).orElse(null);
+        Method method = table.methodFor(name)
+                .filter(row -> rules.map(own -> own.allows(row, service)).orElse(true))
+                .orElse(null);
         if (method == null || method.match() == Method.Match.NEAR || (method.match() != Method.Match.SAME && !equal)) {
             lacking.add(name);
             return;
@@ -343,10 +364,12 @@ public final class ProxyChanges {
 
     private static String joined(List<YamlValue> same) {
         if (same.getFirst().isList()) {
-            return "["
-                    + joined(same.stream()
-                            .map(list -> list.elements().getFirst())
-                            .toList()) + "]";
+            return same.getFirst().elements().isEmpty()
+                    ? "[]"
+                    : "["
+                            + joined(same.stream()
+                                    .map(list -> list.elements().getFirst())
+                                    .toList()) + "]";
         }
         return same.getFirst()
                 .text()

@@ -1,7 +1,9 @@
 package dev.drydock.scenario.run;
 
+import dev.drydock.balance.proxy.Method;
 import dev.drydock.balance.proxy.Unit;
 import dev.drydock.scenario.form.Quantity;
+import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,6 +35,11 @@ abstract class ProxyRules {
      * cannot work here are replaced by its path, such as {@link #OUTLIERS}.
      */
     abstract List<String> take(Set<String> changed);
+
+    /** Returns false if the proxy refuses a method for these servers. */
+    boolean allows(Method method, ServiceSpec service) {
+        return true;
+    }
 
     /** Returns a line as this service needs it. */
     String spelled(String line) {

@@ -91,7 +91,8 @@ final class RunRecords {
         return RunSetups.of(scenarios)
                 .under(circumstances)
                 .withProxyLines(asked.comparing()
-                        .map(terms -> ProxyChanges.of(loaded.variants(), terms, asked.protocols()))
+                        .map(terms ->
+                                ProxyChanges.of(loaded.variants(), terms, Assumptions.file(asked), asked.protocols()))
                         .orElse(List.of()));
     }
 

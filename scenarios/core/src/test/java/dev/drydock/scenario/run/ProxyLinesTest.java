@@ -17,6 +17,7 @@ import dev.drydock.scenario.cure.CureSearch;
 import dev.drydock.scenario.text.ScenarioText;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,7 +73,7 @@ class ProxyLinesTest {
             haproxy | work=1ms                          | '' | ''
             nginx   | balancer.policy=weighted-round-robin | # name no method: round robin is the default | ''
             nginx   | balancer.health={ outliers: {}, panic: { threshold: 0% } } | '' | balancer.health.outliers
-            nginx   | caller.timeout=1.5s               | proxy_read_timeout 1500ms; | ''
+            nginx   | caller.timeout=1.5s               | proxy_read_timeout 1500ms; server ... max_fails=0; | ''
             envoy   | caller.limit={ requests: 9, queue: 7 } | circuit_breakers: { thresholds: [{ max_pending_requests: 7, max_requests: 9, max_connections: 9 }] } | ''
             istio   | caller.limit={ requests: 9, queue: 7 } | connectionPool: { http: { http1MaxPendingRequests: 7, http2MaxRequests: 9 }, tcp: { maxConnections: 9 } } | ''
             istio   | caller.timeout=250ms              | retries: { perTryTimeout: 0.25s } | ''
@@ -82,9 +83,10 @@ class ProxyLinesTest {
                 .map(run -> run.loaded().scenario())
                 .toList();
 
-        List<ProxyLines> found = ProxyChanges.among(both, Protocols.builtIn()).getFirst();
+        List<ProxyLines> found =
+                ProxyChanges.among(both, Optional.empty(), Protocols.builtIn()).getFirst();
 
-        assertThat(found.isEmpty() ? "" : String.join("\n", found.getFirst().lines()))
+        assertThat(found.isEmpty() ? "" : String.join(" ", found.getFirst().lines()))
                 .isEqualTo(lines);
         assertThat(found.isEmpty() ? "" : String.join(" ", found.getFirst().lacking()))
                 .isEqualTo(lacking);
@@ -97,6 +99,29 @@ class ProxyLinesTest {
                 "known to match peak-ewma",
                 "weighted-round-robin ranks first",
                 "balance roundrobin");
+    }
+
+    @Test
+    void aComparisonKnowsTheModule() {
+        String text = ONE_SLOW.text().replace("    work:", "    proxy: nginx\n    ignored: [fastcgi_pass]\n    work:");
+        RunRecord run = ScenarioRun.of(
+                        new ScenarioText("api.yaml", text + "sweep: { services.api.caller.timeout: [30ms, 2s] }"))
+                .compared(new ComparisonChoices("services.api.caller.timeout", null, "errors", null, false, 3))
+                .run();
+
+        assertThat(JsonReport.of(run, null)).contains("fastcgi_read_timeout 2s;");
+    }
+
+    @Test
+    void envoysRetriesCanBeSwitchedOff() {
+        List<Scenario> both = Stream.of(service("proxy=envoy"), service("proxy=envoy", "caller.retries={}"))
+                .map(run -> run.loaded().scenario())
+                .toList();
+
+        assertThat(ProxyChanges.among(both, Optional.empty(), Protocols.builtIn())
+                        .getFirst())
+                .containsExactly(new ProxyLines(
+                        "api", "Envoy", List.of("route: { retry_policy: { num_retries: 0 } }"), List.of()));
     }
 
     @Test

@@ -304,8 +304,11 @@ final class Upstream {
         if (route.isVariable()) {
             list(route.pass(), "its variable is taken to choose this service");
         }
+        // These entries also tell later advice which module's directives to write.
         if (route.isStream()) {
-            list(route.pass(), "each TCP connection carries one request");
+            list("stream", Optional.of(route.pass()), "each TCP connection carries one request");
+        } else if (!route.pass().is("proxy_pass") || !main.pass().is("proxy_pass")) {
+            List.of(main, route).forEach(each -> list(each.pass(), "simulated as plain requests"));
         }
     }
 

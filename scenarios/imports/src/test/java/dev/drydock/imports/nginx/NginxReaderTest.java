@@ -117,7 +117,7 @@ class NginxReaderTest {
         assertThat(draft.services()).map(DraftService::name).containsExactly("api", "api-2", "backend", "backend-3");
         assertThat(facts(draft))
                 .containsSubsequence("timeout=3s", "timeout=600s", "timeout=60s", "timeout=5s")
-                .contains("proxy_read_timeout:4", "on=[rejected]", "proxy_pass:14", "listen udp:15");
+                .contains("proxy_read_timeout:4", "on=[rejected]", "stream:14", "listen udp:15");
     }
 
     @Test

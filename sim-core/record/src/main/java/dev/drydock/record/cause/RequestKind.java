@@ -304,7 +304,7 @@ public enum RequestKind implements CauseKind {
     UNTIL_CHECKED(", until enough checks had failed", "health.active.interval: {time}"),
     NO_OUTLIERS(", and errors eject no server", "health.outliers: not set"),
     UNTIL_MARKED(", until max_fails was reached", "max_fails"),
-    NOT_COUNTED(", and proxy_next_upstream does not count status 500", "proxy_next_upstream"),
+    NOT_COUNTED(", and max_fails does not count status 500", "*_next_upstream"),
     FEW_EJECTED(", and {most} of {all} servers may be ejected", "health.outliers.maxEjectionShare"),
     BETWEEN_EJECTIONS(", before or between ejections", "health.outliers"),
     NEVER_EJECTED(", without causing an ejection", "health.outliers"),
