@@ -65,7 +65,7 @@ class ContinuationTest {
     }
 
     @Test
-    void aRequestBehindTheBacklogOfApplyingIsRefusedAndNotLost() {
+    void aRequestBehindTheBacklogOfApplyingIsNotBlamedOnACrash() {
         Tape tape = new Tape(3);
         TrialRun run = Trials.of(spec("""
             scenario: backlog
@@ -76,9 +76,10 @@ class ContinuationTest {
         while (run.step()) {
             // No node goes down.
         }
-        assertThat(tape.messages().losses(0, Long.MAX_VALUE))
-                .isNotEmpty()
-                .allMatch(loss -> loss.why().sentence("write", "a client", "n1").contains("is refused"));
+        assertThat(tape.messages().losses(0, Long.MAX_VALUE)).isEmpty();
+        assertThat(IntStream.range(0, tape.messages().count())
+                        .mapToObj(row -> String.valueOf(tape.messages().content(row))))
+                .anyMatch(text -> text.contains("requests to apply"));
     }
 
     @Test

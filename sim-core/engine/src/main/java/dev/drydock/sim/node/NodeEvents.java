@@ -111,15 +111,18 @@ final class NodeEvents<S> {
         dropped(from, message);
     }
 
-    /** A message that waited for the processor, or for the end of a pause, was lost because the node went down. */
-    void dropped(int from, Object message) {
-        dropped(from, message, MessageLoss.RECEIVER_DOWN);
+    /** A request never reaches the protocol. Its reply gives the reason. */
+    void refused(ClientRequest request) {
+        if (witness != null) {
+            witness.lost(simulation.now(), Witness.CLIENTS, id.number(), request);
+        }
     }
 
-    void dropped(int from, Object message, MessageLoss why) {
+    /** A message that waited for the processor, or for the end of a pause, was lost because the node went down. */
+    void dropped(int from, Object message) {
         if (witness != null) {
             int sender = from < count ? from + 1 : Witness.CLIENTS;
-            witness.lost(simulation.now(), sender, id.number(), message, why);
+            witness.lost(simulation.now(), sender, id.number(), message, MessageLoss.RECEIVER_DOWN);
         }
     }
 }

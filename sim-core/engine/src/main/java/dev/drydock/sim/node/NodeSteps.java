@@ -13,7 +13,6 @@ import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.Reply;
 import dev.drydock.protocol.Start;
 import dev.drydock.protocol.StateMachine;
-import dev.drydock.record.MessageLoss;
 import dev.drydock.record.TraceEvent.What;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.disk.Disk;
@@ -170,7 +169,7 @@ final class NodeSteps<S, M extends Message> {
                     && applies.heldReplies() >= maxPending
                     && !(request.command() instanceof Administration)) {
                 // The protocol takes them for finished, and never sees this one.
-                events.dropped(from, request, MessageLoss.BACKLOG);
+                events.refused(request);
                 world.reply(
                         request.id(),
                         new Reply.Refused("the node has " + maxPending + " requests to apply (maxPending)"));
