@@ -64,6 +64,10 @@ class SteadyStateTest {
         0 | spike: { rate: 10/s, peak: 32/s, at: 1s, for: 18900ms }          | 60s | ''
         1 | constant: 15/s | 60s | { at: 11s, slow: n1, factor: 4 }
         1 | constant: 15/s | 60s | { at: 16s, slow: n1, factor: 4 }
+        1 | profile: [ { at: 0s, rate: 18/s }, { at: 19900ms, rate: 17/s } ] | 60s | { at: 6s, slow: n1, factor: 3 }
+        0 | sine: { rate: 14/s, amplitude: 97%, period: 8500ms }             | 60s | ''
+        0 | spike: { rate: 6/s, peak: 80/s, at: 13s, for: 3s }               | 1s  | ''
+        0 | profile: [ { at: 0s, rate: 1/s }, { at: 10s, rate: 1/s }, { at: 18s, rate: 8/s }, { at: 18500ms, rate: 70/s }, { at: 19s, rate: 17/s } ] | 60s | ''
         0 | constant: 5/s  | 60s | { at: 16s, slow: n1, factor: 2 }
         0 | constant: 15/s | 60s | { at: 11s, slow: n1, factor: 4, for: 8s }
         0 | constant: 15/s | 1s  | { at: 11s, slow: n1, factor: 4, for: 8s }
@@ -75,6 +79,7 @@ class SteadyStateTest {
                 "{ at: 0s, crash: n3 },",
                 "{ at: 12s, crash: n3 },",
                 "{ at: 19s, isolate: n3 },",
+                "{ at: 11s, pause: n3, for: 10ms }, { at: 19900ms, pause: n3, for: 10ms },",
                 "{ at: 12s, slow: n3, factor: 1.1, for: 100ms },",
                 "{ at: 12s, slow: n3, factor: 1.1, for: 6s },",
                 "{ at: 17s, slow: n3, factor: 1.1 },")) {

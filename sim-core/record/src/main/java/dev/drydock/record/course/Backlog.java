@@ -85,13 +85,21 @@ final class Backlog {
                 .allMatch(ended -> isGrowth(due - ended, due));
     }
 
-    /** Returns the same for a group. The first half counts too, because a long queue can lower a group's throughput. */
-    static boolean fallsShortOf(Waiting operations, double perSecond, long end) {
-        long part = end / PARTS;
+    /** Returns the same for a group since a time. Its throughput shows its capacity only if it answered some operations, and they piled up for half of that time. */
+    static boolean fallsShortOf(Waiting operations, double perSecond, long since, long end) {
+        long part = (end - since) / PARTS;
         double due = perSecond * (double) part / 1e9;
-        return IntStream.range(0, PARTS)
-                .mapToLong(i -> operations.answeredAfter(i * part) - operations.answeredAfter((i + 1) * part))
-                .allMatch(ended -> isGrowth(due - (double) ended, due));
+        int piling = 0;
+        for (int i = 0; i < PARTS; i++) {
+            long from = since + i * part;
+            double ended = (double) (operations.answeredAfter(from) - operations.answeredAfter(from + part));
+            double begun = (double) (operations.begunAfter(from) - operations.begunAfter(from + part));
+            if (ended >= due - Math.sqrt(due)) {
+                return false;
+            }
+            piling += begun - ended > Math.sqrt(begun) ? 1 : 0;
+        }
+        return 2 * piling >= PARTS && operations.answeredAfter(since) > operations.answeredAfter(end);
     }
 
     /** Returns true if a backlog has grown by more than chance explains, while this number of requests arrived. */

@@ -319,9 +319,9 @@ public final class OperationStats {
         measures.put(Measures.OVERLOADED, grows ? 1.0 : 0.0);
     }
 
-    /** Returns true if the throughput stayed clearly below this rate throughout the load. */
-    public boolean fallsShortOf(double perSecond) {
-        return Backlog.fallsShortOf(waiting, perSecond, end);
+    /** Returns true if the throughput stayed clearly below this rate from a time on, although operations waited. */
+    public boolean fallsShortOf(double perSecond, long since) {
+        return Backlog.fallsShortOf(waiting, perSecond, since, end);
     }
 
     /**
