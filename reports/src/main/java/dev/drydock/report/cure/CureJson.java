@@ -28,7 +28,9 @@ public record CureJson(
         @Json(value = "The change for the services that name their proxy.", omitEmpty = true)
         List<ProxyAdvice> proxyLines,
 
-        @Json(value = "The margins that it lacks, and whether the program must change.", omitEmpty = true)
+        @Json(
+                value = "The margins that it lacks, and whether the program must change or affinity ends.",
+                omitEmpty = true)
         List<Cures.Caveat> caveats) {
 
     @Json(name = "shift", value = "The mean of a measure in the scenario as written, and with a change.")

@@ -91,11 +91,15 @@ public final class CureWords {
         return new Advice(
                 joined(
                         found.curedBySweep()
-                                ? "The variant " + change(cure.set(), cure.proxyLines()) + " passed."
+                                ? "The variant " + change(cure.set(), List.of())
+                                        + " passed. Its margin was not checked."
                                 : Words.sentence(change(cure.set(), cure.proxyLines()) + ", "
                                         + effect(cure.shift(), "and") + "the run passed"),
                         worse.isEmpty() ? "" : "But " + String.join(", and ", worse) + ".",
                         margin(cure),
+                        cure.caveats().contains(Cures.Caveat.ENDS_AFFINITY)
+                                ? "Requests with the same key no longer go to the same server."
+                                : "",
                         cure.caveats().contains(Cures.Caveat.NEEDS_CODE) ? "This needs a change to the program." : ""),
                 run.command()
                         + lastOfEachKey(cure.set()).stream()

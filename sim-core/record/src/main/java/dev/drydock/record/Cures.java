@@ -66,6 +66,8 @@ public record Cures(
     public enum Caveat {
         /** It needs a change to the program. */
         NEEDS_CODE,
+        /** It replaces a policy that hashes keys. */
+        ENDS_AFFINITY,
         /** It fails, or only just passes, with a fifth more load. */
         NO_LOAD_MARGIN,
         /** Likewise, if work and starts take a fifth longer. */
@@ -139,7 +141,7 @@ public record Cures(
 
         /** Returns true if it failed, or only just passed, in a slightly different world. */
         public boolean lacksMargin() {
-            return caveats.stream().anyMatch(each -> each != Caveat.NEEDS_CODE);
+            return caveats.stream().anyMatch(each -> each != Caveat.NEEDS_CODE && each != Caveat.ENDS_AFFINITY);
         }
 
         /** Creates a cure without lines for proxies. */

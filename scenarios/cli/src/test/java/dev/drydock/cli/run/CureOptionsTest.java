@@ -135,7 +135,10 @@ class CureOptionsTest {
     void aVariantThatPassedIsNamedInOneSentence() {
         Done done = Done.inTerminal(80, 24, words("--set", "sweep={services.api.caller.timeout: [2ms, 1s]}"));
 
-        assertThat(done.out()).contains("Impatient callers", "\nThe variant with caller.timeout: 1s passed.\nRecord: ");
+        assertThat(done.out())
+                .contains(
+                        "Impatient callers",
+                        "\nThe variant with caller.timeout: 1s passed. Its margin was not checked.\nRecord: ");
         assertThat(stored().reruns()).isZero();
     }
 

@@ -1,35 +1,25 @@
 package dev.drydock.scenario.cure;
 
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** How a change deals with a failure, the best first. */
-enum Approach {
-    /** It removes the mechanism, so it does not depend on how long something takes. */
-    REMOVES("budget", "caller.retries", "retries.elsewhere", "retries.on", "connections.idleTimeout"),
+public enum Approach {
+    /** It removes the mechanism of a main cause. */
+    REMOVES,
+    /** It changes the setting or limit that a main cause names. */
+    CORRECTS,
     TUNES,
     /** No configuration has it: the program must change. */
-    REWRITES("holdsCore", "callOrder", "fanOut.cancel");
+    REWRITES;
 
-    private final String keys;
-
-    Approach(String... ends) {
-        this.keys = ".*\\.(" + String.join("|", ends) + ")";
+    boolean undoes() {
+        return this == REMOVES || this == CORRECTS;
     }
 
-    static Approach of(String key) {
-        return Stream.of(values())
-                .filter(each -> key.matches(each.keys))
-                .findFirst()
-                .orElse(TUNES);
-    }
-
-    /** Returns the worst among arguments for {@code --set}. */
-    static Approach of(List<String> set) {
-        return set.stream()
-                .map(setting -> of(setting.split("=", 2)[0]))
-                .max(Comparator.naturalOrder())
-                .orElse(TUNES);
+    /** Returns this, unless some of these arguments for {@code --set} need a rewrite. */
+    Approach with(List<String> set) {
+        return set.stream().anyMatch(each -> each.matches("[^=]*\\.(holdsCore|callOrder|fanOut\\.cancel)=.*"))
+                ? REWRITES
+                : this;
     }
 }

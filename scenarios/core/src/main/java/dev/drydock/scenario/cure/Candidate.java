@@ -25,7 +25,8 @@ public record Candidate(
         Direction direction,
         boolean whole,
         double spread,
-        boolean isOff) {
+        boolean isOff,
+        Approach approach) {
     /** Where a number may move. */
     public enum Direction {
         UP,
@@ -35,6 +36,19 @@ public record Candidate(
 
     public Candidate {
         set = List.copyOf(set);
+    }
+
+    /** Creates a candidate that no cause points to. */
+    public Candidate(
+            String key,
+            boolean isCapacity,
+            List<String> set,
+            String from,
+            Direction direction,
+            boolean whole,
+            double spread,
+            boolean isOff) {
+        this(key, isCapacity, set, from, direction, whole, spread, isOff, Approach.TUNES);
     }
 
     static Candidate fixed(String key, boolean isCapacity, List<String> set) {
@@ -57,7 +71,7 @@ public record Candidate(
                 1_000 * Math.round(Amount.parse(lower).orElseThrow().value() * spread / 1_000));
     }
 
-    Candidate towards(Direction other) {
-        return new Candidate(key, isCapacity, set, from, other, whole, spread, isOff);
+    Candidate with(Direction other, Approach how) {
+        return new Candidate(key, isCapacity, set, from, other, whole, spread, isOff, how);
     }
 }

@@ -34,6 +34,7 @@ public final class Candidates {
 
     private static final double IN_GENERAL = 0.6;
     private static final double WRITTEN = 0.3;
+    private static final double MAIN = 0.5;
     private static final double NEGLIGIBLE = 0.01;
 
     /** Factors for each further remedy of a cause, and for capacity. */
@@ -56,7 +57,9 @@ public final class Candidates {
             Direction second = weak.candidate.direction();
             boolean counts = second != Direction.EITHER && second != first && 2 * weak.weight > strong.weight;
             return new Vote(
-                    strong.candidate.towards(!counts ? first : first == Direction.EITHER ? second : Direction.EITHER),
+                    strong.candidate.with(
+                            !counts ? first : first == Direction.EITHER ? second : Direction.EITHER,
+                            (strong.candidate.approach().undoes() ? strong : weak).candidate.approach()),
                     together);
         }
     }
@@ -140,6 +143,7 @@ public final class Candidates {
                     .max()
                     .orElseThrow();
             boolean asked = each.cause().shortage()
+                    || (missed.isEmpty() && each.fate().isLoss())
                     || missed.stream()
                             .anyMatch(measure -> isCounted(measure)
                                     ? measure.name().equals(each.measure())
@@ -193,11 +197,27 @@ public final class Candidates {
         double next = weight;
         for (Remedy remedy : remedies.stream().distinct().toList()) {
             List<Candidate> found = resolved.computeIfAbsent(remedy, any -> changes.of(remedy.owner, remedy.text));
-            boolean removes = !remedy.text.endsWith(" off")
-                    && found.stream().anyMatch(each -> !each.isNumber() && Approach.of(each.key()) == Approach.REMOVES);
-            vote(found, removes ? REMOVES * next : next, votes);
+            boolean removes = remedy.text.startsWith("!");
+            vote(
+                    found.stream()
+                            .map(each -> each.with(
+                                    each.direction(),
+                                    weight < MAIN
+                                            ? Approach.TUNES
+                                            : removes ? Approach.REMOVES : approach(cause, each)))
+                            .toList(),
+                    removes ? REMOVES * next : next,
+                    votes);
             next *= found.isEmpty() ? 1 : NEXT;
         }
+    }
+
+    /** Of capacities, only a limit can be a mere misconfiguration. */
+    private static Approach approach(Cause cause, Candidate candidate) {
+        return ("." + candidate.key() + ".").contains("." + cause.key() + ".")
+                        && (!candidate.isCapacity() || candidate.key().matches(".*(Limit|\\.max)"))
+                ? Approach.CORRECTS
+                : Approach.TUNES;
     }
 
     /** Alternatives are alike, so if the first is no cure, the next is less likely to be one. */

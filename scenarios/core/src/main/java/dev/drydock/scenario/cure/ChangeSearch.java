@@ -54,6 +54,14 @@ final class ChangeSearch {
             return moves.stream().anyMatch(move -> move.candidate().isCapacity());
         }
 
+        Approach approach() {
+            return moves.stream()
+                    .map(move -> move.candidate().approach())
+                    .max(Comparator.naturalOrder())
+                    .orElseThrow()
+                    .with(Move.set(moves));
+        }
+
         String key() {
             return moves.getFirst().candidate().key();
         }
@@ -165,7 +173,7 @@ final class ChangeSearch {
     private int rank(Lead lead) {
         return 2
                         * SideEffects.rank(
-                                Approach.of(Move.set(lead.moves())),
+                                lead.approach(),
                                 lead.addsCapacity(),
                                 false,
                                 SideEffects.of(screen.failure(), lead.rerun()))
@@ -248,11 +256,15 @@ final class ChangeSearch {
 
     /** Returns true if no other value is worth trying. */
     private boolean confirm(Lead lead, List<String> set, List<ChangedWorld> defeats) {
-        Approach approach = Approach.of(set);
-        List<Cures.Caveat> caveats = Stream.concat(
-                        defeats.stream().map(ChangedWorld::lack),
-                        Stream.of(Cures.Caveat.NEEDS_CODE).filter(any -> approach == Approach.REWRITES))
-                .toList();
+        Approach approach = lead.approach();
+        List<Cures.Caveat> caveats =
+                new ArrayList<>(defeats.stream().map(ChangedWorld::lack).toList());
+        if (approach == Approach.REWRITES) {
+            caveats.add(Cures.Caveat.NEEDS_CODE);
+        }
+        if (set.stream().anyMatch(new Changes(screen.reruns().keys())::endsAffinity)) {
+            caveats.add(Cures.Caveat.ENDS_AFFINITY);
+        }
         Confirmation result = Confirmation.of(screen, set);
         Rerun rerun = result.rerun();
         result.flaw()

@@ -40,8 +40,15 @@ record ChangedWorld(Cures.Caveat lack, List<String> set) {
         List<String> arrivals = new ArrayList<>();
         for (String service : keys.below("services")) {
             arrivals.add(service + ".traffic.arrivals");
-            change(keys, service + ".traffic.load", Amount.Kind.SHARE, MORE, load);
+            Optional<String> fuller = Amount.parse(keys.word(service + ".traffic.load"))
+                    .map(share -> service + ".traffic.load=" + 100 * MORE.applyAsDouble(share.value()) + "%");
+            fuller.ifPresent(load::add);
+            int before = work.size();
             longer(keys, service + ".work", work);
+            if (work.size() > before) {
+                // The same load with more work would mean fewer requests.
+                fuller.ifPresent(work::add);
+            }
         }
         for (String queue : keys.below("queues")) {
             arrivals.add(queue + ".publish");
@@ -109,9 +116,7 @@ record ChangedWorld(Cures.Caveat lack, List<String> set) {
         }
         return ends.stream()
                 .map(end -> how.applyAsDouble(end.orElseThrow().value()))
-                .map(next -> kind == Amount.Kind.NANOSECONDS
-                        ? Quantity.DURATION.print(Math.round(next))
-                        : kind == Amount.Kind.SHARE ? 100 * next + "%" : next + "/s")
+                .map(next -> kind == Amount.Kind.NANOSECONDS ? Quantity.DURATION.print(Math.round(next)) : next + "/s")
                 .collect(Collectors.joining(".."));
     }
 

@@ -33,7 +33,9 @@ final class Changes {
     /** Returns the candidates of a remedy at a service, a queue, a workload or the group. */
     List<Candidate> of(String owner, String remedy) {
         int condition = remedy.indexOf("? ");
-        if (condition > 0) {
+        if (remedy.startsWith("!")) {
+            return of(owner, remedy.substring(1));
+        } else if (condition > 0) {
             boolean holds = keys.path(owner, remedy.substring(0, condition))
                     .flatMap(path -> keys.value(path).or(() -> keys.written(path)))
                     .filter(value -> !List.of().equals(value))
@@ -123,16 +125,23 @@ final class Changes {
                         .toList();
     }
 
+    boolean endsAffinity(String setting) {
+        String[] sides = setting.split("=", 2);
+        return HASHING.contains(keys.word(sides[0])) && !HASHING.contains(sides[1]);
+    }
+
     private List<?> words(String path) {
         if (path.endsWith(".balancer.policy")) {
             if (keys.word(path.replace(".balancer.policy", ".servers.count")).equals("1")
                     || Brokers.ALL.stream().anyMatch(broker -> broker.name().equals(keys.word(path)))) {
                 return List.of();
             }
-            // The model has no caches, so it cannot see what giving up affinity would cost.
-            return HASHING.contains(keys.word(path))
-                    ? List.of("bounded-ring-hash")
-                    : byLoad(keys.word(path.replace(".balancer.policy", ".proxy")));
+            // The model has no caches, so it cannot see what giving up affinity would cost. It stays if the proxy can
+            // bound it.
+            String proxy = keys.word(path.replace(".balancer.policy", ".proxy"));
+            boolean bounds = proxy.isEmpty()
+                    || Proxy.named(proxy).table().methodFor("bounded-ring-hash").isPresent();
+            return HASHING.contains(keys.word(path)) && bounds ? List.of("bounded-ring-hash") : byLoad(proxy);
         } else if (path.equals(GROUP + "shards.leaders.policy")) {
             return List.of("by-load", "near-clients", "equal-counts");
         } else if (path.equals(GROUP + "leader")) {
@@ -224,7 +233,7 @@ final class Changes {
                 return List.of();
             }
             Optional<Object> now = keys.value(path.get());
-            if (!(now.orElse(null) instanceof Map)
+            if (!(now.orElse(null) instanceof Map && sides[1].startsWith("{"))
                     && !now.map(YamlPrinter::flow).equals(Optional.of(sides[1]))) {
                 values.put(path.get(), sides[1]);
             }

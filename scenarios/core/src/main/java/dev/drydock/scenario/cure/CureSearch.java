@@ -43,7 +43,7 @@ public final class CureSearch {
                         .orElseThrow(() -> new IllegalArgumentException(
                                 "the run must have a failure that a change can cure: ask applies first")));
         if (!budget.thorough()) {
-            PassingVariant.find(run, record, failure, findings);
+            PassingVariant.find(run, record, failure, reruns, findings);
             end = findings.cures.isEmpty() ? end : Cures.End.DONE;
         }
     }

@@ -19,6 +19,9 @@ record Move(Candidate candidate, String value) {
 
     private static final List<Step> OF_CAPACITY = List.of(new Step(2, 1), new Step(4, 3), new Step(10, 9));
 
+    /** Number of steps that grow; the others fill gaps. */
+    private static final int ASCENDING = 3;
+
     /** Only the largest step of a setting exceeds this factor, even after rounding. */
     private static final double EXTREME = 40;
 
@@ -60,10 +63,12 @@ record Move(Candidate candidate, String value) {
         List<Move> moves = steps.stream()
                 .map(step -> new Move(candidate, values.times(up ? step.factor() : 1 / step.factor())))
                 .toList();
+        // A setting may be so far off that the first step shows nothing.
+        boolean eager = candidate.approach().undoes() && candidate.direction() != Candidate.Direction.EITHER;
         return IntStream.range(0, steps.size())
                 .filter(i -> !moves.get(i).value().equals(candidate.from()))
                 .mapToObj(i -> new Planned(
-                        rank * steps.get(i).delay(),
+                        rank * (eager && i < ASCENDING ? 1 : steps.get(i).delay()),
                         moves.get(i),
                         IntStream.range(i + 1, steps.size())
                                 .takeWhile(j ->
@@ -74,10 +79,11 @@ record Move(Candidate candidate, String value) {
     }
 
     boolean isExtreme() {
-        return Amount.parse(value)
-                .flatMap(to -> Amount.parse(candidate.from()).map(from -> to.value() / from.value()))
-                .filter(factor -> factor > EXTREME || factor < 1 / EXTREME)
-                .isPresent();
+        return !candidate.approach().undoes()
+                && Amount.parse(value)
+                        .flatMap(to -> Amount.parse(candidate.from()).map(from -> to.value() / from.value()))
+                        .filter(factor -> factor > EXTREME || factor < 1 / EXTREME)
+                        .isPresent();
     }
 
     static RoundValues values(Candidate candidate) {

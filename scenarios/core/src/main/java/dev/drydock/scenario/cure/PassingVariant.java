@@ -1,6 +1,7 @@
 package dev.drydock.scenario.cure;
 
 import dev.drydock.protocol.KeyRole;
+import dev.drydock.record.Amount;
 import dev.drydock.record.Cures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
@@ -12,22 +13,23 @@ import dev.drydock.scenario.text.Setting;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Finds the cure in a sweep: a variant that met the same expectations, and differs only in settings or capacity. */
 final class PassingVariant {
+    /** A value probably has a margin if it is a fifth beyond another one that passes. */
+    private static final double MARGIN = 1.2;
+
     private PassingVariant() {}
 
-    /** Adds such variants to the findings, those that differ least first. */
-    static void find(ScenarioRun run, RunRecord record, Failure failure, Findings findings) {
+    /** Adds such variants to the findings, first those that differ in the fewest keys, and of these the nearest with a margin. */
+    static void find(ScenarioRun run, RunRecord record, Failure failure, Reruns reruns, Findings findings) {
         List<Variant> variants = run.loaded().variants();
         if (variants.size() == 1) {
             return;
         }
         List<List<Setting>> swept = SweptSettings.of(new PointRuns(run).document(List.of()));
         List<Setting> failed = swept.get(failure.index());
-        VariantKeys keys = failure.keys(run);
-        List<String> selection = failure.selection(run);
+        VariantKeys keys = reruns.keys();
         List<Integer> passing = new ArrayList<>();
         for (int i = 0; i < variants.size(); i++) {
             if (failure.isCuredIn(record.variants().get(i))
@@ -39,27 +41,52 @@ final class PassingVariant {
                 passing.add(i);
             }
         }
-        passing.sort(
-                Comparator.comparingInt(i -> differences(swept.get(i), failed).size()));
+        List<List<Setting>> changes =
+                passing.stream().map(i -> differences(swept.get(i), failed)).toList();
+        passing.sort(Comparator.comparing(
+                i -> differences(swept.get(i), failed),
+                Comparator.<List<Setting>>comparingInt(List::size)
+                        .thenComparing(own -> changes.stream()
+                                .noneMatch(other -> paths(other).equals(paths(own))
+                                        && distance(other, failed) * MARGIN <= distance(own, failed)))
+                        .thenComparingDouble(own -> distance(own, failed))));
         for (int i : passing) {
             List<Setting> changed = differences(swept.get(i), failed);
             List<KeyRole> roles = paths(changed).stream().map(keys::role).toList();
+            List<String> set = swept.get(i).stream().map(Setting::text).toList();
             VariantRecord other = record.variants().get(i);
             Rerun result = new Rerun(other, List.of(), true);
             if (List.of(KeyRole.SETTING, KeyRole.CAPACITY).containsAll(roles)
-                    && !SideEffects.losesMany(failure, result)) {
+                    && !SideEffects.losesMany(failure, result)
+                    && reruns.appliesExactly(set)) {
                 findings.cured(
                         new Cures.Cure(
-                                Stream.concat(
-                                                selection.stream(),
-                                                swept.get(i).stream().map(Setting::text))
-                                        .toList(),
+                                reruns.selected(set),
                                 roles.contains(KeyRole.CAPACITY),
                                 failure.shiftTo(result),
-                                SideEffects.of(failure, result)),
-                        Approach.of(changed.stream().map(Setting::text).toList()));
+                                SideEffects.of(failure, result),
+                                reruns.proxyLines(set),
+                                List.of()),
+                        Approach.TUNES.with(changed.stream().map(Setting::text).toList()));
             }
         }
+    }
+
+    /** Returns the factor by which numbers have moved. */
+    private static double distance(List<Setting> changed, List<Setting> failed) {
+        return changed.stream()
+                .flatMap(own -> failed.stream()
+                        .filter(old -> old.path().equals(own.path()))
+                        .map(old -> size(own) / size(old)))
+                .reduce(1.0, (all, ratio) -> all * Math.max(ratio, 1 / ratio));
+    }
+
+    /** Words and zero count as very small. */
+    private static double size(Setting setting) {
+        return Amount.parse(setting.value().inline().split("\\.\\.", 2)[0])
+                .map(Amount::value)
+                .filter(value -> value > 0)
+                .orElse(1e-9);
     }
 
     private static List<String> paths(List<Setting> settings) {

@@ -22,6 +22,7 @@ import java.util.List;
  *   <li>{@code key off} removes a block.
  *   <li>A key alone tries its other values.
  *   <li>{@code other? remedy} applies only if the scenario has that other key.
+ *   <li>{@code !remedy} removes the cause, so it comes even before the key that the cause names. A retry usually only masks it.
  * </ul>
  */
 final class Remedies {
@@ -32,7 +33,13 @@ final class Remedies {
     private static final String CHECK = "balancer.health.active={ interval: 1s }";
     private static final String EJECT = "balancer.health.outliers={ maxEjectionShare: 50% }";
     private static final String TIMEOUT = "caller.timeout down 2s";
-    private static final String POLICY = "balancer.policy";
+    private static final String POLICY =
+            "!balancer.policy.pick-first? balancer.policy=round-robin & connections.mode=client; balancer.policy";
+    private static final String REUSE = all(
+            "connections.maxIdle? connections.maxIdle up 16",
+            "connections.maxRequests up; connections.maxAge up; connections.idleTimeout up; servers.keepAliveTimeout up");
+    private static final String TOLERATE =
+            "probes.liveness.timeout up; probes.liveness.failureThreshold up; probes.readiness.timeout up";
     private static final String RENEW = "connections? connections.maxAge down 40s";
     private static final String PING =
             "connections? connections.keepalive={ time: 10s, timeout: 5s }; connections.keepalive.time down";
@@ -52,7 +59,7 @@ final class Remedies {
 
     /** For what the scenario contains, since not every failure has a recorded cause. */
     private static final String IN_GENERAL = all(
-            UPDATED + STARTUP,
+            STARTUP,
             SURGE,
             "machines.faults? tolerationSeconds down",
             "servers.admission.limit down",
@@ -93,7 +100,7 @@ final class Remedies {
                     case GroupKind group -> ofGroups(group);
                     case ScalingKind scaling -> ofScaling(scaling);
                     case CommonKind common -> ofAny(common);
-                    case RegistryKind registry -> "";
+                    case RegistryKind registry -> ofRegistries(registry);
                 });
     }
 
@@ -113,7 +120,7 @@ final class Remedies {
             case DROPPED, NOT_CONNECTED -> RETRY;
             case FROZEN -> all(POLICY, CHECK, "caller.timeout up", "caller.hedge={}");
             case PAUSING, SLOWED, UNSTEADY, SLOWER -> all(POLICY, "caller.hedge={}");
-            case WARMING -> all(POLICY, "balancer.health.slowStart={}");
+            case WARMING -> all("!balancer.health.slowStart={}", "health.slowStart.window up", POLICY);
             case SLOWEST_LEG -> "caller.hedge={}";
             case QUEUE, SHARING -> "servers.count";
             case UNEVEN, BESIDE_IDLE, UNUSED -> all(POLICY, "connections? connections.mode=http-proxy", RENEW);
@@ -124,12 +131,12 @@ final class Remedies {
             case BACKING_OFF -> "connections.maxBackoff down";
             case CLOSED_IDLE ->
                 all(
-                        "connections.idleTimeout below servers.keepAliveTimeout",
+                        "!connections.idleTimeout below servers.keepAliveTimeout",
                         "servers.keepAliveTimeout above connections.idleTimeout",
                         RETRY);
-            case CONNECTION -> "connections.size up; connections.streams up; connections.maxIdle up";
-            case HANDSHAKES ->
-                "connections.maxRequests up; connections.maxAge up; connections.maxIdle up 2; connections.idleTimeout up; servers.keepAliveTimeout up";
+            case CONNECTION -> all("connections.size up; connections.streams up", REUSE);
+            case HANDSHAKES -> REUSE;
+            case KEEPALIVE -> "connections.keepalive.timeout up";
             case MAXCONN -> "balancer.maxconn up; traffic.keys? hashPreserveAffinity=maxconn";
             case QUEUE_TIMEOUT, NO_WAITING -> "queueTimeout up 100ms";
             case LIMIT, LIMIT_HELD, CALLER -> "caller.limit.requests up; caller.limit off";
@@ -138,7 +145,7 @@ final class Remedies {
             case CLONED, HEDGE, HEDGED -> "hedge.after up; caller.hedge off";
             case HEDGE_DELAY -> "hedge.after down";
             case STORM, STORM_IN_GROUP, RETRIED, ADDED_LOAD ->
-                "retries? retries.budget={ ratio: { share: 10% } }; caller.retries off";
+                "!retries? retries.budget={ ratio: { share: 10% } }; caller.retries off";
             case UNTOLD -> "caller.tell=true; servers.admission.limit down 100";
             case TIMEOUT -> "caller.timeout up; caller.retries off";
             case DEADLINE -> "caller.deadline up";
@@ -150,21 +157,42 @@ final class Remedies {
             case ZONES -> "minimumServers down; balancer.policy={ zone-aware: { minimumServers: 1 } }";
             case SUBSETS -> "size up";
             case HOLDING, HOLDING_ANY, HELD_BY, HELD_IN_GROUP -> "servers.cores";
-            case UNTIL_CHECKED -> "health.active.interval down; health.active.unhealthyThreshold down";
+            // Checks at a usual interval still leave a gap, which only a retry closes.
+            case UNTIL_CHECKED ->
+                all(
+                        "!health.active.interval=2s",
+                        "!" + RETRY,
+                        "health.active.interval down; health.active.unhealthyThreshold down");
+            case UNTIL_MARKED -> "!" + RETRY;
+            case NO_OUTLIERS -> EJECT;
+            case ALL_EJECTED -> "health.outliers.maxEjectionShare down";
             case KEPT_OUT, ALL_MARKED ->
                 "health.active? health.active.healthyThreshold=2; health.outliers? health.outliers.baseEjectionTime down";
-            case FEW_EJECTED -> "health.outliers.maxEjectionShare=50%";
+            case FEW_EJECTED -> "health.outliers.maxEjectionShare=50%; health.outliers.maxEjectionShare=100%";
             case NEVER_EJECTED -> "health.outliers.consecutiveErrors down";
             case BETWEEN_EJECTIONS -> "health.outliers.baseEjectionTime up";
             case PANIC -> "health.panic.threshold=0%; servers.count";
             case ALL_FAILED_CHECKS -> "health.active.timeout up";
-            case LISTED, RENEWED -> "ttl down; sessionTimeout down";
+            case RENEWED -> "ttl down; sessionTimeout down";
             case NO_TIMEOUT -> "caller.timeout=1s & caller.retries.most=2";
-            case SAME_SERVER -> "retries.elsewhere=true";
+            case SAME_SERVER -> "!retries.elsewhere=true";
             case NO_BUDGET -> "retries.budget; retries.budget off";
             case TOO_MANY_RETRIES -> "retries.atOnce up";
-            case NO_TIME_TO_RETRY -> all(TIMEOUT, "caller.deadline up");
-            case NOT_RETRIED -> "retries.on=[failed, rejected, timed-out, unrouted]";
+            case NO_TIME_TO_RETRY -> all("!" + TIMEOUT, "caller.deadline up");
+            case NOT_RETRIED -> "!retries.on=[failed, rejected, timed-out, unrouted]";
+            default -> "";
+        };
+    }
+
+    private static String ofRegistries(RegistryKind kind) {
+        return switch (kind) {
+            case LEASE -> "ttl down";
+            case SESSION -> "sessionTimeout down";
+            case CHECK, CHECKS -> "check.interval down; check.failures_before_critical down";
+            case CHECK_TTL -> "check.ttl down";
+            // A long time can pass by luck, if a cache happens to expire just after the fault.
+            case DNS -> "!service_ttl=5s; !refresh=5s; service_ttl down; refresh down";
+            case POLL -> "every down";
             default -> "";
         };
     }
@@ -172,18 +200,19 @@ final class Remedies {
     private static String ofReplicas(ReplicaKind kind) {
         return switch (kind) {
             case NOT_LISTENING -> READY;
-            case NEVER_STARTING -> all(STARTUP, "health.startPeriod up 30s");
+            case NEVER_STARTING -> all("!" + STARTUP, "health.startPeriod up 30s");
             case STOPPED, STILL_ROUTED -> all(DRAIN, "shutdownDelay up 2s");
             case UNFINISHED -> all(DRAIN, "stop up 1s");
             case AFTER_GRACE, CUT_SHORT -> "grace up";
             case ABSENT, NO_OTHER, TOO_SOON ->
-                all(SURGE, UPDATED + KUBERNETES + "budget={ maxUnavailable: 1 }", "replicas");
+                all(SURGE, "!" + UPDATED + KUBERNETES + "budget={ maxUnavailable: 1 }", "replicas");
             case REPLACED -> "minReady up 5s";
             case UNSCHEDULED, TOO_LARGE -> all(ROOM, "machines.cpu", "machines.memory");
-            case RESTARTED, PROBES_QUEUED -> "probes.queued=false; replicas";
+            case RESTARTED, PROBES_QUEUED -> all("probes.queued=false", TOLERATE, "replicas");
+            case PROBES_PAUSED -> TOLERATE;
             case HANGS -> all(KUBERNETES + "probes.liveness={ period: 2s }", READY, RETRY);
             case NEED_UNMET -> "probes.liveness? probes.liveness.deep=false";
-            case MACHINE_DOWN, CUT_OFF -> all(RETRY, "nodeMonitorGrace down", EJECT);
+            case MACHINE_DOWN, CUT_OFF -> all("!" + RETRY, "nodeMonitorGrace down", EJECT);
             case KILLED, EXITED -> RETRY;
             default -> "";
         };
@@ -199,6 +228,9 @@ final class Remedies {
             case PARTITIONS, HOT_PARTITION, ONE_EACH -> "partitions up";
             case BURSTS -> "batchSize down";
             case REBALANCE, JOINS -> "groupInstanceId=true; assignor=cooperative-sticky; groupProtocol=consumer";
+            case STOPS_ALL -> "assignor=cooperative-sticky";
+            case KEEPS_PARTITIONS -> "maxPollInterval down";
+            case AWAITS_ACK -> "consumer_timeout down";
             case LONG_POLL -> "maxPollRecords down; maxPollInterval up";
             case BACK_OFF -> "backOff down; maxPollInterval up";
             case ACK_TIMEOUT, RUNS_AGAIN -> "consumer_timeout up";
@@ -227,7 +259,7 @@ final class Remedies {
     private static String ofGroups(GroupKind kind) {
         return switch (kind) {
             case NO_MAJORITY, NO_CONNECTED_MAJORITY, NO_QUORUM -> "nodes.group.count";
-            case CONTAINERS_DOWN -> "minReady up 5s; budget={ maxUnavailable: 1 }";
+            case CONTAINERS_DOWN -> "minReady up 5s; !budget={ maxUnavailable: 1 }";
             case ELECTION, ELECTION_OR_RETURN, LEADER_AWAY, FIRST_ELECTION -> ELECT;
             case FAILING_ELECTIONS, DEPOSED -> ELECT.replace("down", "up");
             case STUCK_LEADER -> all("checkQuorum=true", ELECT);

@@ -50,6 +50,7 @@ final class Reruns {
     private final PointRuns runs;
     private final Protocols protocols;
     private final Variant original;
+    private final VariantKeys keys;
     private final List<String> selection;
     private final List<ChangedWorld> worlds;
     private final long costOfTrial;
@@ -83,11 +84,12 @@ final class Reruns {
         this.runs = new PointRuns(run);
         this.protocols = run.protocols();
         this.original = run.loaded().variants().get(failure.index());
+        this.keys = failure.keys(run);
         this.selection = selection;
         // A command with its own goal has invented the load and the times.
         this.worlds = failure.goal().isPresent()
                 ? List.of()
-                : ChangedWorld.of(failure.keys(run), original.scenario().durationNanos());
+                : ChangedWorld.of(keys, original.scenario().durationNanos());
         this.costOfTrial = failure.eventsOfTrial() + OVERHEAD;
         this.budget = budget.eventsFor(costOfTrial * failure.trials());
     }
@@ -119,6 +121,10 @@ final class Reruns {
     /** Tells a rerun that exploded from one that was invalid. */
     boolean wasSimulated(List<String> set) {
         return simulated.contains(set);
+    }
+
+    VariantKeys keys() {
+        return keys;
     }
 
     List<ChangedWorld> worlds() {
@@ -256,6 +262,15 @@ final class Reruns {
             }
         }
         return all;
+    }
+
+    /** Returns true if the proxies can make this change, and their lines for it change nothing else. */
+    boolean appliesExactly(List<String> set) {
+        try {
+            return applied(set).possible() && applied(set).set().equals(set);
+        } catch (InputException invalid) {
+            return false;
+        }
     }
 
     private ProxyChanges.Applied applied(List<String> set) {

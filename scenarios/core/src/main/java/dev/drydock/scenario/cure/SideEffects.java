@@ -63,17 +63,17 @@ final class SideEffects {
 
     /**
      * Ranks a change, from 0 for the best: settings before capacity, unless they mostly move the damage, and rewrites last. Among
-     * equals, a margin comes first. Removing the mechanism is worth a mild side effect.
+     * equals, a margin comes first. Removing the mechanism is worth any side effect; correcting the named key, a mild one or a higher limit.
      */
     static int rank(Approach approach, boolean capacity, boolean tight, List<Cures.Shift> worse) {
         boolean severe = worse.stream()
                 .anyMatch(shift ->
                         shift.measure().unit() == Measure.Unit.NANOSECONDS && shift.after() > SEVERE * shift.before());
         return (approach == Approach.REWRITES ? 16 : 0)
-                + (severe ? 8 : 0)
-                + (capacity ? 4 : 0)
+                + (severe && approach != Approach.REMOVES ? 8 : 0)
+                + (capacity && !approach.undoes() ? 4 : 0)
                 + (tight ? 2 : 0)
-                + (worse.isEmpty() || approach == Approach.REMOVES ? 0 : 1);
+                + (worse.isEmpty() || approach.undoes() ? 0 : 1);
     }
 
     private static boolean isWorse(MeasureSummary before, MeasureSummary after) {

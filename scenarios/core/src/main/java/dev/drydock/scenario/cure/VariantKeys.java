@@ -237,7 +237,8 @@ final class VariantKeys {
             String balancer = service + "balancer.";
             all.addAll(List.of(service, balancer, service + "caller."));
             all.add(balancer + "policy." + word(balancer + "policy") + ".");
-            below(balancer + "discovery").forEach(registry -> all.add(registry + "."));
+            below(balancer + "discovery")
+                    .forEach(registry -> all.addAll(List.of(registry + ".", registry + ".dns_config.")));
             written(balancer + "discovery").ifPresent(generic -> all.add(generic.path() + "."));
         } else if (written(QUEUES + owner).isPresent()) {
             String queue = QUEUES + owner + ".";

@@ -65,7 +65,7 @@ class CandidatesTest {
                         Stream.of(CauseKind.class.getPermittedSubclasses())
                                 .flatMap(table -> Stream.of(table.getEnumConstants()))
                                 .flatMap(kind -> Remedies.of((CauseKind) kind).stream()))
-                .flatMap(remedy -> Stream.of(remedy.split("\\? | & ", -1)))
+                .flatMap(remedy -> Stream.of(remedy.replace("!", "").split("\\? | & ", -1)))
                 .distinct()
                 .toList();
     }
@@ -76,9 +76,11 @@ class CandidatesTest {
 
     @Test
     void remediesNameKeysThatExistAndOnlyStrengthenGuarantees() {
-        List<VariantKeys> scenarios = Stream.of("raft", "multi-paxos", "fast-paxos", "epaxos")
-                .map(protocol -> keys(text(
-                        protocol.equals("raft") ? EVERYTHING : "nodes: { group: { protocol: " + protocol + " } }")))
+        List<VariantKeys> scenarios = Stream.concat(
+                        Stream.of(EVERYTHING, EVERYTHING.replace("ttl: 3s", "consul: {}")),
+                        Stream.of("multi-paxos", "fast-paxos", "epaxos")
+                                .map(protocol -> "nodes: { group: { protocol: " + protocol + " } }"))
+                .map(body -> keys(text(body)))
                 .toList();
         Set<String> noSettings = new TreeSet<>();
 

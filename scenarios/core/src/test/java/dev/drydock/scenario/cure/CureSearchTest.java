@@ -409,6 +409,78 @@ class CureSearchTest {
         assertThat(found.cures().getFirst().caveats()).isEmpty();
     }
 
+    @ParameterizedTest
+    @Tag("simulation")
+    @CsvSource({
+        "ip-hash, policy=nginx-least-conn",
+        "no-keepalive, maxIdle=",
+        "ejection-cap, maxEjectionShare=50%",
+        "pick-first, policy=round-robin",
+        "slow-start, probes.startup=",
+        "dns-ttl, service_ttl=5s"
+    })
+    void undoesAMisconfigurationInsteadOfMaskingIt(String name, String change) {
+        Cures.Cure cure = search(
+                        ScenarioRun.of(ScenarioText.read(Path.of("src/test/resources/advice", name + ".yaml"))))
+                .cures()
+                .getFirst();
+
+        assertThat(cure.set().getFirst()).contains(change);
+        assertThat(cure.lacksMargin()).isFalse();
+        assertThat(cure.caveats().contains(Cures.Caveat.ENDS_AFFINITY)).isEqualTo(name.equals("ip-hash"));
+    }
+
+    @Test
+    void aRetryGetsTimeEvenIfTheSavedRequestsAreSlow() {
+        assertThat(search(question("10", "duration=30s", API + "traffic.arrivals.poisson=100/s"))
+                        .cures()
+                        .getFirst()
+                        .set())
+                .singleElement()
+                .asString()
+                .startsWith(API + "caller.timeout=");
+    }
+
+    @Test
+    void theNearestPassingVariantWithAMarginIsTheCure() {
+        Cures found = search(service(
+                "duration=5s", API + "servers.cores=8", "sweep." + API + "caller.timeout=[2ms, 21ms, 22ms, 9s, 50ms]"));
+
+        assertThat(found.cures().getFirst().set()).endsWith(API + "caller.timeout=50ms");
+    }
+
+    @Test
+    void aPassingVariantIsTheCureOnlyIfItsLinesChangeNothingElse() {
+        Cures exact = search(service("duration=5s", API + "proxy=nginx", "sweep." + API + "caller.timeout=[2ms, 1s]"));
+        // Retrying status 500 also makes it count towards max_fails.
+        Cures more = search(service(
+                "duration=5s",
+                API + "proxy=nginx",
+                FAULTS + "=[{at: 1s, sinkhole: s1}]",
+                API + "balancer.health.active={deep: false, unhealthyThreshold: 1}",
+                API + "caller.retries.most=1",
+                "sweep." + API + "caller.retries.on=[[rejected, timed-out], [failed, rejected, timed-out]]"));
+
+        assertThat(exact.curedBySweep()).isTrue();
+        assertThat(exact.cures().getFirst().proxyLines().getFirst().lines()).isNotEmpty();
+        assertThat(more.curedBySweep()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"50%", "0.5"})
+    void moreWorkRaisesTheUtilisationThatALoadSets(String load) {
+        Screen screen = screen(service(API + "traffic={load: " + load + "}", "expect=[sojourn.p50 < 15ms]"));
+
+        assertThat(screen.reruns().worlds())
+                .hasSize(2)
+                .allSatisfy(world -> assertThat(Variants.summary(
+                                        screen.with(world.set()).orElseThrow().record(), "utilisation")
+                                .orElseThrow()
+                                .mean()
+                                .value())
+                        .isBetween(0.56, 0.64));
+    }
+
     @Test
     void curesARunThatChoosesItsWarmupAndTrials() {
         assertThat(search(service(IMPATIENT, "measure.warmup=auto", "measure.precision={arrivals: 20%}"))
