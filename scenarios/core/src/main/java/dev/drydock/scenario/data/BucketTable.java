@@ -31,9 +31,7 @@ final class BucketTable {
                     .replaceFirst(";{1,9}$", "")
                     .split(";", -1);
             if (String.join("", cells).isEmpty()
-                    || (line.startsWith("#")
-                            && (line.matches("#+")
-                                    || !ErrorCells.ERROR.matcher(line).lookingAt()))
+                    || (line.startsWith("#") && !ErrorCells.ERROR.matcher(line).lookingAt())
                     || cells[0].strip().equals(heading.group(1))) {
                 return;
             }

@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 
 /** Keeps a spreadsheet's error, such as #REF!, from starting a comment. It gets a full-width #, which {@link Cells#clean} undoes. */
 final class ErrorCells extends BufferedReader {
-    static final Pattern ERROR = Pattern.compile("#([¡¿]?\\p{Lu}[\\p{Lu}/0]{1,14}[!?]|N/[ABD]|NV\\b|####)");
+    static final Pattern ERROR =
+            Pattern.compile("#(([¡¿]?\\p{Lu}[\\p{Lu}/0]{1,14}[!?]|N/[ABD]|NV)(?![^,;\\t\\r\\n\\uFFFF])|#{4,}[,;\\t])");
     private static final int LONGEST = 18;
 
     private char previous = '\n';

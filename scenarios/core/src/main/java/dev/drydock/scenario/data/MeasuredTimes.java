@@ -116,7 +116,8 @@ public record MeasuredTimes(List<Long> nanos, List<Long> counts) {
         List<Column> times = filled.stream().filter(MeasuredTimes::hasOwnUnit).toList();
         if (times.isEmpty() && table.isLog()) {
             times = Log.likelyDurations(filled);
-            if (!hasUnit || times.isEmpty()) {
+            // A single object is the summary of a load test, whose duration is no latency.
+            if (!hasUnit || times.isEmpty() || times.getFirst().facts().count(Kind.NUMBER) < 2) {
                 throw Log.withoutDuration(table, filled);
             }
         }

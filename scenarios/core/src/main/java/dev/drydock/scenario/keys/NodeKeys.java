@@ -97,9 +97,10 @@ final class NodeKeys {
     static Optional<Map<String, ?>> preset(YamlValue scenario) {
         Optional<String> like = text(scenario.under("nodes"), "like");
         Optional<YamlValue> clients = scenario.under("workload").flatMap(workload -> workload.under("clients"));
-        boolean askFollowers =
-                text(clients, "reads").or(() -> text(clients, "contact")).equals(Optional.of("nearest"))
-                        || text(clients, "stay").equals(Optional.of("true"));
+        boolean askFollowers = text(clients, "reads")
+                        .or(() -> text(clients, "contact"))
+                        .equals(Optional.of("nearest"))
+                || text(clients, "stay").filter("true"::equalsIgnoreCase).isPresent();
         return Stream.of(Preset.values())
                 .filter(preset -> like.equals(Optional.of(preset.word())))
                 .findFirst()

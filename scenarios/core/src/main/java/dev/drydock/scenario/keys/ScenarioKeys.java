@@ -295,7 +295,7 @@ public final class ScenarioKeys {
 
     private static Map<String, ?> presets(YamlValue scenario) {
         Map<String, Object> all = new LinkedHashMap<>(NetworkKeys.preset(scenario));
-        NodeKeys.preset(scenario).ifPresent(nodes -> all.put("nodes", nodes));
+        scenario.under("nodes").flatMap(any -> NodeKeys.preset(scenario)).ifPresent(nodes -> all.put("nodes", nodes));
         Map<String, Object> workload = new LinkedHashMap<>(ShardKeys.preset(scenario));
         workload.putAll(WorkloadKeys.preset(scenario));
         if (!workload.isEmpty()) {

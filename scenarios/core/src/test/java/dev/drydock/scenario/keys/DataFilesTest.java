@@ -134,6 +134,14 @@ class DataFilesTest {
                 .hasMessageContaining("as many counts as times, not 2 for 1");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"########", "##### a heading", "#NOTE! from staging", "#N/A means none"})
+    void aCommentIsNoErrorOfASpreadsheet(String comment) throws IOException {
+        Files.writeString(folder.resolve("out"), "5ms\n" + comment + "\n7ms\n");
+
+        assertThat(load("{ poisson: 5/s }", "work: { empirical: out }")).isNotNull();
+    }
+
     static Stream<String> otherFormats() throws IOException {
         String texts = Files.readString(Path.of("src/test/resources/other-formats.txt"));
         return Stream.concat(
