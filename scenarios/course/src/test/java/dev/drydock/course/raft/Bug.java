@@ -400,6 +400,39 @@ record Bug(String name, String check, String says, List<String> edits) {
                     "saveLog(index);",
                     "saveLog(1);"));
 
+    /** Stalls that a next request would end. */
+    static final List<Bug> OF_QUIET_ENDINGS = List.of(
+            of(
+                    "a lone entry waits for a batch",
+                    "Progress after faults",
+                    "the leader does not answer",
+                    "log.from(prev + 1)",
+                    "log.lastIndex() - prev < 2 ? List.of() : log.from(prev + 1)"),
+            of(
+                    "idle heartbeats have the indexes 0",
+                    "Progress after faults",
+                    "a follower does not apply",
+                    "int prev = nextIndex[peer] - 1;",
+                    "if (matchIndex[peer] == log.lastIndex()) { send(peer, new AppendEntries(currentTerm, id, 0, 0, List.of(), commitIndex)); return; }int prev = nextIndex[peer] - 1;"),
+            of(
+                    "a follower that was silent for long waits for the next command",
+                    "Progress after faults",
+                    "a follower does not apply",
+                    VOTES,
+                    VOTES + "int[] silent = new int[9];",
+                    "AppendEntries sent = result.request();",
+                    "AppendEntries sent = result.request();if (silent[from] < 20) { silent[from] = 0; }",
+                    "// takes it",
+                    "Arrays.fill(silent, 0);",
+                    "log.from(prev + 1)",
+                    "silent[peer]++ < 20 ? log.from(prev + 1) : List.of()"),
+            of(
+                    "a lone entry waits until all followers have the one before",
+                    "Progress after faults",
+                    "the leader does not answer",
+                    "log.from(prev + 1)",
+                    "log.lastIndex() - prev == 1 && peers.stream().anyMatch(p -> matchIndex[p] < prev) ? List.of() : log.from(prev + 1)"));
+
     /** Mistakes that show only in long logs. Their scripts take seconds to shorten, so only the long tests run them. */
     static final List<Bug> OF_LONG_LOGS = List.of(
             of(

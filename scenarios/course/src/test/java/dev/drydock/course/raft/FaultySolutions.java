@@ -43,7 +43,7 @@ public final class FaultySolutions implements Supplier<Map<String, ProtocolProvi
         };
     }
 
-    private static ProtocolProvider<?, ?, ?> compiled(Bug bug, Path folder) {
+    static ProtocolProvider<?, ?, ?> compiled(Bug bug, Path folder) {
         try {
             Files.createDirectories(folder);
             Files.writeString(folder.resolve("Raft.java"), bug.source());

@@ -28,8 +28,9 @@ class RaftLabSeedsTest {
     }
 
     static List<Bug> bugs() {
-        return FixedSeeds.ofLongSearch(
-                Stream.concat(Bug.OF_LONG_LOGS.stream(), RaftLabTest.bugs()).toList());
+        return FixedSeeds.ofLongSearch(Stream.of(Bug.OF_LONG_LOGS, Bug.OF_QUIET_ENDINGS, Bug.OF_THE_GUIDE, Bug.OTHERS)
+                .flatMap(List::stream)
+                .toList());
     }
 
     @ParameterizedTest

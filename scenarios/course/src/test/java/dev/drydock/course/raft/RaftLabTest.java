@@ -2,8 +2,13 @@ package dev.drydock.course.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.check.schedule.contract.ProtocolContract;
 import dev.drydock.course.grade.Check;
 import dev.drydock.course.grade.Outcome;
+import dev.drydock.protocol.ForwardingProvider;
+import dev.drydock.protocol.Invariant;
+import dev.drydock.protocol.Message;
+import dev.drydock.protocol.ProtocolProvider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +30,8 @@ class RaftLabTest {
     private Path folder;
 
     static Stream<Bug> bugs() {
-        return Stream.concat(Bug.OF_THE_GUIDE.stream(), Bug.OTHERS.stream());
+        return Stream.of(Bug.OF_THE_GUIDE, Bug.OTHERS, Bug.OF_QUIET_ENDINGS.subList(0, 2))
+                .flatMap(List::stream);
     }
 
     @ParameterizedTest
@@ -54,6 +60,33 @@ class RaftLabTest {
         Outcome outcome = new Grading(bug.source(), folder).check(bug.check());
         assertThat(outcome.status()).as(outcome.reason()).isEqualTo(Outcome.Status.FAILED);
         assertThat(outcome.reason()).contains(bug.says());
+    }
+
+    @Test
+    void theContractAsksOnlyARaftForAQuietEnding() {
+        Bug bug = Bug.OF_QUIET_ENDINGS.get(3);
+        ProtocolContract<?, ?, ?> contract = withoutOwnInvariants(FaultySolutions.compiled(bug, folder));
+
+        assertThat(lackOfProgress(contract)).get().asString().contains(bug.says());
+        assertThat(lackOfProgress(contract.withoutRaftLaws())).isEmpty();
+    }
+
+    private static <S, M extends Message, O extends Record> ProtocolContract<S, M, O> withoutOwnInvariants(
+            ProtocolProvider<S, M, O> lab) {
+        return new ProtocolContract<>(new ForwardingProvider<S, M, O>(lab) {
+            @Override
+            public List<Invariant<S>> invariants() {
+                return List.of();
+            }
+        });
+    }
+
+    private static Optional<String> lackOfProgress(ProtocolContract<?, ?, ?> contract) {
+        return contract.checks().stream()
+                .filter(check -> check.name().equals("Makes Progress"))
+                .findFirst()
+                .orElseThrow()
+                .problem();
     }
 
     @Test

@@ -137,6 +137,21 @@ public final class ClientLaws {
                 .toList();
     }
 
+    /** Whether a request is among those that are {@link #waiting}. */
+    boolean isWaiting(RequestId request) {
+        Client client = clients.get(request.session());
+        return client != null && client.waits && client.latest.request.id().equals(request);
+    }
+
+    boolean isNew(RequestId request) {
+        return !calls.containsKey(request);
+    }
+
+    /** Number of different requests so far. */
+    int requests() {
+        return calls.size();
+    }
+
     boolean hasRefusedRead() {
         return refusedRead;
     }

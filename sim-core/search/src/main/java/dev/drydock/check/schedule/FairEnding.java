@@ -13,7 +13,7 @@ import java.util.function.IntFunction;
 
 /**
  * Lets a group run without faults until a new request is served: all nodes start, all links work, timers fire in the
- * order in which they are due, and clients ask the leader, or each node in turn.
+ * order in which they are due, and clients ask the leader, or each node in turn. A Raft must first reach a {@link QuietEnding}.
  */
 public final class FairEnding {
     /** The name of the law that this must be possible. */
@@ -62,7 +62,13 @@ public final class FairEnding {
         return new FairEnding(group, events).obstacle(reads);
     }
 
+    /** A group that does not even serve new requests is reported for that. */
     private Optional<Breach> obstacle(boolean reads) {
+        Optional<Breach> stall = QuietEnding.obstacle(group, new FairSteps(group, listed));
+        return unserved(reads).or(() -> stall);
+    }
+
+    private Optional<Breach> unserved(boolean reads) {
         Optional<Breach> usual = obstacle(reads, Word::write, Word.read(), FIRST_CLIENT);
         if (usual.isPresent()) {
             return usual;

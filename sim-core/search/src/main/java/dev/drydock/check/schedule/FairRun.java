@@ -117,6 +117,21 @@ public abstract class FairRun {
         }
     }
 
+    /**
+     * Fires timers while no client asks, and returns whether a condition comes to hold. A leader may repair a log entry by
+     * entry, so each request so far extends the wait by the longest timer.
+     */
+    final boolean waitsFor(BooleanSupplier condition) {
+        long began = group.nowNanos() + group.laws().requests() * Math.min(PATIENCE_NANOS, group.longestTimerNanos());
+        for (int round = 0; round < MAX_ROUNDS && isPatient(began) && !condition.getAsBoolean(); round++) {
+            if (round > 0 && !fireNext()) {
+                break;
+            }
+            settle();
+        }
+        return condition.getAsBoolean();
+    }
+
     private boolean isPatient(long began) {
         long waited = group.nowNanos() - began;
         return waited < PATIENCE_NANOS || isShortForTimers(waited);

@@ -59,6 +59,7 @@ public final class Group<S, M extends Message> {
     private Optional<BiConsumer<NodeId, Deed>> deeds = Optional.empty();
     private long nowNanos;
     private long longestTimerNanos;
+    private boolean tamperedWith;
 
     /**
      * Creates a group whose nodes are all down.
@@ -107,6 +108,7 @@ public final class Group<S, M extends Message> {
         this(0, protocol, invariants, words, style);
         laws().hasUnknownPast();
         channels(Channels.ANY);
+        tamperedWith = true;
         members.addAll(moment.members());
         nowNanos = moment.nanos();
         nodes.addAll(moment.continued(this));
@@ -233,6 +235,7 @@ public final class Group<S, M extends Message> {
     public void prepare(int number, List<? extends JournalRecord> journal) {
         laws().hasUnknownPast();
         node(number).journal.prepare(journal);
+        tamperedWith = true;
         reportDisk(node(number));
     }
 
@@ -273,12 +276,14 @@ public final class Group<S, M extends Message> {
      */
     public void corrupt(int number, int keptRecords) {
         node(number).journal.corrupt(keptRecords);
+        tamperedWith = true;
         reportDisk(node(number));
     }
 
     /** Empties the disk of a node that is down. */
     void wipe(int number) {
         node(number).journal.wipe();
+        tamperedWith = true;
         reportDisk(node(number));
     }
 
@@ -306,6 +311,7 @@ public final class Group<S, M extends Message> {
     /** Makes a node's clock jump forward or back. */
     public void jumpClock(int number, long nanos) {
         node(number).jumpClock(nanos);
+        tamperedWith = true;
     }
 
     /** Sends a node the first request of a new client session, a write; see {@link Word#write}. */
@@ -325,6 +331,10 @@ public final class Group<S, M extends Message> {
 
     /** Sends a node a request, which may be a repeated one. */
     public void request(int number, ClientRequest request) {
+        tamperedWith |= request.command() instanceof Administration;
+        if (node(number).leads().isPresent() && !request.command().readOnly() && laws().isNew(request.id())) {
+            node(number).taken.add(request.id());
+        }
         steps.request(node(number), style.sent(request));
     }
 
@@ -486,6 +496,11 @@ public final class Group<S, M extends Message> {
 
     List<Invariant<S>> invariants() {
         return steps.invariants();
+    }
+
+    /** Whether an operator has acted, a clock has jumped, or a journal may differ from what its node has written here. */
+    boolean isTamperedWith() {
+        return tamperedWith;
     }
 
     Origins origins() {

@@ -45,6 +45,9 @@ public final class GroupNode<S, M extends Message> {
     final Journal journal = new Journal();
     final Deadlines due = new Deadlines();
 
+    /** The new writes that it has got in its present term as leader, and has not replied to. */
+    final List<RequestId> taken = new ArrayList<>();
+
     private final NodeId id;
     private final boolean spare;
     private final List<ClientRequest> applied = new ArrayList<>();
@@ -163,6 +166,11 @@ public final class GroupNode<S, M extends Message> {
         return List.copyOf(ledger.part(part));
     }
 
+    /** Number of writes in the node's state machine. */
+    int appliedWrites() {
+        return ledger.parts().values().stream().mapToInt(List::size).sum();
+    }
+
     /** All answers to clients, such as {@code write 3.1: done}, including those before crashes. */
     public List<String> answers() {
         return answers.stream().map(Deed.Answers::line).toList();
@@ -278,6 +286,7 @@ public final class GroupNode<S, M extends Message> {
     private void answer(RequestId request, String text) {
         Deed.Answers deed = new Deed.Answers(request, text);
         answers.add(deed);
+        taken.remove(request);
         group.did(id, () -> deed);
     }
 
@@ -390,6 +399,7 @@ public final class GroupNode<S, M extends Message> {
         public void note(Note note) {
             if (note instanceof Note.RoleChanged changed) {
                 role = Optional.of(changed);
+                taken.clear();
             }
             group.reports().tell((witness, now) -> witness.noted(now, id, note));
             group.did(id, () -> new Deed.Notes(note));

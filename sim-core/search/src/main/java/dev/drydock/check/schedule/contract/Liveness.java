@@ -34,18 +34,20 @@ final class Liveness<S, M extends Message, O extends Record> {
         this.schedules = schedules;
     }
 
-    /** @param isRaft whether a majority must be enough, and a leader must last */
+    /** @param isRaft whether a majority must be enough, a leader must last, and it must finish its work without further requests */
     Finding finding(boolean isRaft) {
         Odds odds = subject.odds();
         int few = Math.max(1, schedules / 6);
-        return new Schedules<>(subject, () -> new EffectRules<>(subject))
+        boolean endsQuietly = isRaft && subject.looksLikeRaft();
+        Schedules<S, M, O> all = new Schedules<>(
+                        endsQuietly ? subject.withRaftLaws() : subject, () -> new EffectRules<>(subject))
                 .stories(schedules, driver -> afterFaults(driver, odds))
                 .also("with equal delays", size -> size > 1 ? 1 : 0, this::inLockstep)
                 .also("with a split vote", size -> size > 1 ? 1 : 0, this::afterSplitVote)
                 .also("in which a node that is behind times out first", size -> size > 1 ? few : 0, this::withHastyNode)
                 .also("with a minority down", size -> isRaft && size > 2 ? few : 0, this::withMajority)
-                .guided(GUIDED * schedules, true)
-                .finding("");
+                .guided(GUIDED * schedules, true);
+        return (endsQuietly ? all.withLulls(schedules / 2) : all).finding("");
     }
 
     private void afterFaults(Driver<S, M> driver, Odds odds) {

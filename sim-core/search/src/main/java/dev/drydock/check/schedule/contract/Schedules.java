@@ -134,6 +134,13 @@ final class Schedules<S, M extends Message, O extends Record> {
         return this;
     }
 
+    /** Runs this number of schedules in each size in which clients fall silent, again and again. */
+    Schedules<S, M, O> withLulls(int schedules) {
+        sizes.forEach(size -> search(List.of(Strategy.LOSS_UNDER_LEADER), size, schedules, true));
+        more.add(CountText.grouped((long) schedules * sizes.size(), "schedule") + " in which clients fall silent");
+        return this;
+    }
+
     /** Other checks cover operators and corrupt journals. */
     private void search(List<Strategy> strategies, int size, int schedules, boolean progress) {
         if (isOpen(size)) {

@@ -1,10 +1,12 @@
 package dev.drydock.check.schedule.guided;
 
+import dev.drydock.check.schedule.QuietEnding;
 import java.util.List;
 
 /**
  * Loses messages while one node stays leader. An election resets what a leader knows of its followers, and so hides that it
  * never repeats a message. Here no follower times out, so the fair ending has an election only if the protocol asks for one.
+ * A Raft that recovers without a further request goes on with {@link Lulls}.
  */
 final class LossUnderLeader extends Phases {
     /** The most deliveries and losses after a request, for each node. */
@@ -27,6 +29,9 @@ final class LossUnderLeader extends Phases {
                 default -> write(leader, Mix.any(dice, 1, 1, 2));
             }
             spread(leader, Mix.any(dice, 0, 30, 100), Mix.any(dice, 0, 30, 100));
+        }
+        if (QuietEnding.isOwed(group) && group.leader().isPresent()) {
+            new Lulls(plan).run();
         }
     }
 
