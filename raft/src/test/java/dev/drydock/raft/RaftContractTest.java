@@ -64,6 +64,18 @@ class RaftContractTest {
     }
 
     @Test
+    void endsQuietlyWithSnapshotsAndOneRequestInFlight() {
+        RaftOptions options = RaftOptionsBuilder.builder(RaftOptions.DEFAULTS)
+                .snapshotEvery(3)
+                .snapshotTrailing(0)
+                .snapshotChunk(256)
+                .maxInflightAppends(1)
+                .build();
+
+        assertThat(problem(new RaftProvider(), options, "Makes Progress")).isEqualTo("nothing was found");
+    }
+
+    @Test
     void equalTimeoutsNeverElectALeader() {
         RaftOptions fixed = AS_IN_FIGURE_2.withElectionTimeout(TimeRange.millis(150, 150));
 

@@ -31,7 +31,7 @@ final class Grading {
         built = examiner.build();
     }
 
-    /** Returns the source of {@code plain}, {@code patient} or {@code eager}. */
+    /** Returns the source of {@code plain}, {@code patient}, {@code eager} or {@code batched}. */
     static String solution(String name) {
         try {
             return Files.readString(Path.of("src/test/resources/raft", name, "Raft.java"));
@@ -48,6 +48,10 @@ final class Grading {
             source = source.replace(edits[place], edits[place + 1]);
         }
         return source;
+    }
+
+    boolean isBuilt() {
+        return built.isPassed();
     }
 
     /** Runs one check, whatever it needs. Returns the outcome of the build if that has failed. */
