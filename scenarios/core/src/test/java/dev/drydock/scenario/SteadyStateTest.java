@@ -79,6 +79,7 @@ class SteadyStateTest {
                 "{ at: 0s, crash: n3 },",
                 "{ at: 12s, crash: n3 },",
                 "{ at: 19s, isolate: n3 },",
+                "{ at: 1s, crash: n3, for: 10s },",
                 "{ at: 11s, pause: n3, for: 10ms }, { at: 19900ms, pause: n3, for: 10ms },",
                 "{ at: 12s, slow: n3, factor: 1.1, for: 100ms },",
                 "{ at: 12s, slow: n3, factor: 1.1, for: 6s },",
@@ -107,6 +108,17 @@ class SteadyStateTest {
         "1, 150, 'drift: [ { at: 1s, speed: 1.01 } ]'",
         "0, 50, 'drift: [ { at: 1s, speed: 1.01 } ]'"
     })
+    @Test
+    void refusalsDoNotHideACollapse() {
+        String scenario = """
+            duration: 30s
+            nodes: { cpu: { perApply: 50ms }, group: { protocol: raft }, raft: { maxPending: 50 } }
+            workload: { arrivals: { constant: 32/s }, operations: { write: 100% }, keys: { uniform: 1000 }, timeout: 1s, giveUp: 2s }
+            """;
+
+        assertThat(InlineTrials.trial(scenario).measures().get("overloaded")).isOne();
+    }
+
     void aSpikeExcusesAServiceOnlyIfItCanServeTheFinalRate(double overloaded, int rate, String servers) {
         String scenario = """
             duration: 20s

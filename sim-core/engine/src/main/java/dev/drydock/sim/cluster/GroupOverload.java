@@ -39,7 +39,11 @@ record GroupOverload(ClusterSpec spec, Store<?, ?> store, List<FaultBand> faults
         boolean oneNodeDidAll = store.groups.size() == 1
                 && store.shown.destination.answeringNodes() == 1
                 && measures.getOrDefault(Measures.LOST_OPERATIONS, 1.0) == 0;
-        if (collapsed || (oneNodeDidAll && store.shown.containers == null && saturatesOneNode(arrivals))) {
+        // If the load is too much for any leader, it does not matter how or since when the operations were lost.
+        boolean leaderFailed =
+                store.groups.size() == 1 && !store.protocol.provider().servesAnywhere() && load.endsFailing(0);
+        if (collapsed
+                || ((oneNodeDidAll || leaderFailed) && store.shown.containers == null && saturatesOneNode(arrivals))) {
             measures.put(Measures.OVERLOADED, 1.0);
         }
     }
@@ -100,14 +104,19 @@ record GroupOverload(ClusterSpec spec, Store<?, ?> store, List<FaultBand> faults
                 && store.causes.load.isStorm(OperationCost.of(store), store.lastDisturbance());
     }
 
-    /** Returns true if the requests and their replies alone use up the processor of one node. */
+    /** Returns true if the requests, their replies and applying the writes alone use up the processor of one node. */
     private boolean saturatesOneNode(ArrivalSpec arrivals) {
         double perNano = arrivals.meanPerSecond().orElse(0.0) / 1e9;
         List<Distribution> parts = Stream.of(spec.cpu().perRequest(), spec.cpu().perSend())
                 .flatMap(Optional::stream)
                 .toList();
         double cores = Math.min(1, spec.cpu().sharedMillicores().orElse(1000) / 1000.0);
-        double load = perNano * parts.stream().mapToDouble(Distribution::mean).sum() / cores;
-        return parts.stream().anyMatch(work -> Saturation.isCertain(arrivals, work, load));
+        double applying = (1 - spec.workload().orElseThrow().operations().read())
+                * spec.cpu().perApply().map(Distribution::mean).orElse(0.0);
+        double load = perNano
+                * (applying + parts.stream().mapToDouble(Distribution::mean).sum())
+                / cores;
+        return Stream.concat(parts.stream(), spec.cpu().perApply().stream())
+                .anyMatch(work -> Saturation.isCertain(arrivals, work, load));
     }
 }

@@ -108,8 +108,12 @@ public final class LoadCourse {
     /** Returns true if a shard lost nearly all operations of the last quarter of the load, most of them to overload. */
     public boolean endsCollapsed() {
         return IntStream.range(0, late.length)
-                .anyMatch(shard -> lateLost[shard] >= Math.max(SEVERAL, NEARLY_ALL * late[shard])
-                        && 2 * lateOverloaded[shard] > lateLost[shard]);
+                .anyMatch(shard -> endsFailing(shard) && 2 * lateOverloaded[shard] > lateLost[shard]);
+    }
+
+    /** Returns true if this shard lost nearly all of them, for whatever reason. */
+    public boolean endsFailing(int shard) {
+        return lateLost[shard] >= Math.max(SEVERAL, NEARLY_ALL * late[shard]);
     }
 
     /**
