@@ -22,9 +22,10 @@ public record RecordedLatency(String backend, double[] nanos, Optional<Double> p
     /** Number of times that represent a histogram. */
     private static final int POINTS = 20_000;
 
-    /** Words in the name of a column that summarises many requests. In brackets, min is a unit. */
-    private static final Pattern SUMMARY = Pattern.compile("(?i)(?<![a-z\\d])((t?p|q|pct)[(_]?\\d\\d|\\d\\d(th| ?%)"
-            + "|(percentile|quantile|sum|avg|average|mean|median|max|maximum|minimum|min(?![)\\]]))(?![a-z]))");
+    /** Words in the name of a column that summarises many requests. In brackets, min is a unit; q12 is a query. */
+    private static final Pattern SUMMARY =
+            Pattern.compile("(?i)(?<![a-z\\d])((t?p|pct)[(_]?\\d\\d|q[(_]?([27]5|50|9\\d)|\\d\\d(th| ?%)"
+                    + "|(percentile|quantile|sum|avg|average|mean|median|max|maximum|minimum|min(?![)\\]]))(?![a-z]))");
 
     /** Returns true if a file begins like a histogram or a log. */
     public static boolean isIn(String start) {

@@ -44,6 +44,7 @@ class LatencyFormsTest {
     @CsvSource(delimiter = '|', textBlock = """
             # heading                  | row                        | needs | reason without that
             timestamp,latency_ms       | DATE,MS                    |       |
+            timestamp,q12_latency_ms   | DATE,MS                    |       |
             latency_ms,logged          | MS,DATE                    |       |
             time,date                  | MSms,DATE                  |       |
             Time;Latency (us)          | DATE;MS000                 |       |
@@ -59,6 +60,7 @@ class LatencyFormsTest {
             timestamp,latency_ms       | 04/03/2026 CLOCK,MS        | rate  | day or month first
             timestamp,latency_ms       | 2026-02-30 CLOCK,MS        | rate  | does not exist
             day,latency_ms             | 2026-03-04,MS              | rate  | time of day
+            Time,q95_ms                | DATE,MS                    |       | not percentiles, averages
             Time,p99_ms                | DATE,MS                    |       | not percentiles, averages
             Time,p50_ms,p99_ms         | DATE,MS,MS                 |       | not percentiles, averages
             Time,avgLatencyMs,count    | DATE,MS,COUNT              |       | not percentiles, averages
