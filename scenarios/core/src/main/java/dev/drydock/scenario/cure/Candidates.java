@@ -3,6 +3,7 @@ package dev.drydock.scenario.cure;
 import dev.drydock.record.Cause;
 import dev.drydock.record.CauseSummary;
 import dev.drydock.record.Cures;
+import dev.drydock.record.Fate;
 import dev.drydock.record.Measure;
 import dev.drydock.record.TimeSpent;
 import dev.drydock.record.Traits;
@@ -11,6 +12,7 @@ import dev.drydock.record.Verdict;
 import dev.drydock.record.cause.CauseKind;
 import dev.drydock.record.cause.CauseTrait;
 import dev.drydock.record.cause.GroupKind;
+import dev.drydock.record.cause.RequestKind;
 import dev.drydock.record.cause.Term;
 import dev.drydock.record.cause.TermText;
 import dev.drydock.scenario.Protocols;
@@ -148,8 +150,29 @@ public final class Candidates {
                             .anyMatch(measure -> isCounted(measure)
                                     ? measure.name().equals(each.measure())
                                     : each.fate().isLoss() && !measure.is(Traits.Kind.LATENCY));
-            vote(each.cause(), each.of().owner(), each.perTrial() / largest * (asked ? 1 : OTHER_MEASURE), votes);
+            double weight = each.perTrial() / largest * (asked ? 1 : OTHER_MEASURE);
+            vote(each.cause(), each.of().owner(), weight, votes);
+            if (weight >= MAIN && isStuck(each.cause().term())) {
+                timeouts(weight, votes);
+            }
         }
+    }
+
+    /** Requests whose answers never come, however few, hold on to what the others wait for. Only a timeout frees it. */
+    private void timeouts(double weight, List<Vote> votes) {
+        failed.causes().stream()
+                .filter(each ->
+                        each.fate() == Fate.UNANSWERED && !isStuck(each.cause().term()))
+                .flatMap(each -> changes.of(each.of().owner(), Remedies.TIMEOUT).stream())
+                .filter(Candidate::isOff)
+                .forEach(each -> votes.add(new Vote(each.with(Direction.DOWN, Approach.REMOVES), REMOVES * weight)));
+    }
+
+    private static boolean isStuck(Term term) {
+        return term != null
+                && term.hasRow()
+                && (CauseKind.named(term.kind()) == RequestKind.STUCK
+                        || term.arguments().stream().anyMatch(Candidates::isStuck));
     }
 
     private boolean isCounted(Measure measure) {

@@ -259,12 +259,7 @@ final class ChangeSearch {
         Approach approach = lead.approach();
         List<Cures.Caveat> caveats =
                 new ArrayList<>(defeats.stream().map(ChangedWorld::lack).toList());
-        if (approach == Approach.REWRITES) {
-            caveats.add(Cures.Caveat.NEEDS_CODE);
-        }
-        if (set.stream().anyMatch(new Changes(screen.reruns().keys())::endsAffinity)) {
-            caveats.add(Cures.Caveat.ENDS_AFFINITY);
-        }
+        caveats.addAll(new Changes(screen.reruns().keys()).caveats(set));
         Confirmation result = Confirmation.of(screen, set);
         Rerun rerun = result.rerun();
         result.flaw()

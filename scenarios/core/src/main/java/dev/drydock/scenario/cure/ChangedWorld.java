@@ -112,7 +112,8 @@ record ChangedWorld(Cures.Caveat lack, List<String> set) {
         if (!ends.stream().allMatch(Optional::isPresent)) {
             return value;
         } else if (kind == Amount.Kind.COUNT) {
-            return Math.round(how.applyAsDouble(ends.getFirst().orElseThrow().value()));
+            double count = ends.getFirst().orElseThrow().value();
+            return Math.round(Math.max(count + 1, how.applyAsDouble(count)));
         }
         return ends.stream()
                 .map(end -> how.applyAsDouble(end.orElseThrow().value()))

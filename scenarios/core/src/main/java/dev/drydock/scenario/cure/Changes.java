@@ -36,7 +36,9 @@ final class Changes {
         if (remedy.startsWith("!")) {
             return of(owner, remedy.substring(1));
         } else if (condition > 0) {
-            boolean holds = keys.path(owner, remedy.substring(0, condition))
+            String[] sides = remedy.substring(0, condition).split("=", 2);
+            boolean holds = keys.path(owner, sides[0])
+                    .filter(path -> sides.length == 1 || keys.word(path).matches(sides[1]))
                     .flatMap(path -> keys.value(path).or(() -> keys.written(path)))
                     .filter(value -> !List.of().equals(value))
                     .isPresent();
@@ -125,9 +127,22 @@ final class Changes {
                         .toList();
     }
 
-    boolean endsAffinity(String setting) {
+    /** Returns what some arguments for {@code --set} cost beyond what a run measures. */
+    List<Cures.Caveat> caveats(List<String> set) {
+        List<Cures.Caveat> caveats = new ArrayList<>();
+        if (Approach.TUNES.with(set) == Approach.REWRITES) {
+            caveats.add(Cures.Caveat.NEEDS_CODE);
+        }
+        if (set.stream().anyMatch(this::endsAffinity)) {
+            caveats.add(Cures.Caveat.ENDS_AFFINITY);
+        }
+        return caveats;
+    }
+
+    private boolean endsAffinity(String setting) {
         String[] sides = setting.split("=", 2);
-        return HASHING.contains(keys.word(sides[0])) && !HASHING.contains(sides[1]);
+        return HASHING.contains(keys.word(sides[0].replaceFirst("\\.balancer$", "$0.policy")))
+                && HASHING.stream().noneMatch(sides[1]::contains);
     }
 
     private List<?> words(String path) {

@@ -54,6 +54,7 @@ final class PassingVariant {
             List<Setting> changed = differences(swept.get(i), failed);
             List<KeyRole> roles = paths(changed).stream().map(keys::role).toList();
             List<String> set = swept.get(i).stream().map(Setting::text).toList();
+            List<String> change = changed.stream().map(Setting::text).toList();
             VariantRecord other = record.variants().get(i);
             Rerun result = new Rerun(other, List.of(), true);
             if (List.of(KeyRole.SETTING, KeyRole.CAPACITY).containsAll(roles)
@@ -66,8 +67,8 @@ final class PassingVariant {
                                 failure.shiftTo(result),
                                 SideEffects.of(failure, result),
                                 reruns.proxyLines(set),
-                                List.of()),
-                        Approach.TUNES.with(changed.stream().map(Setting::text).toList()));
+                                new Changes(keys).caveats(change)),
+                        Approach.TUNES.with(change));
             }
         }
     }

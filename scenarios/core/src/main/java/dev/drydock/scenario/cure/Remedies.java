@@ -21,7 +21,7 @@ import java.util.List;
  *   <li>{@code key below other} and {@code key above other} put a number clearly on that side of another key.
  *   <li>{@code key off} removes a block.
  *   <li>A key alone tries its other values.
- *   <li>{@code other? remedy} applies only if the scenario has that other key.
+ *   <li>{@code other? remedy} applies only if the scenario has that other key; {@code other=a|b?} also asks for one of these values.
  *   <li>{@code !remedy} removes the cause, so it comes even before the key that the cause names. A retry usually only masks it.
  * </ul>
  */
@@ -32,7 +32,7 @@ final class Remedies {
     private static final String RETRY = "caller.retries={ most: 2 }; retries.most up";
     private static final String CHECK = "balancer.health.active={ interval: 1s }";
     private static final String EJECT = "balancer.health.outliers={ maxEjectionShare: 50% }";
-    private static final String TIMEOUT = "caller.timeout down 2s";
+    static final String TIMEOUT = "caller.timeout down 2s";
     private static final String POLICY =
             "!balancer.policy.pick-first? balancer.policy=round-robin & connections.mode=client; balancer.policy";
     private static final String REUSE = all(
@@ -145,7 +145,9 @@ final class Remedies {
             case CLONED, HEDGE, HEDGED -> "hedge.after up; caller.hedge off";
             case HEDGE_DELAY -> "hedge.after down";
             case STORM, STORM_IN_GROUP, RETRIED, ADDED_LOAD ->
-                "!retries? retries.budget={ ratio: { share: 10% } }; caller.retries off";
+                all(
+                        "!proxy=envoy|istio? retries? retries.budget={ underWay: { share: 20% } }",
+                        "!retries? retries.budget={ ratio: { share: 10% } }; caller.retries off");
             case UNTOLD -> "caller.tell=true; servers.admission.limit down 100";
             case TIMEOUT -> "caller.timeout up; caller.retries off";
             case DEADLINE -> "caller.deadline up";

@@ -65,7 +65,8 @@ class CandidatesTest {
                         Stream.of(CauseKind.class.getPermittedSubclasses())
                                 .flatMap(table -> Stream.of(table.getEnumConstants()))
                                 .flatMap(kind -> Remedies.of((CauseKind) kind).stream()))
-                .flatMap(remedy -> Stream.of(remedy.replace("!", "").split("\\? | & ", -1)))
+                .flatMap(remedy ->
+                        Stream.of(remedy.replaceAll("!|=\\S+(?=\\?)", "").split("\\? | & ", -1)))
                 .distinct()
                 .toList();
     }

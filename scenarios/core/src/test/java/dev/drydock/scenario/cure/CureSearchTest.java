@@ -417,6 +417,8 @@ class CureSearchTest {
         "ejection-cap, maxEjectionShare=50%",
         "pick-first, policy=round-robin",
         "slow-start, probes.startup=",
+        "pool-leak, caller.timeout=",
+        "envoy-storm, budget={ underWay",
         "dns-ttl, service_ttl=5s"
     })
     void undoesAMisconfigurationInsteadOfMaskingIt(String name, String change) {
@@ -428,6 +430,40 @@ class CureSearchTest {
         assertThat(cure.set().getFirst()).contains(change);
         assertThat(cure.lacksMargin()).isFalse();
         assertThat(cure.caveats().contains(Cures.Caveat.ENDS_AFFINITY)).isEqualTo(name.equals("ip-hash"));
+    }
+
+    @Test
+    void evenTwoClientsBecomeMore() {
+        Screen screen = screen(
+                service(API + "traffic.arrivals={closed: {clients: 2}}", "duration=2s", "expect=[sojourn.p50 < 15ms]"));
+
+        assertThat(screen.reruns().worlds())
+                .flatMap(ChangedWorld::set)
+                .contains(API + "traffic.arrivals.closed.clients=3");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            balancer.policy=[ring-hash, round-robin]                                    | ENDS_AFFINITY
+            balancer=[{policy: ring-hash}, {policy: round-robin}]                       | ENDS_AFFINITY
+            balancer.policy=[ring-hash, {bounded-ring-hash: {balanceFactor: 1.1}}]      |
+            holdsCore=[true, false]                                                     | NEEDS_CODE
+            """)
+    void aPassingVariantHasTheCaveatsOfItsChange(String sweep, Cures.Caveat caveat) {
+        Cures found = search(service(
+                "duration=5s",
+                API + "traffic={arrivals: {constant: 30/s}, keys: {uniform: 1}}",
+                API + "balancer.policy=ring-hash",
+                API + "servers.count=4",
+                API + "holdsCore=true",
+                API + "calls=[{service: db}]",
+                "services.db={work: 150ms, servers: {cores: 64}, balancer: {policy: random}}",
+                "expect=[api.errors < 1%]",
+                "sweep." + API + sweep));
+
+        assertThat(found.curedBySweep()).isTrue();
+        assertThat(found.cures().getFirst().caveats())
+                .isEqualTo(Stream.ofNullable(caveat).toList());
     }
 
     @Test
