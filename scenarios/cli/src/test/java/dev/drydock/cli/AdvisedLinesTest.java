@@ -69,6 +69,9 @@ class AdvisedLinesTest {
             nginx   | memcached_pass api;                                           | jo
             nginx   | stream, proxy_next_upstream off;, proxy_connect_timeout 1s;   | abcdehjmo
             nginx   | server 127.0.0.1:9005 backup;                                 | abdehjm
+            nginx   | proxy_next_upstream_timeout 2s;                               | abcdehjmo
+            nginx   | proxy_next_upstream off;, proxy_next_upstream_timeout 2s;     | abcdehjmo
+            haproxy | balance source                                                | abcdehijklmn
             haproxy | timeout server 9s                                             | abcdehijklmn
             haproxy | option redispatch, server ... check inter 5s                  | abcdehijkmn
             haproxy | option httpchk, server ... check observe layer7               | abcdehijln
@@ -129,6 +132,37 @@ class AdvisedLinesTest {
         assertThat(applied.lines().getFirst().lacking()).isEmpty();
         assertThat(behaviour(envoy(applied.lines().getFirst().lines()).scenario()))
                 .isEqualTo(behaviour(load.apply(applied.set())));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            haproxy | balance source                          | hash-type consistent           |
+            haproxy | balance uri, hash-balance-factor 150    | hash-type consistent           | hash-balance-factor
+            haproxy | cookie id insert, option persist        | retries 2                      | cookie, option persist
+            nginx   | proxy_next_upstream_timeout 2s;         | proxy_next_upstream_timeout 0; |
+            nginx   | proxy_request_buffering off;            | proxy_next_upstream_tries 3;   | proxy_request_buffering
+            """)
+    void whatTheImportListsIsReplacedOrNamed(String proxy, String own, String line, String named) throws IOException {
+        Importer.Result original = imported(new ProxyFile(proxy, own));
+        ScenarioText text = new ScenarioText("api.yaml", original.text());
+
+        List<String> lines = ProxyChanges.applied(
+                        original.scenario(),
+                        () -> text.document(List.of()).root(),
+                        List.of("services.api.caller.retries={ most: 2 }"),
+                        set -> ScenarioRun.of(text, set.toArray(String[]::new))
+                                .loaded()
+                                .scenario(),
+                        PROTOCOLS)
+                .lines()
+                .getFirst()
+                .lines();
+
+        assertThat(lines).contains(line).noneMatch(each -> each.startsWith("balance"));
+        assertThat(lines)
+                .filteredOn(each -> each.contains("may defeat"))
+                .map(each -> each.split(": ", 2)[1])
+                .isEqualTo(named == null ? List.of() : List.of(named));
     }
 
     private Importer.Result envoy(List<String> lines) throws IOException {

@@ -25,6 +25,9 @@ final class HaproxyRules extends ProxyRules {
         if (any(changed, RETRIES) && !retried().isEmpty()) {
             values.put(RETRIES + "on", tcp ? "[rejected]" : retried().toString());
         }
+        if (needsRing(changed)) {
+            values.put(POLICY, "ring-hash");
+        }
         if (!any(changed, HEALTH) || !has(HEALTH)) {
             return;
         }
@@ -47,6 +50,18 @@ final class HaproxyRules extends ProxyRules {
         }
     }
 
+    /** Maglev stands in for map-based hashing, which sends a retry to the same server. */
+    private boolean needsRing(Set<String> changed) {
+        return any(changed, "caller.")
+                && !retried().isEmpty()
+                && values.getOrDefault(POLICY, "").contains("maglev");
+    }
+
+    @Override
+    boolean covers(String directive) {
+        return directive.matches("balance|check|mode|retries");
+    }
+
     private long downNanos() {
         return Math.max(1_000_000, (number(ACTIVE + "healthyThreshold") - 1) * nanos(INTERVAL));
     }
@@ -57,6 +72,8 @@ final class HaproxyRules extends ProxyRules {
         List<String> on = retried();
         if (on.isEmpty() && changed.removeIf(key -> key.startsWith(RETRIES))) {
             lines.add("retries 0");
+        } else if (needsRing(changed) && changed.removeIf(key -> key.startsWith(RETRIES))) {
+            changed.add(RETRIES);
         } else if (changed.remove(RETRIES + "on")) {
             String some = (on.contains("rejected") ? " conn-failure" : "")
                     + (on.contains("timed-out") ? " response-timeout" : "")

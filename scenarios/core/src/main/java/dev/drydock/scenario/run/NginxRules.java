@@ -18,6 +18,9 @@ final class NginxRules extends ProxyRules {
 
     private final boolean stream;
 
+    /** True if the file has a time limit for retries, which the scenario lacks. */
+    private final boolean limited;
+
     /** The module that passes requests on, such as {@code grpc}; empty if it is unknown, or there are several. */
     private final String module;
 
@@ -26,13 +29,15 @@ final class NginxRules extends ProxyRules {
         super(values);
         this.servers = servers;
         this.stream = listed.contains("stream");
+        this.limited = listed.stream().anyMatch(name -> name.endsWith("_next_upstream_timeout"));
         List<String> modules = listed.stream()
                 .filter(name -> name.matches("[a-z]+_(pass|next_upstream)"))
                 .map(name -> name.substring(0, name.indexOf('_')))
                 .distinct()
                 .toList();
         // A list that was cut short ends with the number of the others.
-        boolean unknown = modules.size() > 1 || listed.stream().anyMatch(name -> name.matches("\\d+|memcached_pass"));
+        boolean unknown =
+                modules.size() > 1 || listed.stream().anyMatch(name -> name.matches("\\d+ others|memcached_pass"));
         this.module = unknown ? "" : modules.isEmpty() ? "proxy" : modules.getFirst();
     }
 
@@ -90,6 +95,10 @@ final class NginxRules extends ProxyRules {
         if ((stream || module.isEmpty()) && changed.removeIf(key -> key.startsWith("balancer.connections."))) {
             changed.add("balancer.connections.");
         }
+        if (limited && (any(changed, RETRIES) || changed.contains(TIMEOUT))) {
+            lines.add("proxy_next_upstream_timeout 0;");
+            changed.add(RETRIES + "on");
+        }
         // By default, nginx would eject for what now counts as a failure.
         if ((any(changed, RETRIES) || changed.contains(TIMEOUT)) && servers > 1 && !has(ACTIVE) && !has(OUTLIERS)) {
             lines.add("server ... max_fails=0;");
@@ -126,6 +135,12 @@ final class NginxRules extends ProxyRules {
     boolean allows(Method method, ServiceSpec service) {
         return !method.name().matches("random.*|.*hash")
                 || !service.servers().priorities().levels().contains(Priorities.BACKUP);
+    }
+
+    @Override
+    boolean covers(String directive) {
+        return directive.matches(
+                "max_fails|stream|worker_(connections|processes)|(ip_)?hash|[a-z]+_(pass|next_upstream)");
     }
 
     @Override

@@ -32,12 +32,13 @@ import java.util.stream.Stream;
 
 /** Translates what differs between scenarios into lines for the files of their services' proxies. */
 public final class ProxyChanges {
-    private static final String POLICY = "balancer.policy";
+    private static final String POLICY = ProxyRules.POLICY;
     private static final String ON = ProxyRules.RETRIES + "on";
     private static final String SERVER = "server ... ";
 
     private final ServiceSpec service;
     private final Proxy proxy;
+    private final List<String> listed;
     private final ProxyTable table;
     private final Optional<ProxyRules> rules;
     private final Map<String, String> values = new TreeMap<>();
@@ -47,6 +48,7 @@ public final class ProxyChanges {
     private ProxyChanges(ServiceSpec service, Scenario scenario, List<String> listed, Protocols protocols) {
         this.service = service;
         this.proxy = Proxy.named(service.proxy().orElseThrow());
+        this.listed = listed;
         this.table = proxy.table();
         Map<?, ?> printed = (Map<?, ?>) ScenarioKeys.form(protocols).print(scenario);
         Map<?, ?> own = (Map<?, ?>) ((Map<?, ?>) printed.get("services")).get(service.name());
@@ -127,7 +129,7 @@ public final class ProxyChanges {
                 .flatMap(own -> own.under("ignored"))
                 .stream()
                 .flatMap(list -> list.elements().stream())
-                .map(entry -> entry.text().orElse("").split(" ", 2)[0])
+                .map(entry -> entry.text().orElse("").split(" \\(|\n", 2)[0])
                 .toList();
     }
 
@@ -230,9 +232,11 @@ public final class ProxyChanges {
 
     private ProxyLines against(List<ProxyChanges> all) {
         Set<String> changed = new TreeSet<>();
+        boolean hashed = true;
         for (ProxyChanges other : all) {
             if (other.service.name().equals(service.name())) {
                 changed.addAll(differing(other.values));
+                hashed &= other.values.getOrDefault(POLICY, "").matches(".*(maglev|ring-hash).*");
             }
         }
         if (rules.isPresent()
@@ -254,10 +258,29 @@ public final class ProxyChanges {
                 set(key, values.get(key));
             }
         }
+        if (hashed) {
+            // The file already says what to hash.
+            lines.remove("balance hdr(KEY)");
+        }
         if (resends && !lines.isEmpty()) {
             lines.add("# assumes idempotent requests: a POST that is retried may take effect twice");
         }
-        return new ProxyLines(service.name(), proxy.title(), merged(), List.copyOf(lacking));
+        return new ProxyLines(service.name(), proxy.title(), withWarning(merged()), List.copyOf(lacking));
+    }
+
+    /** Names each directive that the import has listed, unless the lines replace it or allow for it. */
+    private List<String> withWarning(List<String> written) {
+        String others = listed.stream()
+                .distinct()
+                .filter(name -> rules.filter(own -> own.covers(name)).isEmpty()
+                        && written.stream().noneMatch(line -> (line + " ").startsWith(name + " ")))
+                .collect(Collectors.joining(", "));
+        return written.isEmpty() || others.isEmpty() || !hasAllRules()
+                ? written
+                : Stream.concat(
+                                written.stream(),
+                                Stream.of("# ignored or approximated, and may defeat these lines: " + others))
+                        .toList();
     }
 
     /** Leaving out a directive that has a default would not switch it off. */

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * {@code AdvisedLinesTest} checks these rules against the readers of {@code import}.
  */
 abstract class ProxyRules {
+    static final String POLICY = "balancer.policy";
     static final String RETRIES = "caller.retries.";
     static final String HEALTH = "balancer.health.";
     static final String ACTIVE = HEALTH + "active.";
@@ -39,6 +40,11 @@ abstract class ProxyRules {
     /** Returns false if the proxy refuses a method for these servers. */
     boolean allows(Method method, ServiceSpec service) {
         return true;
+    }
+
+    /** Returns true if the lines allow for a directive that the import has listed. Any other may defeat them. */
+    boolean covers(String directive) {
+        return false;
     }
 
     /** Returns a line as this service needs it. */

@@ -128,6 +128,7 @@ final class Backend {
         } else {
             // Like the default, map-based, Maglev's table gives each server exactly its share.
             to.set(POLICY, ring ? "ring-hash" : "maglev", balance);
+            factor.ifPresent(line -> to.list(line, "no effect without hash-type consistent"));
         }
         to.list("balance", "another hash, of traffic.keys");
     }

@@ -150,13 +150,14 @@ final class Upstream {
         }
         Optional<Statement> tries = main.find("next_upstream_tries").filter(each -> each.count() > 0);
         int most = Math.min(servers.size(), tries.map(Statement::count).orElse(servers.size())) - 1;
-        if (most < 1 || words.contains("off")) {
-            return false;
-        }
         // Unlike a deadline, this limit never ends an attempt.
         Optional<Statement> limit =
                 main.find("next_upstream_timeout").filter(each -> nanos(each.value(Unit.SECONDS)) > 0);
-        limit.ifPresent(each -> list(each, "it only decides whether timeouts are retried"));
+        limit.filter(each -> servers.size() > 1)
+                .ifPresent(each -> list(each, "it only decides whether timeouts are retried"));
+        if (most < 1 || words.contains("off")) {
+            return false;
+        }
         List<String> on = new ArrayList<>();
         // Every gRPC call is a POST, which nginx does not repeat once it was sent.
         boolean resends = !main.pass().is("grpc_pass") || words.contains("non_idempotent");
