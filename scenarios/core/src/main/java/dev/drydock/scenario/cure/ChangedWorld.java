@@ -23,7 +23,9 @@ import java.util.stream.Stream;
  */
 record ChangedWorld(Cures.Caveat lack, List<String> set) {
 
-    private static final DoubleUnaryOperator MORE = value -> 1.2 * value;
+    private static double more(double value) {
+        return 1.2 * value;
+    }
 
     /** Events move by this share of the time after the last one. It is not round, so that they meet timers in another phase. */
     private static final double LATER = 0.057;
@@ -41,7 +43,7 @@ record ChangedWorld(Cures.Caveat lack, List<String> set) {
         for (String service : keys.below("services")) {
             arrivals.add(service + ".traffic.arrivals");
             Optional<String> fuller = Amount.parse(keys.word(service + ".traffic.load"))
-                    .map(share -> service + ".traffic.load=" + 100 * MORE.applyAsDouble(share.value()) + "%");
+                    .map(share -> service + ".traffic.load=" + 100 * more(share.value()) + "%");
             fuller.ifPresent(load::add);
             int before = work.size();
             longer(keys, service + ".work", work);
@@ -59,8 +61,8 @@ record ChangedWorld(Cures.Caveat lack, List<String> set) {
             arrivals.add("workload.arrivals");
         }
         for (String path : arrivals) {
-            change(keys, path, Amount.Kind.PER_SECOND, MORE, load);
-            change(keys, path + ".closed.clients", Amount.Kind.COUNT, MORE, load);
+            change(keys, path, Amount.Kind.PER_SECOND, ChangedWorld::more, load);
+            change(keys, path + ".closed.clients", Amount.Kind.COUNT, ChangedWorld::more, load);
         }
         keys.allWritten().stream()
                 .filter(path -> path.matches(
@@ -84,7 +86,7 @@ record ChangedWorld(Cures.Caveat lack, List<String> set) {
     }
 
     private static void longer(VariantKeys keys, String path, List<String> set) {
-        change(keys, path, Amount.Kind.NANOSECONDS, MORE, set);
+        change(keys, path, Amount.Kind.NANOSECONDS, ChangedWorld::more, set);
     }
 
     /** Adds a setting that changes all amounts of one kind at or below a key, if there are any. */
