@@ -225,6 +225,20 @@ class RegressionTest {
                 .hasMessageContaining("expects that the group makes progress");
     }
 
+    @Test
+    void aBatchThatOutlastsManyHeartbeatsIsNoStall() {
+        String script = """
+                # regression: Progress
+                $ group 3 batchDelay=30s heartbeat=1ms maxEntriesPerAppend=2
+                $ start
+                $ timeout n1 election
+                $ deliver
+                $ write n1 a
+                $ expect progress
+                """;
+        assertThat(verdict(CORRECT, script).text()).startsWith("Passed.");
+    }
+
     /** Returns a Raft that throws an exception at some starts, and at some inputs either throws one or does nothing. */
     private static Protocols faulty(Predicate<Start> starts, Predicate<Input<?>> inputs, boolean throwing) {
         return only(new Faulty(new RaftProvider(), starts, inputs, throwing, List.of()));

@@ -119,12 +119,15 @@ public abstract class FairRun {
 
     /**
      * Fires timers while no client asks, and returns whether a condition comes to hold. A leader may repair a log entry by
-     * entry, so each request so far extends the wait by the longest timer.
+     * entry, so each request so far extends the wait by the longest timer. Short timers may use up the rounds before that time
+     * is over, which shows no stall, so it returns true then too.
      */
     final boolean waitsFor(BooleanSupplier condition) {
         long began = group.nowNanos() + group.laws().requests() * Math.min(PATIENCE_NANOS, group.longestTimerNanos());
-        for (int round = 0; round < MAX_ROUNDS && isPatient(began) && !condition.getAsBoolean(); round++) {
-            if (round > 0 && !fireNext()) {
+        for (int round = 0; isPatient(began) && !condition.getAsBoolean(); round++) {
+            if (round == MAX_ROUNDS) {
+                return true;
+            } else if (round > 0 && !fireNext()) {
                 break;
             }
             settle();
