@@ -42,7 +42,7 @@ import picocli.CommandLine.Model.CommandSpec;
 final class ClassTableTest {
     private static final List<String> NAMES = List.of("ann", "ben", "cem", "ann", "de_la_cruz", "li na");
 
-    /** A student can have several files if the naming has FILE. */
+    /** A student can have several files if the naming has FILE. Two students share a TUTOR. */
     private static final List<String> NAMINGS = List.of(
             "NAME_ID_UPLOAD_FILE",
             "NAME_LATE_ID_UPLOAD_FILE",
@@ -56,6 +56,9 @@ final class ClassTableTest {
             "lab_1_ID_NAME.zip",
             "lab_1_ID_Student.java",
             "lab_1_ID_student-UPLOAD.java",
+            "lab_1_ID_StudentCOPY.java",
+            "TUTOR_ID_NAME.java",
+            "TUTOR_ID_StudentCOPY.java",
             "lab_SECTION_ID_NAME.java",
             "courseSECTION_10SECTION_ID_NAME.java",
             "NAME_2026_ID_Student.java",
@@ -113,6 +116,7 @@ final class ClassTableTest {
         private final Path csv;
         private final SplittableRandom random;
         private final List<String> ids = new ArrayList<>();
+        private final List<String> empty = new ArrayList<>();
         private final Map<String, byte[]> files = new TreeMap<>();
         private Grading grading;
         private Trouble trouble;
@@ -127,24 +131,43 @@ final class ClassTableTest {
             random = new SplittableRandom(seed);
             String naming = NAMINGS.get(seed % NAMINGS.size());
             int size = random.nextInt(naming.contains("NAME/") ? 2 : 1, NAMES.size() + 1);
-            for (String name : NAMES.subList(0, size)) {
-                ids.add("7100" + ids.size());
-                add(
-                        naming.replace("NAME", name)
-                                .replace("ID", ids.getLast())
-                                .replace("SECTION", "" + random.nextInt(2)),
-                        size);
+            size += naming.contains("TUTOR") ? size % 2 : 0;
+            for (int i = 0; i < size; i++) {
+                ids.add("7100" + i);
+                String own = naming.replace("NAME", NAMES.get(i))
+                        .replace("ID", ids.getLast())
+                        .replace("TUTOR", List.of("mon_1", "tue_2", "wed_3").get(i / 2))
+                        .replace("COPY", i == 0 ? "" : "-" + i)
+                        .replace("SECTION", "" + random.nextInt(2));
+                if (i > 1 && own.endsWith("/FILE") && random.nextBoolean()) {
+                    files.put(own.replace("FILE", ""), new byte[0]);
+                    empty.add(ids.getLast());
+                } else {
+                    add(own, uploads(naming, i, size));
+                }
             }
         }
 
-        private void add(String naming, int size) throws IOException {
-            List<String> own = new ArrayList<>(List.of("Student.java"));
-            if (naming.contains("FILE")) {
-                // In a smaller class, a second solution under Canvas's names counts as another student.
-                List.of("Util.java", "Student-1.java", "notes.pdf", size > 2 ? "all.zip" : "all.txt").stream()
-                        .filter(any -> random.nextInt(3) == 0)
-                        .forEach(own::add);
+        /** Canvas's names need a second student, and enough students with one solution. */
+        private List<String> uploads(String naming, int student, int size) {
+            boolean isCanvas = naming.contains("UPLOAD");
+            if (!naming.contains("FILE") || (isCanvas && size == 1)) {
+                return List.of("Student.java");
             }
+            String stem = random.nextBoolean() ? "Student" : "My_Student";
+            List<String> own = new ArrayList<>(List.of("Util.java", "notes.pdf"));
+            if (!isCanvas || naming.contains("LATE") || student < size / 2) {
+                own.add(stem + "-2.java");
+            }
+            if (!isCanvas || student < (size - 1) / 2) {
+                own.add("all.zip");
+            }
+            own.removeIf(any -> random.nextBoolean());
+            own.addFirst(stem + (random.nextBoolean() ? ".java" : "-1.java"));
+            return own;
+        }
+
+        private void add(String naming, List<String> own) throws IOException {
             for (String file : own) {
                 String name = naming.replace("FILE", file).replace("UPLOAD", "" + (100 + files.size()));
                 String source = file.equals("Util.java")
@@ -167,16 +190,27 @@ final class ClassTableTest {
             return file;
         }
 
+        private Map<String, byte[]> wrapped() {
+            Map<String, byte[]> wrapped = new TreeMap<>(Map.of("README.txt", new byte[0]));
+            files.forEach((name, bytes) -> wrapped.put("class/" + name, bytes));
+            return wrapped;
+        }
+
         void gradeTwice() throws IOException {
             Path all = folder.resolve("class");
             for (Map.Entry<String, byte[]> file : files.entrySet()) {
-                Files.write(Labs.write(all.resolve(file.getKey()), ""), file.getValue());
+                if (file.getKey().endsWith("/")) {
+                    Files.createDirectories(all.resolve(file.getKey()));
+                } else {
+                    Files.write(Labs.write(all.resolve(file.getKey()), ""), file.getValue());
+                }
             }
             for (int round = 0; round < 2; round++) {
-                trouble = Trouble.values()[random.nextInt(Trouble.values().length)];
+                // An empty folder takes no steps, so the count of steps would not give the unfinished rows.
+                trouble = !empty.isEmpty() ? Trouble.NONE : Trouble.values()[random.nextInt(Trouble.values().length)];
                 troubleAt = random.nextInt(2 * ids.size());
                 steps = 0;
-                Path export = random.nextBoolean() ? all : zip(files);
+                Path export = random.nextBoolean() ? all : zip(random.nextBoolean() ? files : wrapped());
                 if (trouble == Trouble.FULL_DISK) {
                     assertThatThrownBy(() -> grade(export)).isInstanceOf(RecordFileException.class);
                 } else {
@@ -185,7 +219,9 @@ final class ClassTableTest {
                 assertThat(grading.grades()).hasSameSizeAs(ids);
                 if (trouble == Trouble.NONE) {
                     String mark = round == 0 ? ",graded,2," : ",graded,0,";
-                    assertThat(rows()).allMatch(row -> row.contains(mark));
+                    assertThat(rows())
+                            .allMatch(
+                                    row -> row.contains(mark) || empty.stream().anyMatch(row::contains));
                 } else {
                     checkUnfinished(troubleAt / 2);
                 }
@@ -234,7 +270,9 @@ final class ClassTableTest {
         /** Checks the file that {@code kill -9} would leave now, and causes the trouble when it is due. */
         private void step() {
             try {
-                checkUnfinished(steps / 2);
+                if (empty.isEmpty()) {
+                    checkUnfinished(steps / 2);
+                }
                 Trouble now = steps++ == troubleAt ? trouble : Trouble.NONE;
                 if (now == Trouble.INTERRUPTION) {
                     grading.stop();

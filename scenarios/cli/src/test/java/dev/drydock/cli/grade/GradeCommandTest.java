@@ -99,7 +99,7 @@ final class GradeCommandTest {
         Labs.points(all.resolve("=cheat()"), "", "name: One leader, " + Labs.SMALL);
         Files.move(Labs.student(all, "", ""), all.resolve("bob, jr_LATE_7_81_Student-1.java"));
         Labs.write(all.resolve("bob, jr_7_80_Student.java"), "no Java");
-        Labs.write(all.resolve("carol.zip"), "");
+        Labs.write(all.resolve("carol_8_82_lab.zip"), "");
         Path csv = folder.resolve("points.csv");
         Path junit = folder.resolve("points.xml");
         Path out = folder.resolve("graded");
@@ -115,7 +115,7 @@ final class GradeCommandTest {
                                 "submission,status,points,possible,optional,1 Elections,1.1 One leader,remark,id,student,late,graded,ignored",
                                 "'=cheat(),graded,0,2,0,0,0,",
                                 "\"bob, jr_7\",graded,2,2,0,2,2,,7,\"bob, jr\",late,Student-1.java,Student.java (older)",
-                                "carol.zip,not built,0,2,0,0,0,\"A submission must have"),
+                                "carol_8_82_lab.zip,not built,0,2,0,0,0,\"A submission must have"),
                         (row, start) -> assertThat(row).startsWith(start));
         assertThat(junit).content().contains("tests=\"6\"", "failures=\"3\"");
         assertThat(out.resolve("=cheat()/report.txt"))

@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Decides from a whole class whether its files were named by Canvas. One name cannot show that, because a teacher's
@@ -27,21 +29,29 @@ final class CanvasNames {
             groups.computeIfAbsent(name.student(), any -> new ArrayList<>())
                     .add(uploads.getFirst().named(name.file()));
         }));
-        Map<String, Long> solutions = new TreeMap<>();
-        groups.forEach((prefix, files) -> solutions.put(prefix, Math.max(1, solutions(points, files))));
-        long total = solutions.values().stream().mapToLong(Long::longValue).sum();
+        boolean isMarked =
+                names.values().stream().anyMatch(name -> name.author().late() || isText(name.file()));
+        Map<String, List<Upload>> solutions = new TreeMap<>();
+        groups.forEach((prefix, files) -> solutions.put(prefix, solutions(points, files)));
+        List<Integer> merged = solutions.values().stream()
+                .map(files -> withoutVersions(points, files, isMarked))
+                .toList();
+        // Without Canvas's own words, prefixes that mostly have several versions may be a teacher's groups.
+        List<Integer> counts =
+                isMarked ? merged : solutions.values().stream().map(List::size).toList();
+        int total = counts.stream().mapToInt(Integer::intValue).sum();
         List<Author> authors = names.values().stream().map(ExportName::author).toList();
         long ids = authors.stream().map(Author::id).distinct().count();
         long people = Math.min(
                 ids, authors.stream().map(CanvasNames::person).distinct().count());
-        boolean isOneEach = total == ids && (ids == 1 || people > 1);
-        boolean isCanvas = isOneEach || (people >= FEWEST_PEOPLE && people > total / people);
+        boolean isCanvas =
+                names.size() == 1 || (people > 1 && people > total / people && lead(merged) > 0 && lead(counts) >= 0);
         groups.forEach((prefix, files) -> {
             List<String> own = files.stream().map(Upload::name).toList();
             // Canvas numbers the copies of a file.
             if (!isCanvas || own.stream().anyMatch(file -> Collections.frequency(own, file) > 2)) {
                 split.add(prefix);
-            } else if (solutions.get(prefix) > 1 || (people < FEWEST_PEOPLE && files.size() > 1)) {
+            } else if (solutions.get(prefix).size() > 1 || (people < FEWEST_PEOPLE && files.size() > 1)) {
                 joinedInDoubt.add(prefix);
             }
         });
@@ -52,28 +62,57 @@ final class CanvasNames {
         return author.name().equals("anon") ? author.id() : author.name();
     }
 
-    /** Counts the files that could each be a different student's. */
-    private static long solutions(Points points, List<Upload> files) {
-        List<String> wanted = new ArrayList<>(points.sources().stream().limit(1).toList());
-        points.programs().forEach(program -> wanted.add(program.file()));
+    /** Returns how many more prefixes have one solution than have several. */
+    private static long lead(List<Integer> counts) {
+        return Collections.frequency(counts, 1)
+                - counts.stream().filter(count -> count > 1).count();
+    }
+
+    private static boolean isText(String file) {
+        return file.equals("text.html") || file.equals("link.html");
+    }
+
+    /** Returns the files that could each be a different student's. */
+    static List<Upload> solutions(Points points, List<Upload> files) {
         List<Upload> work = files.stream()
-                .filter(file -> Submission.mayBeWhole(points, file.name()))
-                .filter(file -> FileNames.copy(file.name()) == 0
-                        || files.stream().map(Upload::name).noneMatch(FileNames.original(file.name())::equals))
+                .filter(file -> Submission.mayBeWhole(points, file.name()) || isText(file.name()))
                 .toList();
-        if (work.size() == 1
-                || work.stream()
-                                .filter(file -> wanted.contains(FileNames.original(file.name())))
-                                .count()
-                        != 1) {
-            return work.size();
+        return work.size() > 1
+                        && work.stream()
+                                .anyMatch(file -> candidate(points, file).isPresent())
+                ? work.stream().filter(file -> !isHelper(points, file)).toList()
+                : work;
+    }
+
+    /** A Java file that lacks the type of its name may be another student's broken solution. */
+    private static boolean isHelper(Points points, Upload upload) {
+        String name = FileNames.original(upload.name()).replaceFirst(".*/", "");
+        return !FileNames.isArchive(name)
+                && candidate(points, upload).isEmpty()
+                && (!name.endsWith(".java")
+                        || new JavaSource(upload.read(StudentFile::text).orElse("")).declares(FileNames.stem(name)));
+    }
+
+    private static Optional<Candidate> candidate(Points points, Upload upload) {
+        return Stream.concat(
+                        points.sources().stream().limit(1),
+                        points.programs().stream().map(Points.Program::file))
+                .flatMap(name -> upload.read(file -> Candidate.of(points, name, file, false)).stream())
+                .findFirst();
+    }
+
+    /** Counts solutions without numbered copies and a leftover skeleton. Equal names are copies only in a marked export. */
+    private static int withoutVersions(Points points, List<Upload> files, boolean isMarked) {
+        if (files.size() < 2
+                || (!isMarked && files.stream().map(Upload::name).distinct().count() < files.size())) {
+            return files.size();
         }
-        // One file has the required name. It may be a leftover skeleton, and the others may be helpers.
-        return work.stream()
-                .filter(upload -> FileNames.isArchive(upload.name())
-                        || wanted.stream()
-                                .flatMap(name -> upload.read(file -> Candidate.of(points, name, file, false)).stream())
-                                .anyMatch(each -> !each.isSkeleton() || each.fit() != Candidate.Fit.NAME))
+        return (int) files.stream()
+                .filter(file -> candidate(points, file)
+                        .filter(each -> each.isSkeleton() && each.fit() == Candidate.Fit.NAME)
+                        .isEmpty())
+                .map(file -> FileNames.original(file.name()))
+                .distinct()
                 .count();
     }
 

@@ -98,7 +98,8 @@ final class Contents {
             for (Upload entry : zip.files()) {
                 if (isWanted(entry.name())) {
                     Path path = entry.content().on(scratch);
-                    unpacked.add(new Upload(file.shown() + "/" + entry.name(), file.age(), any -> path));
+                    unpacked.add(
+                            new Upload(file.shown() + "/" + FileNames.clean(entry.name()), file.age(), any -> path));
                 }
             }
         }

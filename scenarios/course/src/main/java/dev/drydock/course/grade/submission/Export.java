@@ -22,11 +22,12 @@ final class Export {
     private final Map<String, ExportName> names = new TreeMap<>();
     private final Map<String, Author> fromReceipts = new TreeMap<>();
     private final List<String> leftOut = new ArrayList<>();
-    private final CanvasNames canvas;
+    private final List<String> warnings = new ArrayList<>();
 
     Export(Points points, List<Upload> uploads) {
-        uploads.forEach(upload ->
-                entries.computeIfAbsent(upload.top(), any -> new ArrayList<>()).add(upload));
+        uploads.stream()
+                .collect(Collectors.groupingBy(Upload::top, TreeMap::new, Collectors.toList()))
+                .forEach(this::add);
         entries.keySet().forEach(entry -> ExportName.of(entry).ifPresent(name -> names.put(entry, name)));
         names.keySet().stream()
                 .filter(entry -> names.get(entry).isReceipt())
@@ -34,7 +35,8 @@ final class Export {
                 .forEach(this::readReceipt);
         Map<String, List<Upload>> others = new TreeMap<>(entries);
         others.keySet().removeAll(names.keySet());
-        canvas = new CanvasNames(points, others);
+        CanvasNames canvas = new CanvasNames(points, others);
+        warnings.addAll(canvas.warnings());
         names.putAll(canvas.accepted());
         for (String entry : entries.keySet()) {
             if (entry.endsWith("/") || Submission.mayBeWhole(points, entry)) {
@@ -43,6 +45,15 @@ final class Export {
                 leftOut.add(entry + " (no folder or source file)");
             }
         }
+    }
+
+    private void add(String top, List<Upload> uploads) {
+        String entry = FileNames.clean(top);
+        while (entries.containsKey(entry)) {
+            warnings.add("two names differ only in Unicode form, and are listed as " + entry + " and _" + entry);
+            entry = "_" + entry;
+        }
+        entries.put(entry, uploads.stream().filter(Upload::hasContent).toList());
     }
 
     /** A receipt has the full name, a user name that may contain underscores, and the files that Blackboard has renamed. */
@@ -72,7 +83,7 @@ final class Export {
     }
 
     List<String> warnings() {
-        return canvas.warnings();
+        return warnings;
     }
 
     /** Returns the entries that belong to no student, each with the reason. */
@@ -113,7 +124,8 @@ final class Export {
                 folder = name.upload() + "/";
             }
             for (Upload upload : entries.get(entry)) {
-                uploads.add(new Upload(folder + name.file() + upload.belowTop(), later.size(), upload.content()));
+                uploads.add(new Upload(
+                        folder + name.file() + FileNames.clean(upload.belowTop()), later.size(), upload.content()));
             }
         }
         return uploads;

@@ -29,7 +29,11 @@ final class FileNames {
 
     /** Joins the accents that macOS stores apart from their letters, and replaces what a list of files cannot hold. */
     static String clean(String name) {
-        return Normalizer.normalize(name, Normalizer.Form.NFC).replaceAll("[\\p{Cc}\\v\\\\]", "_");
+        return printable(Normalizer.normalize(name, Normalizer.Form.NFC));
+    }
+
+    static String printable(String name) {
+        return name.replaceAll("[\\p{Cc}\\v\\\\]", "_");
     }
 
     static boolean isClutter(String name) {

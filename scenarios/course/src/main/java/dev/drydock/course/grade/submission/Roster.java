@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public final class Roster implements AutoCloseable {
     private final Optional<Zip> zip;
     private final List<HandIn> submissions;
-    private final List<String> warnings;
+    private final List<String> warnings = new ArrayList<>();
     private final List<String> leftOut = new ArrayList<>();
 
     /**
@@ -32,9 +32,14 @@ public final class Roster implements AutoCloseable {
             throw new InputException(
                     "--each needs a folder or a zip, but cannot open " + all + ": " + damaged.getMessage());
         }
-        Export export = new Export(points, zip.map(this::inZip).orElseGet(() -> inFolder(all, points, out)));
+        Export export = new Export(
+                points, zip.map(opened -> inZip(opened, points)).orElseGet(() -> inFolder(all, points, out)));
         submissions = export.students();
-        warnings = export.warnings();
+        warnings.addAll(export.warnings());
+        if (zip.isEmpty() && submissions.size() == 1 && !submissions.getFirst().hasLooseFiles()) {
+            warnings.add("the folder " + submissions.getFirst().name()
+                    + " counts as one student; if it holds the class, grade that folder");
+        }
         leftOut.addAll(export.leftOut());
         if (submissions.isEmpty()) {
             close();
@@ -54,10 +59,10 @@ public final class Roster implements AutoCloseable {
 
     /** Says what was assumed where the names of files are ambiguous. */
     public List<String> warnings() {
-        return warnings;
+        return List.copyOf(warnings);
     }
 
-    private List<Upload> inZip(Zip export) {
+    private List<Upload> inZip(Zip export, Points points) {
         List<Upload> files = new ArrayList<>(export.files());
         List<String> names = export.names();
         while (true) {
@@ -70,19 +75,50 @@ public final class Roster implements AutoCloseable {
                     .map(name -> name.replaceFirst("/.*", "/"))
                     .distinct()
                     .filter(top -> !top.isEmpty() && !tops.contains(top) && !isSkipped(top))
-                    .forEach(top -> leftOut.add(top + " (an empty folder or a link)"));
-            if (tops.size() != 1
-                    || !tops.getFirst().endsWith("/")
-                    || ExportName.of(tops.getFirst()).isPresent()) {
+                    .forEach(top -> {
+                        if (top.endsWith("/")) {
+                            files.add(new Upload(top, 0, Upload.NOTHING));
+                        } else {
+                            leftOut.add(top + " (a link)");
+                        }
+                    });
+            String wrapper = wrapper(files, points);
+            if (wrapper.isEmpty()) {
                 return files;
             }
-            // The zip was made from the folder of all submissions.
+            files.stream()
+                    .filter(file -> !file.top().equals(wrapper))
+                    .forEach(file -> leftOut.add(file.name() + " (outside " + wrapper + ")"));
+            files.removeIf(file -> !file.top().equals(wrapper) || !file.hasContent());
             files.replaceAll(file -> file.named(file.belowTop()));
             names = names.stream()
-                    .filter(name -> name.startsWith(tops.getFirst()))
-                    .map(name -> name.substring(tops.getFirst().length()))
+                    .filter(name -> name.startsWith(wrapper))
+                    .map(name -> name.substring(wrapper.length()))
                     .toList();
         }
+    }
+
+    /** Returns the folder of all submissions that a zip was made from; empty if there is none. */
+    private static String wrapper(List<Upload> files, Points points) {
+        List<Upload> filled = files.stream().filter(Upload::hasContent).toList();
+        List<String> tops = (filled.isEmpty() ? files : filled)
+                .stream()
+                        .map(Upload::top)
+                        .distinct()
+                        .filter(top -> top.endsWith("/")
+                                || Submission.mayBeWhole(points, top)
+                                || ExportName.of(top).isPresent())
+                        .toList();
+        if (tops.size() != 1
+                || !tops.getFirst().endsWith("/")
+                || ExportName.of(tops.getFirst()).isPresent()) {
+            return "";
+        }
+        // Beside empty folders, it may belong to the only student who has handed in.
+        return filled.size() < files.size()
+                        && CanvasNames.solutions(points, filled).size() == 1
+                ? ""
+                : tops.getFirst();
     }
 
     private static boolean isSkipped(String top) {
@@ -107,7 +143,8 @@ public final class Roster implements AutoCloseable {
                     throw new InputException("--points must be your own file, outside the submissions, but "
                             + points.file() + " is in the submission " + name);
                 } else {
-                    uploads.add(Upload.of(entry));
+                    String asStored = FileNames.printable(entry.getFileName().toString());
+                    uploads.add(new Upload(asStored + (Files.isDirectory(entry) ? "/" : ""), 0, scratch -> entry));
                 }
             }
         } catch (IOException e) {

@@ -14,6 +14,11 @@ import java.util.function.Function;
  * @param age 0 for the newest version, and higher for each earlier one
  */
 record Upload(String name, int age, Content content) {
+    /** The content of a folder in a zip, whose files are uploads of their own. */
+    static final Content NOTHING = scratch -> {
+        throw new IOException("it is a folder");
+    };
+
     /** Puts an upload on the disk, unless it is there already. */
     interface Content {
         Path on(Scratch scratch) throws IOException;
@@ -34,6 +39,10 @@ record Upload(String name, int age, Content content) {
         } catch (IOException | IllegalArgumentException unreadable) {
             return Optional.empty();
         }
+    }
+
+    boolean hasContent() {
+        return !content.equals(NOTHING);
     }
 
     Upload named(String other) {

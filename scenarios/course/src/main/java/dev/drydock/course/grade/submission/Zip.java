@@ -49,7 +49,9 @@ final class Zip implements AutoCloseable {
         boolean isDos = entry.getNameSource() == ZipArchiveEntry.NameSource.NAME
                 && new String(entry.getRawName(), StandardCharsets.UTF_8).contains("\uFFFD");
         String name = isDos ? new String(entry.getRawName(), Charset.forName("IBM437")) : entry.getName();
-        return FileNames.clean(name.replace('\\', '/')).replaceAll("/+", "/").replaceAll("(?<=^|/)\\./", "");
+        return FileNames.printable(name.replace('\\', '/'))
+                .replaceAll("/+", "/")
+                .replaceAll("(?<=^|/)\\./", "");
     }
 
     private Path unpack(ZipArchiveEntry entry, Scratch scratch) throws IOException {

@@ -21,6 +21,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class RosterTest {
     private static final String SKELETON = "import dev.drydock.course.raft.*; public class Raft extends RaftNode { }";
@@ -111,10 +113,50 @@ final class RosterTest {
     }
 
     @Test
-    void anEmptyFolderInAZipIsNamed() throws IOException {
+    void anEmptyFolderInAZipHasARow() throws IOException {
         assertThat(rows(zip("all/", "", "all/ann/Raft.java", WORK, "all/ben/", "", "all/cem/Raft.java", WORK)))
                 .hasSize(3)
-                .endsWith("ben/ (an empty folder or a link)");
+                .contains("ben #ben is empty.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "lab_1_1_Raft.java lab_1_2_Raft-1.java lab_1_3_Raft(2).java, 3, may not come",
+        "lab_1_1_Raft.java lab_LATE_1_2_Raft-1.java, 2, may not come",
+        "lab_1_1_Raft.java:skeleton lab_1_2_ben.java, 2, may not come",
+        "lab_1_1_ann.java lab_1_2_ben.pdf, 1, may not come",
+        "lab_1_1_ann.java lab_1_2_ben.java a_2_3_a.pdf b_3_4_b.pdf, 2, may not come",
+        "a_1_1_u.java a_1_2_v.java b_2_3_w.java b_2_4_x.java c_3_5_y.java c_LATE_3_6_z.java, 6, may not come",
+        "a_1_1_Raft.java a_1_2_Raft-1.java b_2_3_Raft.java c_3_4_Raft.java, 3, as on Canvas: a_1_*;",
+        "a_1_1_Raft.java a_1_2_Raft.java b_2_3_Raft.java, 3, may not come",
+        "a_1_1_Raft.java a_1_2_Raft.java b_LATE_2_3_Raft.java, 2, as on Canvas",
+        "a_1_1_Raft.java a_1_2_Raft.java b_2_text.html, 2, as on Canvas",
+        "a_1_1_Raft-1.java a_1_2_Raft-2.java b_2_3_Raft.java, 2, as on Canvas",
+        "a_1_1_MyRaft.java a_1_2_Util.java b_2_3_Raft.java, 2, as on Canvas",
+        "jos\u00e9.java jose\u0301.java, 2, Unicode",
+        "all/jos\u00e9/Raft.java all/jose\u0301/Mine.java all/jose\u0301/Util.java, 2, Unicode",
+        "all/a.java all/b.java all/c.java README.txt, 3,",
+        "all/a/Raft.java all/b/Raft.java all/c.zip late/, 3,",
+        "a/Raft.java a/Util.java b/ c/, 3,"
+    })
+    void doubtfulClasses(String names, int students, String warning) throws IOException {
+        List<String> entries = new ArrayList<>();
+        for (String name : names.split(" ", -1)) {
+            entries.add(name.replace(":skeleton", ""));
+            entries.add(name.contains("Util") ? "class Util {}" : name.endsWith(":skeleton") ? SKELETON : WORK);
+        }
+        try (Roster roster = roster(RAFT, zip(entries.toArray()))) {
+            assertThat(roster.submissions()).hasSize(students);
+            assertThat(roster.warnings()).hasSize(warning == null ? 0 : 1).allMatch(text -> text.contains(warning));
+        }
+    }
+
+    @Test
+    void aLoneFolderIsOneStudentWithAWarning() throws IOException {
+        Files.createDirectory(folder.resolve("all"));
+        try (Roster roster = new Roster(folder, RAFT, folder.resolve("out"))) {
+            assertThat(roster.warnings()).singleElement().asString().contains("all counts as one student");
+        }
     }
 
     @Test
