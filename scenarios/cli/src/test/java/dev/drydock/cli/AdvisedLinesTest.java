@@ -47,6 +47,9 @@ class AdvisedLinesTest {
             m balancer.health.outliers.baseEjectionTime=4s
             n balancer.health.slowStart={}
             o balancer.policy=two-choices
+            p balancer.policy=weighted-round-robin
+            q servers.count=5
+            r caller.limit.requests=8
             """;
 
     @TempDir
@@ -71,11 +74,15 @@ class AdvisedLinesTest {
             nginx   | server 127.0.0.1:9005 backup;                                 | abdehjm
             nginx   | proxy_next_upstream_timeout 2s;                               | abcdehjmo
             nginx   | proxy_next_upstream off;, proxy_next_upstream_timeout 2s;     | abcdehjmo
-            haproxy | balance source                                                | abcdehijklmn
+            haproxy | balance source                                                | abcdehijklmnp
             haproxy | timeout server 9s                                             | abcdehijklmn
-            haproxy | option redispatch, server ... check inter 5s                  | abcdehijkmn
+            haproxy | option redispatch, server ... check inter 5s                  | abcdehijkmnq
             haproxy | option httpchk, server ... check observe layer7               | abcdehijln
             haproxy | mode tcp, server ... check                                    | abcdeijkn
+            haproxy | mode tcp, timeout tunnel 500ms                                | abcdeijkln
+            haproxy | servers.count=1, timeout connect 200ms                        | abcdehijklmnq
+            haproxy | balance leastconn                                             | abcdehijklmnpq
+            haproxy | balance static-rr, maxconn 4                                  | abcdehijklmnr
             """)
     void theFileWithTheLinesGivesTheScenarioThatWasTried(String proxy, String own, String possible) throws IOException {
         Importer.Result original = imported(new ProxyFile(proxy, own));
@@ -85,6 +92,9 @@ class AdvisedLinesTest {
         SoftAssertions softly = new SoftAssertions();
         StringBuilder advised = new StringBuilder();
         for (String change : CHANGES.lines().toList()) {
+            if (own.contains("backup") && change.contains("servers.count")) {
+                continue;
+            }
             ProxyChanges.Applied applied = ProxyChanges.applied(
                     original.scenario(),
                     () -> text.document(List.of()).root(),
@@ -99,6 +109,9 @@ class AdvisedLinesTest {
                 ProxyFile file = new ProxyFile(
                         proxy, change.contains("policy") ? own : own.replace(", server ... max_fails=0;", ""));
                 lines.forEach(file::apply);
+                if (change.contains("servers.count")) {
+                    file.apply(change.substring(2));
+                }
                 softly.assertThat(behaviour(imported(file).scenario()))
                         .as("%s: %s", change, lines)
                         .isEqualTo(behaviour(load.apply(applied.set())));
@@ -165,6 +178,30 @@ class AdvisedLinesTest {
                 .isEqualTo(named == null ? List.of() : List.of(named));
     }
 
+    @ParameterizedTest
+    @CsvSource({"option httpclose, 50", "option http-server-close, 50", "mode tcp, "})
+    void reuseIsAdvisedOnlyWithWhatAllowsIt(String own, Integer reached) throws IOException {
+        ProxyFile file = new ProxyFile("haproxy", own);
+        Importer.Result original = imported(file);
+        ScenarioText text = new ScenarioText("api.yaml", original.text());
+
+        List<String> lines = ProxyChanges.applied(
+                        original.scenario(),
+                        () -> text.document(List.of()).root(),
+                        List.of("services.api.balancer.connections.maxRequests=50"),
+                        set -> ScenarioRun.of(text, set.toArray(String[]::new))
+                                .loaded()
+                                .scenario(),
+                        PROTOCOLS)
+                .lines()
+                .getFirst()
+                .lines();
+        lines.forEach(file::apply);
+
+        assertThat(lines.isEmpty()).isEqualTo(reached == null);
+        assertThat(imported(file).text()).contains("maxRequests: " + (reached == null ? 1 : reached));
+    }
+
     private Importer.Result envoy(List<String> lines) throws IOException {
         Map<Boolean, String> ofRoute = lines.stream()
                 .collect(Collectors.partitioningBy(line -> line.startsWith("route:"), Collectors.joining("\n    ")));
@@ -193,6 +230,7 @@ class AdvisedLinesTest {
             nginx   | server ... fail_timeout=10000s; | crash    | latency.p99 < 1ms | s2, up since 7 s, was still kept out by fail_timeout
             haproxy | server ... check fall 1 rise 99 | crash    | latency.p99 < 1ms | s2, up since 7 s, was still kept out by rise
             nginx   | proxy_next_upstream off;        | crash    | errors < 0.01%    | until max_fails was reached
+            nginx   | server ... max_conns=1;, proxy_next_upstream off; | crash    | errors < 0.01%    | max_conns allows no wait
             nginx   | fastcgi_pass api;               | sinkhole | errors < 0.01%    | max_fails does not count status 500
             """)
     void aCauseNamesTheSettingOfTheFile(String proxy, String own, String fault, String bound, String cause)
@@ -220,6 +258,6 @@ class AdvisedLinesTest {
 
         assertThat(Done.drydock(command.toArray()).out().replace('\n', ' '))
                 .contains(cause)
-                .doesNotContain("health.", "and proxy_");
+                .doesNotContain("health.", "and proxy_", "queueTimeout", "balancer.maxconn");
     }
 }

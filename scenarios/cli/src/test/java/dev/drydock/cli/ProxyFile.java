@@ -15,6 +15,7 @@ public final class ProxyFile {
     private final boolean nginx;
     private final List<String> directives = new ArrayList<>();
     private String options = "";
+    private int count = 4;
 
     /** Starts with some lines, which commas separate. The line {@code stream} selects nginx's TCP proxy. */
     public ProxyFile(String proxy, String lines) {
@@ -23,9 +24,11 @@ public final class ProxyFile {
         Stream.of(lines.split(", ", -1)).filter(line -> !line.isEmpty()).forEach(this::apply);
     }
 
-    /** Adds a line in place of the one for the same setting. */
+    /** Adds a line in place of the one for the same setting. The line {@code servers.count=N} sets the number of servers. */
     public void apply(String line) {
-        if (line.startsWith(SERVER)) {
+        if (line.startsWith("servers.count=")) {
+            count = Integer.parseInt(line.split("=", 2)[1]);
+        } else if (line.startsWith(SERVER)) {
             // In both proxies, the last value of an option counts; the import refuses repeated ones of nginx.
             for (String option :
                     line.substring(SERVER.length()).replace(";", "").strip().split(" ", -1)) {
@@ -51,7 +54,7 @@ public final class ProxyFile {
 
     /** Returns the text of the file. */
     public String text() {
-        String servers = IntStream.rangeClosed(9001, 9004)
+        String servers = IntStream.rangeClosed(9001, 9000 + count)
                 .mapToObj(port ->
                         "server " + (nginx ? "" : "s" + port) + " 127.0.0.1:" + port + options + (nginx ? ";\n" : "\n"))
                 .collect(Collectors.joining());

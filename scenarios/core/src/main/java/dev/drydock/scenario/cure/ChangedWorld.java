@@ -47,6 +47,7 @@ record ChangedWorld(Cures.Caveat lack, List<String> set) {
             fuller.ifPresent(load::add);
             int before = work.size();
             longer(keys, service + ".work", work);
+            longer(keys, service + ".traffic.arrivals.trace.works", work);
             if (work.size() > before) {
                 // The same load with more work would mean fewer requests.
                 fuller.ifPresent(work::add);

@@ -138,7 +138,7 @@ final class Remedies {
             case HANDSHAKES -> REUSE;
             case KEEPALIVE -> "connections.keepalive.timeout up";
             case MAXCONN -> "balancer.maxconn up; traffic.keys? hashPreserveAffinity=maxconn";
-            case QUEUE_TIMEOUT, NO_WAITING -> "queueTimeout up 100ms";
+            case QUEUE_TIMEOUT, NO_WAITING, NO_QUEUE -> "queueTimeout up 100ms";
             case LIMIT, LIMIT_HELD, CALLER -> "caller.limit.requests up; caller.limit off";
             case BREAKER -> "breaker.slow up; breaker.failureRate up; breaker.wait down";
             case THROTTLE -> "caller.throttle off";

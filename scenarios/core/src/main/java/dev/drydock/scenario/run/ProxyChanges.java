@@ -65,7 +65,7 @@ public final class ProxyChanges {
                 : service.servers().servers().size();
         this.rules = switch (proxy) {
             case NGINX -> Optional.of(new NginxRules(values, servers, listed));
-            case HAPROXY -> Optional.of(new HaproxyRules(values, listed));
+            case HAPROXY -> Optional.of(new HaproxyRules(values, servers, listed));
             case ENVOY ->
                 "tcp-proxy".equals(values.get("balancer.connections.mode"))
                         ? Optional.empty()
@@ -96,7 +96,9 @@ public final class ProxyChanges {
         for (ServiceSpec service : original.services()) {
             String path = "services." + service.name() + ".";
             if (service.proxy().isEmpty()
-                    || wanted.stream().noneMatch(each -> ProxyLines.isOfProxy(service.name(), each))) {
+                    || wanted.stream()
+                            .noneMatch(each ->
+                                    ProxyLines.isOfProxy(service.name(), each) || each.startsWith(path + "servers"))) {
                 continue;
             }
             List<String> listed = listed(Optional.of(file.get()), service);
@@ -162,8 +164,9 @@ public final class ProxyChanges {
         Map<String, String> more = new TreeMap<>();
         for (String key : differing(wanted)) {
             // Only setting the whole block can remove a part of it.
-            boolean health = key.startsWith(ProxyRules.HEALTH);
-            more.put(health ? "balancer.health" : key, health ? block(ProxyRules.HEALTH) : values.get(key));
+            String whole = key.replaceFirst("^(balancer.health|caller.retries)\\..*", "$1");
+            boolean alone = values.containsKey(key) && !key.startsWith(ProxyRules.HEALTH);
+            more.put(alone ? key : whole, alone ? values.get(key) : block(whole + "."));
         }
         return more;
     }
@@ -258,6 +261,10 @@ public final class ProxyChanges {
                 set(key, values.get(key));
             }
         }
+        if (!lacking.isEmpty() && lines.size() == 1) {
+            // Alone, it would make the proxy seem to have a part of the change.
+            lines.remove("option redispatch");
+        }
         if (hashed) {
             // The file already says what to hash.
             lines.remove("balance hdr(KEY)");
@@ -273,7 +280,8 @@ public final class ProxyChanges {
         String others = listed.stream()
                 .distinct()
                 .filter(name -> rules.filter(own -> own.covers(name)).isEmpty()
-                        && written.stream().noneMatch(line -> (line + " ").startsWith(name + " ")))
+                        && written.stream()
+                                .noneMatch(line -> (line.replace("# remove ", "") + " ").startsWith(name + " ")))
                 .collect(Collectors.joining(", "));
         return written.isEmpty() || others.isEmpty() || !hasAllRules()
                 ? written

@@ -433,6 +433,26 @@ class CureSearchTest {
     }
 
     @Test
+    void theWorkOfAnInlineTraceGrows() {
+        Screen screen = screen(ScenarioRun.of(new ScenarioText("trace.yaml", """
+                scenario: A trace
+                duration: 3s
+                measure: { trials: 2, warmup: 0s }
+                services:
+                  api:
+                    traffic: { arrivals: { trace: { times: [0s, 1s], works: [100ms, 200ms] } } }
+                    balancer: { policy: random }
+                    servers: { count: 1 }
+                    caller: { timeout: 50ms }
+                expect: [errors < 1%]
+                """)));
+
+        assertThat(screen.reruns().worlds())
+                .flatMap(ChangedWorld::set)
+                .containsExactly(API + "traffic.arrivals.trace.works=[120ms, 240ms]");
+    }
+
+    @Test
     void evenTwoClientsBecomeMore() {
         Screen screen = screen(
                 service(API + "traffic.arrivals={closed: {clients: 2}}", "duration=2s", "expect=[sojourn.p50 < 15ms]"));

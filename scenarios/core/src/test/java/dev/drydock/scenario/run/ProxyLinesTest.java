@@ -95,7 +95,7 @@ class ProxyLinesTest {
     @Test
     void ifTheProxyLacksTheWinnerItGetsTheBestThatItHas() {
         isShownAfterStoring(
-                compared("weighted-random,peak-ewma,weighted-round-robin", "proxy=haproxy"),
+                compared("weighted-random,peak-ewma,weighted-round-robin", "proxy=haproxy", "caller.retries={}"),
                 "known to match peak-ewma",
                 "weighted-round-robin ranks first",
                 "balance roundrobin");

@@ -96,6 +96,7 @@ public enum RequestKind implements CauseKind {
     ADMISSION("admission-{part}", "requests shed {part:alt}", "they were shed {part}", ""),
     QUEUE_TIMEOUT("queue-timeout-{part}", "timeouts {part:alt}", "queueTimeout ran out {part}", ""),
     NO_WAITING("queue-timeout-{part}", "rejections {part:alt}", "queueTimeout allows no wait {part}", ""),
+    NO_QUEUE("queue-timeout-{part}", "rejections {part:alt}", "max_conns allows no wait {part}", ""),
     HEDGE("hedge-{part}", "hedges {part:alt}", "they were hedged while {part}", ""),
     STUCK("stuck-{part}", "requests stuck {part:alt}", "they were still {part}", ""),
 

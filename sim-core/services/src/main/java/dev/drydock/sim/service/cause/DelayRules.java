@@ -106,8 +106,7 @@ final class DelayRules {
         Term why = facts.utilisation() >= Facts.BUSY || (fillsCores && !byKey)
                 ? CrowdingRules.busy(facts)
                 : fillsCores ? RequestKind.BESIDE_IDLE.of("balancer.hashPreserveAffinity") : Term.NOTHING;
-        return RequestKind.MAXCONN
-                .of(spec.name(), most)
+        return StandIns.maxconn(spec, most)
                 .with(slowCallee(blame).map(RequestKind.BEHIND::of).orElse(why));
     }
 

@@ -87,7 +87,8 @@ final class LossRules {
             case KEEPALIVE -> RequestKind.KEEPALIVE.of(part, ServerRules.pings(blame.owner.spec) ? "keepalive" : "TCP");
             case QUEUE -> RequestKind.NO_ROOM.of(rejecting(blame, delay, "servers.queue"));
             case ADMISSION -> RequestKind.ADMISSION.of(rejecting(blame, delay, "servers.admission"));
-            case QUEUE_TIMEOUT -> (blame.limitNanos == 0 ? RequestKind.NO_WAITING : RequestKind.QUEUE_TIMEOUT).of(part);
+            case QUEUE_TIMEOUT ->
+                (blame.limitNanos == 0 ? StandIns.noWaiting(blame.owner.spec) : RequestKind.QUEUE_TIMEOUT).of(part);
             case HEDGE -> RequestKind.HEDGE.of(part);
             case END -> RequestKind.STUCK.of(part);
         };
