@@ -151,6 +151,7 @@ class AdvisedLinesTest {
     @CsvSource(delimiter = '|', textBlock = """
             haproxy | balance source                          | hash-type consistent           |
             haproxy | balance uri, hash-balance-factor 150    | hash-type consistent           | hash-balance-factor
+            haproxy | balance uri, hash-type consistent       | retries 1                      |
             haproxy | cookie id insert, option persist        | retries 2                      | cookie, option persist
             nginx   | proxy_next_upstream_timeout 2s;         | proxy_next_upstream_timeout 0; |
             nginx   | proxy_request_buffering off;            | proxy_next_upstream_tries 3;   | proxy_request_buffering

@@ -45,6 +45,12 @@ final class HaproxyRules extends ProxyRules {
         if (needsRing(changed)) {
             values.put(POLICY, "ring-hash");
         }
+        // With hashing, only the last retry goes elsewhere, and it avoids only the server before it.
+        if ((any(changed, "caller.") || changed.contains(COUNT) || changed.contains(POLICY))
+                && !retried().isEmpty()
+                && values.getOrDefault(POLICY, "").contains("ring-hash")) {
+            values.put(RETRIES + "most", "1");
+        }
         if (!any(changed, HEALTH) || !has(HEALTH)) {
             return;
         }
