@@ -207,7 +207,9 @@ final class ClassTableTest {
             }
             for (int round = 0; round < 2; round++) {
                 // An empty folder takes no steps, so the count of steps would not give the unfinished rows.
-                trouble = !empty.isEmpty() ? Trouble.NONE : List.of(Trouble.values()).get(random.nextInt(Trouble.values().length));
+                trouble = !empty.isEmpty()
+                        ? Trouble.NONE
+                        : List.of(Trouble.values()).get(random.nextInt(Trouble.values().length));
                 troubleAt = random.nextInt(2 * ids.size());
                 steps = 0;
                 Path export = random.nextBoolean() ? all : zip(random.nextBoolean() ? files : wrapped());
