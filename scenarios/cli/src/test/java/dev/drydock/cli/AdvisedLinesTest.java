@@ -6,7 +6,7 @@ import dev.drydock.imports.ImportChoices;
 import dev.drydock.imports.Importer;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
-import dev.drydock.scenario.run.ProxyChanges;
+import dev.drydock.scenario.proxy.ProxyChanges;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.sim.service.spec.ServiceSpec;

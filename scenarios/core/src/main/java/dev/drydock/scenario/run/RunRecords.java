@@ -13,6 +13,7 @@ import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.limit.Limits;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
+import dev.drydock.scenario.proxy.ProxyChanges;
 import dev.drydock.scenario.remark.Remark;
 import dev.drydock.scenario.text.ScenarioText;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package dev.drydock.scenario.run;
+package dev.drydock.scenario.proxy;
 
 import dev.drydock.balance.proxy.Directive;
 import dev.drydock.balance.proxy.Method;
@@ -206,7 +206,8 @@ public final class ProxyChanges {
                 .toList();
     }
 
-    static List<ProxyLines.OfVariant> of(
+    /** Returns for each variant the lines that set it apart from those that it is compared with. */
+    public static List<ProxyLines.OfVariant> of(
             List<Variant> variants, Comparing terms, Optional<YamlValue> file, Protocols protocols) {
         Map<Map<String, String>, List<Variant>> contests = new LinkedHashMap<>();
         for (Variant variant : variants) {

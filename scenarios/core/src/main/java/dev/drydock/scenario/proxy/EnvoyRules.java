@@ -1,4 +1,4 @@
-package dev.drydock.scenario.run;
+package dev.drydock.scenario.proxy;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.drydock.scenario.run;
+package dev.drydock.scenario.proxy;
 
 import dev.drydock.balance.proxy.Unit;
 import java.util.ArrayList;

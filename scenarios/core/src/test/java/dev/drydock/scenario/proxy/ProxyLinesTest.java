@@ -1,4 +1,4 @@
-package dev.drydock.scenario.run;
+package dev.drydock.scenario.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +14,8 @@ import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.cure.CureBudget;
 import dev.drydock.scenario.cure.CureSearch;
+import dev.drydock.scenario.run.ComparisonChoices;
+import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.ScenarioText;
 import java.nio.file.Path;
 import java.util.List;
