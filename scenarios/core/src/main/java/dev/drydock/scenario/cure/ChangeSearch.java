@@ -197,7 +197,8 @@ final class ChangeSearch {
         }
     }
 
-    /** Tries pairs of those that helped most, and then of the most promising, since two may only help together. */
+    /** Tries pairs of those that helped most, and then of the most promising, since two may only help together.
+     * A pair that adds capacity waits, because many servers can dilute a fault. */
     private boolean pairs() {
         List<Lead> best = partial.values().stream()
                 .filter(lead -> !settled.contains(lead.key()))
@@ -206,19 +207,27 @@ final class ChangeSearch {
                 .limit(PAIRED)
                 .toList();
         for (int second = 1; second < best.size(); second++) {
-            for (int first = 0; first < second && findings.cures.isEmpty(); first++) {
-                if (!affords(0)) {
-                    return false;
+            for (int first = 0; first < second; first++) {
+                if (!affords(1 + ROUNDING)) {
+                    confirmWaiting();
+                }
+                if (!findings.cures.isEmpty() || !affords(0)) {
+                    return !findings.cures.isEmpty();
                 }
                 // A block is set before a key within it.
                 List<Move> both = Stream.of(best.get(first), best.get(second))
                         .sorted(Comparator.comparing(Lead::key))
                         .map(lead -> lead.moves().getFirst())
                         .toList();
-                look(both).filter(lead -> lead.rerun().passes()).ifPresent(lead -> settle(lead, List.of()));
-                confirmWaiting();
+                look(both)
+                        .filter(lead -> lead.rerun().passes())
+                        .ifPresent(lead -> waiting.add(new Waiting(lead, List.of())));
+                if (!waiting.stream().allMatch(each -> each.lead().addsCapacity())) {
+                    confirmWaiting();
+                }
             }
         }
+        confirmWaiting();
         return true;
     }
 

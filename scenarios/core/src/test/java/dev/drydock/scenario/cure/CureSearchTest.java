@@ -174,6 +174,18 @@ class CureSearchTest {
     }
 
     @Test
+    void aPairOfSettingsComesBeforeOneThatDilutesAFaultWithServers() {
+        String retries = API + "caller.retries={ most: 2 }";
+        Findings found = among(
+                service(IMPATIENT, FAULTS + "=[{ at: 1s, sinkhole: s1 }]", "expect=[errors < 5%]"),
+                API + "caller.timeout=1s",
+                API + "servers.count=40",
+                retries);
+
+        assertThat(found.best(1).getFirst().set()).containsExactly(retries, API + "caller.timeout=1s");
+    }
+
+    @Test
     void namesTheClosestMiss() {
         Findings found = among(
                 service(API + "work=10ms..30ms", IMPATIENT), API + "caller.timeout=25ms", API + "caller.timeout=15ms");
