@@ -118,6 +118,9 @@ public record GradeFolder(Points points, Path path, Consumer<String> warnings) {
             originals.forEach((name, original) -> {
                 Path copy = pending.files().file(name);
                 try {
+                    if (folder.equals(PROGRAM)) {
+                        tryName(original, copy);
+                    }
                     Files.createDirectories(copy.getParent());
                     Files.copy(original, copy);
                 } catch (IOException e) {
@@ -126,6 +129,18 @@ public record GradeFolder(Points points, Path path, Consumer<String> warnings) {
             });
             texts.forEach(pending::write);
             pending.commit(name -> name.startsWith(folder));
+        }
+    }
+
+    /** Tells a student's unusable name or unreadable file, which fails without writing a byte, from a full disk. */
+    private static void tryName(Path original, Path copy) {
+        try {
+            Files.newInputStream(original).close();
+            Files.createDirectories(copy.getParent());
+            Files.delete(Files.createFile(copy));
+        } catch (IOException e) {
+            throw new InputException(
+                    RecordFileException.copying(original.toString(), copy, e).getMessage());
         }
     }
 

@@ -15,7 +15,6 @@ import dev.drydock.course.grade.submission.Submission;
 import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.files.FileTree;
-import dev.drydock.record.files.RecordFileException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -81,7 +80,7 @@ public record Grader(
                 submission = ProgramCopy.of(selection, submission, handIn)
                         .map(build::writeProgram)
                         .orElse(submission);
-            } catch (InputException | InvalidPathException | RecordFileException clash) {
+            } catch (InputException | InvalidPathException clash) {
                 // The names of one student's files must not stop a class.
                 return progress.unbuilt(Outcome.notRun("The program cannot be copied: " + clash.getMessage()));
             }

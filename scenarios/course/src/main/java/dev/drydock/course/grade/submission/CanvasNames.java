@@ -44,14 +44,16 @@ final class CanvasNames {
         long ids = authors.stream().map(Author::id).distinct().count();
         long people = Math.min(
                 ids, authors.stream().map(CanvasNames::person).distinct().count());
-        boolean isCanvas =
-                names.size() == 1 || (people > 1 && people > total / people && lead(merged) > 0 && lead(counts) >= 0);
+        boolean isCanvas = (names.size() == 1 && (total == 1 || isMarked || entries.size() == 1))
+                || (people > 1 && people > total / people && lead(merged) > 0 && lead(counts) >= 0);
         groups.forEach((prefix, files) -> {
             List<String> own = files.stream().map(Upload::name).toList();
             // Canvas numbers the copies of a file.
             if (!isCanvas || own.stream().anyMatch(file -> Collections.frequency(own, file) > 2)) {
                 split.add(prefix);
-            } else if (solutions.get(prefix).size() > 1 || (people < FEWEST_PEOPLE && files.size() > 1)) {
+            } else if (solutions.get(prefix).size() > 1
+                    || unreferenced(points, files) > 1
+                    || (people < FEWEST_PEOPLE && files.size() > 1)) {
                 joinedInDoubt.add(prefix);
             }
         });
@@ -72,8 +74,33 @@ final class CanvasNames {
         return file.equals("text.html") || file.equals("link.html");
     }
 
+    /** Counts the sources that none of the others mentions. One that looks like a helper may be another student's solution. */
+    private static long unreferenced(Points points, List<Upload> files) {
+        List<Upload> sources = files.stream()
+                .filter(file -> Submission.mayBeWhole(points, file.name()))
+                .toList();
+        List<String> stems = sources.stream()
+                .map(file -> FileNames.stem(FileNames.original(file.name())))
+                .toList();
+        List<String> left = new ArrayList<>(stems);
+        for (int i = 0; i < sources.size() && left.size() > 1; i++) {
+            String own = stems.get(i);
+            String text = sources.get(i).read(StudentFile::text).orElse("");
+            left.removeIf(stem -> !stem.equals(own) && JavaSource.mentions(text, stem));
+        }
+        return left.size();
+    }
+
+    /** Returns true if some files have one solution, apart from its backups, its numbered copies and the skeleton. */
+    static boolean isOneStudents(Points points, List<Upload> files) {
+        List<Upload> current = files.stream()
+                .filter(file -> FileNames.backupWords(file.belowTop()) == 0)
+                .toList();
+        return withoutVersions(points, solutions(points, current), false) == 1;
+    }
+
     /** Returns the files that could each be a different student's. */
-    static List<Upload> solutions(Points points, List<Upload> files) {
+    private static List<Upload> solutions(Points points, List<Upload> files) {
         List<Upload> work = files.stream()
                 .filter(file -> Submission.mayBeWhole(points, file.name()) || isText(file.name()))
                 .toList();

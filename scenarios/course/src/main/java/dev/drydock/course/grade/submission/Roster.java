@@ -86,6 +86,11 @@ public final class Roster implements AutoCloseable {
             if (wrapper.isEmpty()) {
                 return files;
             }
+            if (files.stream().map(Upload::top).anyMatch(top -> top.endsWith("/") && !top.equals(wrapper))) {
+                warnings.add(
+                        "the folder " + wrapper
+                                + " counts as the class, since the others are empty; if it is one student's, unzip the class and grade its folder");
+            }
             files.stream()
                     .filter(file -> !file.top().equals(wrapper))
                     .forEach(file -> leftOut.add(file.name() + " (outside " + wrapper + ")"));
@@ -115,10 +120,7 @@ public final class Roster implements AutoCloseable {
             return "";
         }
         // Beside empty folders, it may belong to the only student who has handed in.
-        return filled.size() < files.size()
-                        && CanvasNames.solutions(points, filled).size() == 1
-                ? ""
-                : tops.getFirst();
+        return filled.size() < files.size() && CanvasNames.isOneStudents(points, filled) ? "" : tops.getFirst();
     }
 
     private static boolean isSkipped(String top) {

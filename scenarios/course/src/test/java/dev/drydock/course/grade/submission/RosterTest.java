@@ -136,7 +136,10 @@ final class RosterTest {
         "jos\u00e9.java jose\u0301.java, 2, Unicode",
         "all/jos\u00e9/Raft.java all/jose\u0301/Mine.java all/jose\u0301/Util.java, 2, Unicode",
         "all/a.java all/b.java all/c.java README.txt, 3,",
-        "all/a/Raft.java all/b/Raft.java all/c.zip late/, 3,",
+        "all/a/Raft.java all/b/Raft.java all/c.zip late/, 3, all/ counts as the class",
+        "a/Raft.java a/old/Raft.java a/Raft-1.java b/ c/, 3,",
+        "a.java handout_2026_10_v2.pdf, 1, may not come",
+        "a_1_1_Raft.java a_1_2_Util.java b_2_3_Raft.java c_3_4_Raft.java, 3, as on Canvas: a_1_*;",
         "a/Raft.java a/Util.java b/ c/, 3,"
     })
     void doubtfulClasses(String names, int students, String warning) throws IOException {
@@ -156,6 +159,16 @@ final class RosterTest {
         Files.createDirectory(folder.resolve("all"));
         try (Roster roster = new Roster(folder, RAFT, folder.resolve("out"))) {
             assertThat(roster.warnings()).singleElement().asString().contains("all counts as one student");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"init_ok, 1", "import ben; init_ok, 0"})
+    void aSourceIsJoinedInSilenceOnlyIfAnotherUsesIt(String ann, int warnings) throws IOException {
+        byte[] export =
+                zip("a_1_1_ann.py", ann, "a_1_2_ben.py", "pass", "b_2_3_cem.py", "init_ok", "c_3_4_dan.py", "init_ok");
+        try (Roster roster = roster(Points.read(LABS.resolve("broadcast/points.yaml")), export)) {
+            assertThat(roster.warnings()).hasSize(warnings);
         }
     }
 
