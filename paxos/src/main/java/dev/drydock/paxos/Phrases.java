@@ -4,6 +4,7 @@ import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.CommandText;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import java.util.List;
 
 /** Phrases with which all members of the family explain what they do. */
@@ -20,12 +21,7 @@ public final class Phrases {
 
     /** Returns things as in a sentence: {@code n1.4, n2.1 and n3.3}. */
     public static String list(List<?> things) {
-        StringBuilder text = new StringBuilder();
-        for (int place = 0; place < things.size(); place++) {
-            String link = place == things.size() - 1 ? " and " : ", ";
-            text.append(place == 0 ? "" : link).append(things.get(place));
-        }
-        return text.toString();
+        return ListText.of(things, "and");
     }
 
     /** Returns nodes as the subject of a sentence in the perfect tense: {@code n1 has}, {@code n1 and n2 have}. */

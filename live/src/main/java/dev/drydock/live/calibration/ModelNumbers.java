@@ -1,7 +1,9 @@
 package dev.drydock.live.calibration;
 
+import dev.drydock.protocol.text.TimeText;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.math.RoundingMode;
 
 /** Formats durations and numbers as in scenario files, with four significant digits. */
 final class ModelNumbers {
@@ -12,22 +14,11 @@ final class ModelNumbers {
     /** Formats a duration, such as {@code 1.234ms}. */
     static String text(double nanos) {
         BigDecimal rounded = new BigDecimal(Math.max(0, nanos)).round(DIGITS);
-        double size = rounded.doubleValue();
-        if (size >= 1e9) {
-            return plain(rounded.movePointLeft(9)) + "s";
-        }
-        if (size >= 1e6) {
-            return plain(rounded.movePointLeft(6)) + "ms";
-        }
-        return size >= 1e3 ? plain(rounded.movePointLeft(3)) + "us" : Math.round(size) + "ns";
+        return TimeText.decimal(rounded.setScale(0, RoundingMode.HALF_UP), "s", "ms", "us", "ns");
     }
 
     /** Rounds a number, such as {@code 0.1234}. */
     static BigDecimal digits(double value) {
         return new BigDecimal(new BigDecimal(value).round(DIGITS).toPlainString()).stripTrailingZeros();
-    }
-
-    private static String plain(BigDecimal value) {
-        return value.stripTrailingZeros().toPlainString();
     }
 }

@@ -10,6 +10,7 @@ import dev.drydock.paxos.multi.role.Phase1;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -60,9 +61,7 @@ final class LeaderReasons {
     }
 
     private static String some(List<String> parts) {
-        return parts.size() <= 4
-                ? Phrases.list(parts)
-                : String.join(", ", parts.subList(0, 3)) + " and " + (parts.size() - 3) + " more";
+        return ListText.some(parts, 3);
     }
 
     static String waitsForWindow(MultiPaxosState state, Leader leader, int window) {

@@ -1,5 +1,6 @@
 package dev.drydock.report.block;
 
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.report.text.TextStyle;
 import java.util.List;
 
@@ -49,8 +50,7 @@ public final class Listing {
             if (count > names.size()) {
                 return full;
             }
-            String more = count < names.size() ? " and " + (names.size() - count) + " more" : "";
-            String words = heading + ": " + String.join(", ", names.subList(0, count)) + more;
+            String words = heading + ": " + ListText.first(names, count, ", ");
             return TextStyle.wrap(style.shown(words), style.width() - 2, "  ");
         });
     }

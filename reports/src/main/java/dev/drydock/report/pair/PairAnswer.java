@@ -1,10 +1,10 @@
 package dev.drydock.report.pair;
 
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Measure;
 import dev.drydock.report.wording.MoreTrialsWords;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.pair.MeasurePair;
 import dev.drydock.verdict.pair.MeasurePair.Caveat;
 import dev.drydock.verdict.pair.MeasurePair.Result;
@@ -206,11 +206,6 @@ public record PairAnswer(List<VariantPair.Judged> variants, RunPair.Side a, RunP
 
     /** Lists the first few items, and the number of the others. */
     public static String some(List<String> items) {
-        List<String> named =
-                new ArrayList<>(items.subList(0, items.size() > MOST_NAMED + 1 ? MOST_NAMED : items.size()));
-        if (named.size() < items.size()) {
-            named.add((items.size() - named.size()) + " more");
-        }
-        return Words.listed(named, "and");
+        return ListText.some(items, MOST_NAMED);
     }
 }

@@ -1,6 +1,7 @@
 package dev.drydock.report.wording;
 
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Ending;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
@@ -29,11 +30,11 @@ public final class EndingWords {
             left.removeIf(each -> each.ending().isLike(first.ending()));
             clauses.add(clause(run, alike));
         }
-        int more = clauses.size() - MOST_STATED;
+
         return clauses.isEmpty()
                 ? Optional.empty()
-                : Optional.of(capital(String.join("; ", clauses.subList(0, Math.min(MOST_STATED, clauses.size()))), run)
-                        + (more > 0 ? "; and " + more + " more, which --json lists" : "") + ".");
+                : Optional.of(capital(ListText.first(clauses, MOST_STATED, "; "), run)
+                        + (clauses.size() > MOST_STATED ? ", which --json lists" : "") + ".");
     }
 
     private static String clause(RunRecord run, List<Found> alike) {

@@ -1,5 +1,6 @@
 package dev.drydock.report.wording;
 
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
@@ -9,7 +10,6 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What was run, in a few words. */
@@ -70,8 +70,7 @@ public final class Setup {
         run.setup()
                 .queues()
                 .forEach((name, brokers) -> listed(brokers).ifPresent(broker -> all.add(name + " on " + broker)));
-        return all.stream().limit(MOST_NAMED).collect(Collectors.joining("; "))
-                + (all.size() > MOST_NAMED ? "; and " + (all.size() - MOST_NAMED) + " more" : "");
+        return ListText.first(all, MOST_NAMED, "; ");
     }
 
     /** Returns what the network of a group does to messages, such as {@code loses 0.1% of the messages}. */

@@ -1,5 +1,6 @@
 package dev.drydock.report.wording;
 
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.Measure;
 import java.util.List;
@@ -10,10 +11,7 @@ public final class Words {
 
     /** Joins items as in a sentence: {@code a, b and c} with the word {@code and}. */
     public static String listed(List<String> items, String word) {
-        int last = items.size() - 1;
-        return last == 0
-                ? items.getFirst()
-                : String.join(", ", items.subList(0, last)) + " " + word + " " + items.get(last);
+        return ListText.of(items, word);
     }
 
     /** Returns what a range is, in brackets after a blank: {@code (95 % interval 1.8 to 2.3 s)}; nothing without one. */
@@ -31,11 +29,9 @@ public final class Words {
         return measure.owner().isEmpty() ? clause : "in " + measure.owner() + ", " + clause;
     }
 
-    /** Lists the first three items, and counts the others. */
+    /** Lists about three items, and counts the others. */
     public static String few(List<String> items) {
-        return items.size() <= 3
-                ? listed(items, "and")
-                : String.join(", ", items.subList(0, 3)) + " and " + (items.size() - 3) + " more";
+        return ListText.some(items, 3);
     }
 
     /** Gives a clause its capital letter and full stop. */

@@ -1,5 +1,6 @@
 package dev.drydock.scenario;
 
+import dev.drydock.protocol.text.ListText;
 import java.util.List;
 
 /** Names workloads in a sentence. */
@@ -10,8 +11,6 @@ public final class WorkloadNames {
 
     /** Returns the first few names, and how many more there are. */
     public static String of(List<String> names) {
-        int more = names.size() - MAX_NAMES;
-        List<String> shown = more > 1 ? names.subList(0, MAX_NAMES) : names;
-        return String.join(", ", shown) + (more > 1 ? " and " + more + " more" : "");
+        return ListText.first(names, MAX_NAMES, ", ");
     }
 }

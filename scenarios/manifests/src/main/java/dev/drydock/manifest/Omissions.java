@@ -1,6 +1,6 @@
 package dev.drydock.manifest;
 
-import dev.drydock.report.wording.Words;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.scenario.text.Visible;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTerms.Defect;
@@ -135,9 +135,6 @@ public final class Omissions {
 
     /** Lists names as in a sentence; of a long list only the first, and how many more there are. */
     public static String listed(List<String> names) {
-        if (names.size() <= MOST_NAMES + 1) {
-            return Words.listed(names, "and");
-        }
-        return String.join(", ", names.subList(0, MOST_NAMES)) + " and " + (names.size() - MOST_NAMES) + " more";
+        return ListText.some(names, MOST_NAMES);
     }
 }

@@ -1,12 +1,12 @@
 package dev.drydock.regression.turns;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.regression.Benchmark;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Benchmarks that all sides have.
@@ -50,8 +50,7 @@ record CommonBenchmarks(List<Benchmark> benchmarks, List<Benchmark> unmatched, L
 
     /** Lists the first few of some names. */
     static String some(List<String> all) {
-        String first = all.stream().limit(EXAMPLES).collect(Collectors.joining(", "));
-        return all.size() <= EXAMPLES ? first : first + " and " + (all.size() - EXAMPLES) + " more";
+        return ListText.first(all, EXAMPLES, ", ");
     }
 
     /** Short name for sentences. */

@@ -2,6 +2,7 @@ package dev.drydock.cli.bench;
 
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.regression.Build;
 import dev.drydock.scenario.text.Nearest;
 import java.io.IOException;
@@ -64,11 +65,9 @@ final class BenchPatterns {
         SortedSet<String> classes = new TreeSet<>();
         names.forEach(
                 name -> classes.add(name.substring(0, name.lastIndexOf('.')).replaceFirst(".*\\.", "")));
-        List<String> some = classes.stream().limit(MAX_NAMES).toList();
-        return "; there " + CountText.form(classes.size(), "is", "are") + " " + String.join(", ", some)
-                + (some.size() < classes.size()
-                        ? " and " + (classes.size() - some.size()) + " more (-l lists all)"
-                        : "");
+
+        return "; there " + CountText.form(classes.size(), "is", "are") + " " + ListText.first(classes, MAX_NAMES, ", ")
+                + (classes.size() > MAX_NAMES ? " (-l lists all)" : "");
     }
 
     private static List<String> benchmarks(Path jarOrFolder) {

@@ -2,6 +2,7 @@ package dev.drydock.cli.given;
 
 import dev.drydock.record.files.Digest;
 import dev.drydock.record.files.Gzip;
+import dev.drydock.scenario.text.TreeLeaves;
 import dev.drydock.scenario.text.YamlPrinter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -111,17 +112,10 @@ public final class RunNames {
 
     private static Map<String, String> leaves(Object tree) {
         Map<String, String> leaves = new LinkedHashMap<>();
-        collect("", tree, leaves);
+        TreeLeaves.of("", tree, TreeLeaves.WHOLE_LISTS)
+                .forEach((path, leaf) ->
+                        leaves.put(path, leaf instanceof Map || List.of().equals(leaf) ? "none" : text(leaf)));
         return leaves;
-    }
-
-    private static void collect(String path, Object tree, Map<String, String> leaves) {
-        if (tree instanceof Map<?, ?> map && !map.isEmpty()) {
-            map.forEach((key, value) -> collect(path.isEmpty() ? key.toString() : path + "." + key, value, leaves));
-        } else {
-            boolean none = tree instanceof Map || (tree instanceof List<?> list && list.isEmpty());
-            leaves.put(path, none ? "none" : text(tree));
-        }
     }
 
     private static String text(Object value) {

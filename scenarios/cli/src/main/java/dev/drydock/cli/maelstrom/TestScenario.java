@@ -1,6 +1,7 @@
 package dev.drydock.cli.maelstrom;
 
 import dev.drydock.cli.maelstrom.TestOptions.Nemesis;
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.protocol.workload.WorkloadKind;
 import dev.drydock.record.Checks;
 import dev.drydock.record.workload.WorkloadCheck;
@@ -167,12 +168,9 @@ final class TestScenario {
 
     private static String time(double seconds) {
         BigDecimal rounded = BigDecimal.valueOf(seconds).round(DIGITS);
-        boolean small = seconds > 0 && seconds < 1;
-        return rounded.movePointRight(small ? 3 : 0)
-                        .setScale(small ? 6 : 9, RoundingMode.UP)
-                        .stripTrailingZeros()
-                        .toPlainString()
-                + (small ? "ms" : "s");
+        return seconds == 0
+                ? "0s"
+                : TimeText.decimal(rounded.movePointRight(9).setScale(0, RoundingMode.UP), "s", "ms");
     }
 
     private void line(String line) {

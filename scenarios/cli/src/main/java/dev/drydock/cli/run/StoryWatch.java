@@ -1,11 +1,13 @@
 package dev.drydock.cli.run;
 
 import dev.drydock.check.explore.Watchdog;
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.ShortStory;
 import dev.drydock.scenario.failure.ShortStories;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -91,8 +93,6 @@ final class StoryWatch {
 
     /** Returns a time as the option takes it. */
     static String words(Duration time) {
-        return time.toMillis() % 60_000 == 0
-                ? time.toMinutes() + "m"
-                : time.toMillis() % 1_000 == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
+        return TimeText.whole(TimeUnit.NANOSECONDS.convert(time), "m", "s", "ms");
     }
 }

@@ -8,9 +8,11 @@ import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.form.Form;
 import dev.drydock.scenario.form.Key;
 import dev.drydock.scenario.form.KeyLookup;
+import dev.drydock.scenario.keys.KeyPlaces;
 import dev.drydock.scenario.keys.KeyRoles;
 import dev.drydock.scenario.keys.ScenarioKeys;
 import dev.drydock.scenario.text.KeyPath;
+import dev.drydock.scenario.text.TreeLeaves;
 import dev.drydock.scenario.text.YamlPrinter;
 import dev.drydock.scenario.text.YamlValue;
 import dev.drydock.sim.container.ContainerSpec;
@@ -114,23 +116,17 @@ final class VariantKeys {
     /** Returns the paths of the entries or the elements that are written below a key. */
     List<String> below(String path) {
         return written(path).stream()
-                .flatMap(VariantKeys::parts)
+                .flatMap(value -> TreeLeaves.parts(value, MOST_ELEMENTS))
                 .map(YamlValue::path)
                 .toList();
     }
 
-    private static Stream<YamlValue> parts(YamlValue value) {
-        return Stream.concat(
-                value.entries().values().stream(), value.elements().stream().limit(MOST_ELEMENTS));
-    }
-
     /** Returns the paths of the single values that the file gives to keys. */
     List<String> allWritten() {
-        return leaves(file).filter(path -> !path.endsWith("]")).toList();
-    }
-
-    private static Stream<String> leaves(YamlValue value) {
-        return value.isScalar() ? Stream.of(value.path()) : parts(value).flatMap(VariantKeys::leaves);
+        return TreeLeaves.scalars(file, MOST_ELEMENTS)
+                .map(YamlValue::path)
+                .filter(path -> !path.endsWith("]"))
+                .toList();
     }
 
     /** Returns the value of a key as a map, a list or a single value; empty if the key or its block is off. */
@@ -230,28 +226,23 @@ final class VariantKeys {
     private List<String> prefixes(String owner) {
         List<String> all = new ArrayList<>();
         if (owner.isEmpty()) {
-            all.add("nodes." + word("nodes.group.protocol") + ".");
-            all.add("nodes.group.");
-        } else if (written(SERVICES + owner).isPresent()) {
-            String service = SERVICES + owner + ".";
-            String balancer = service + "balancer.";
-            all.addAll(List.of(service, balancer, service + "caller."));
-            all.add(balancer + "policy." + word(balancer + "policy") + ".");
-            below(balancer + "discovery")
-                    .forEach(registry -> all.addAll(List.of(registry + ".", registry + ".dns_config.")));
-            written(balancer + "discovery").ifPresent(generic -> all.add(generic.path() + "."));
-        } else if (written(QUEUES + owner).isPresent()) {
-            String queue = QUEUES + owner + ".";
-            all.add(queue);
-            Stream.of("rabbitmq", "kafka", "consumers")
-                    .filter(part -> written(queue + part).isPresent())
-                    .forEach(part -> all.add(queue + part + "."));
+            all.addAll(KeyPlaces.ofGroup(word("nodes.group.protocol")));
+        } else {
+            written(SERVICES + owner)
+                    .ifPresentOrElse(
+                            service -> {
+                                all.addAll(KeyPlaces.ofService(service));
+                                all.addAll(KeyPlaces.ofOptions(service, word(service.path() + ".balancer.policy")));
+                            },
+                            () -> written(QUEUES + owner)
+                                    .map(KeyPlaces::ofQueue)
+                                    .ifPresent(all::addAll));
         }
-        Stream.of(workloadOf(owner), owner).filter(workloads::contains).forEach(name -> {
-            all.add(CONTAINERS + name + ".");
-            all.add(CONTAINERS + name + ".probes.");
-        });
-        return all;
+        Stream.of(workloadOf(owner), owner)
+                .filter(workloads::contains)
+                .map(KeyPlaces::ofWorkload)
+                .forEach(all::addAll);
+        return all.stream().map(place -> place + ".").toList();
     }
 
     /** Returns the workload in which a service, a queue's consumers or the group run; empty if there is none. */

@@ -1,5 +1,6 @@
 package dev.drydock.scenario.data;
 
+import dev.drydock.protocol.text.ListText;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,10 +33,7 @@ final class Series {
     }
 
     static String listed(List<String> names) {
-        return String.join(
-                        ", ",
-                        names.stream().limit(MOST_NAMED).map(Series::plain).toList())
-                + (names.size() > MOST_NAMED ? " and " + (names.size() - MOST_NAMED) + " more" : "");
+        return ListText.first(names.stream().map(Series::plain).toList(), MOST_NAMED, ", ");
     }
 
     /** The name as written in a scenario file, quoted if necessary. */

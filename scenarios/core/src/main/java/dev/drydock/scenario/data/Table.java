@@ -1,5 +1,6 @@
 package dev.drydock.scenario.data;
 
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.scenario.data.ColumnFacts.Example;
 import dev.drydock.scenario.text.Nearest;
 import java.util.ArrayList;
@@ -273,9 +274,7 @@ public final class Table {
     }
 
     static String listed(List<String> names) {
-        return names.size() <= MOST_NAMED
-                ? String.join(", ", names)
-                : String.join(", ", names.subList(0, MOST_NAMED)) + " and " + (names.size() - MOST_NAMED) + " more";
+        return ListText.first(names, MOST_NAMED, ", ");
     }
 
     /** An error about the file as a whole. */

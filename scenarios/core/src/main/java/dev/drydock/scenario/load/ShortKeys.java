@@ -2,6 +2,7 @@ package dev.drydock.scenario.load;
 
 import dev.drydock.scenario.form.KeyLabels;
 import dev.drydock.scenario.form.RecordForm;
+import dev.drydock.scenario.keys.KeyPlaces;
 import dev.drydock.scenario.keys.ShardKeys;
 import dev.drydock.scenario.text.KeyPath;
 import dev.drydock.scenario.text.Mistakes;
@@ -86,7 +87,7 @@ final class ShortKeys {
             if (places.isEmpty()) {
                 places = Stream.of(
                                 used.stream(),
-                                partsOfServices(root),
+                                services(root).map(KeyPlaces::ofService).flatMap(List::stream),
                                 ShardKeys.written(root).map(YamlValue::path).stream())
                         .flatMap(paths -> paths)
                         .filter(path -> knows(form, root, path, beginning))
@@ -96,7 +97,16 @@ final class ShortKeys {
                 return places;
             }
         }
-        return List.of();
+        return services(root)
+                .flatMap(
+                        service -> KeyPlaces.ofOptions(
+                                service,
+                                service.below("balancer.policy")
+                                        .flatMap(YamlValue::text)
+                                        .orElse("?"))
+                                .stream())
+                .filter(path -> knows(form, root, path, names))
+                .toList();
     }
 
     /** A workload from a manifest needs no entry of its own, but what runs in it names it. */
@@ -106,22 +116,19 @@ final class ShortKeys {
                 .anyMatch(workload::equals);
     }
 
-    /** Returns the paths of the options of the group's protocols. */
+    /** Returns the paths of the group, and of the options of its protocols. */
     private static List<String> protocolsInUse(YamlValue root) {
         Optional<YamlValue> protocol =
                 root.under("nodes").flatMap(nodes -> nodes.under("group")).flatMap(group -> group.under("protocol"));
         return protocol.stream()
                 .flatMap(value -> value.isList() ? value.elements().stream() : Stream.of(value))
                 .flatMap(value -> value.text().stream())
-                .map(name -> NODES + name)
+                .flatMap(name -> KeyPlaces.ofGroup(name).stream())
                 .toList();
     }
 
-    /** Returns the paths of the maps whose keys the causes of requests name without them. */
-    private static Stream<String> partsOfServices(YamlValue root) {
-        return root.under("services").stream()
-                .flatMap(services -> services.entries().values().stream())
-                .flatMap(service -> Stream.of(service.path() + ".caller", service.path() + ".balancer"));
+    private static Stream<YamlValue> services(YamlValue root) {
+        return root.under("services").stream().flatMap(services -> services.entries().values().stream());
     }
 
     /** A queue's prefetch is one setting with two places: that of the broker counts, unless the consumers have it. */

@@ -11,6 +11,7 @@ import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.keys.ScenarioKeys;
 import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.scenario.text.TreeLeaves;
 import dev.drydock.scenario.text.YamlPrinter;
 import dev.drydock.scenario.text.YamlValue;
 import dev.drydock.sim.service.spec.PolicySpec;
@@ -227,11 +228,11 @@ public final class ProxyChanges {
     }
 
     private static void flatten(String path, Object value, Map<String, String> into) {
-        if (value instanceof Map<?, ?> map) {
-            map.forEach((key, part) -> flatten(path + "." + key, part, into));
-        } else if (value != null) {
-            into.put(path, value instanceof String text ? text : YamlPrinter.flow(value));
-        }
+        TreeLeaves.of(path, value, TreeLeaves.WHOLE_LISTS).forEach((key, leaf) -> {
+            if (leaf != null && !(leaf instanceof Map)) {
+                into.put(key, leaf instanceof String text ? text : YamlPrinter.flow(leaf));
+            }
+        });
     }
 
     private ProxyLines against(List<ProxyChanges> all) {

@@ -1,5 +1,6 @@
 package dev.drydock.scenario.run;
 
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.text.KeyPath;
@@ -143,7 +144,6 @@ public final class Assumptions {
         int named = all.size() > MOST_NAMED + 1 ? MOST_NAMED : all.size();
         return all.isEmpty()
                 ? Stream.empty()
-                : Stream.of(Visible.of(heading + ": " + String.join(separator, all.subList(0, named))
-                        + (named < all.size() ? " and " + (all.size() - named) + " more." : ".")));
+                : Stream.of(Visible.of(heading + ": " + ListText.first(all, named, separator) + "."));
     }
 }

@@ -2,6 +2,7 @@ package dev.drydock.scenario.search;
 
 import dev.drydock.record.Amount;
 import dev.drydock.scenario.text.Nearest;
+import dev.drydock.scenario.text.TreeLeaves;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,20 +25,12 @@ final class ScalarKeys {
      */
     static Map<String, String> of(Object tree) {
         Map<String, String> values = new LinkedHashMap<>();
-        collect("", tree, values);
-        return values;
-    }
-
-    private static void collect(String path, Object tree, Map<String, String> values) {
-        if (tree instanceof Map<?, ?> map) {
-            map.forEach((key, value) -> collect(path.isEmpty() ? key.toString() : path + "." + key, value, values));
-        } else if (tree instanceof List<?> list) {
-            for (int i = 0; i < Math.min(list.size(), MOST_ELEMENTS); i++) {
-                collect(path + "[" + i + "]", list.get(i), values);
+        TreeLeaves.of("", tree, MOST_ELEMENTS).forEach((path, leaf) -> {
+            if (!(leaf instanceof Map)) {
+                values.put(path, String.valueOf(leaf));
             }
-        } else {
-            values.put(path, String.valueOf(tree));
-        }
+        });
+        return values;
     }
 
     /** Returns words that suggest keys with a number: those that end like the given one, are below it, or differ by a slip. */

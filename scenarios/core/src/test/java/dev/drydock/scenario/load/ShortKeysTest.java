@@ -69,7 +69,8 @@ class ShortKeysTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         nodes.raft.            | electionTimeout=1s..2s | nodes: { group: { protocol: raft } }
-        nodes.raft.            | heartbeat=20ms         | nodes: { group: { protocol: raft }, raft: {}, multi-paxos: {} }
+        services.api.balancer.policy.zone-aware. | minimumServers=2 | services: { api: { balancer: { policy: zone-aware } } }
+            nodes.raft.            | heartbeat=20ms         | nodes: { group: { protocol: raft }, raft: {}, multi-paxos: {} }
         nodes.multi-paxos.     | phase2Quorum=3         | nodes: { group: { protocol: multi-paxos } }
         services.api.caller.   | retries.most=2         | services: { api: { traffic: { load: 50% }, work: 1ms, balancer: { policy: random } } }
         queues.jobs.rabbitmq.  | prefetch=3             | queues: { jobs: { rabbitmq: {}, publish: { poisson: 9/s }, consumers: { work: 5ms } } }

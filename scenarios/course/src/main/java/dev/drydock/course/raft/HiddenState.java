@@ -5,6 +5,7 @@ import static dev.drydock.course.raft.Surroundings.FIXED;
 import dev.drydock.course.raft.Rehearsal.Decision;
 import dev.drydock.jvm.rewrite.RestorableCode.Use;
 import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.text.ListText;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
@@ -137,7 +138,6 @@ final class HiddenState {
     }
 
     private static String some(List<String> all) {
-        return String.join(", ", all.subList(0, Math.min(all.size(), MOST_NAMED)))
-                + (all.size() > MOST_NAMED ? " and " + (all.size() - MOST_NAMED) + " more" : "");
+        return ListText.first(all, MOST_NAMED, ", ");
     }
 }

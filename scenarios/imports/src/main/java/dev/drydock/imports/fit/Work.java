@@ -1,7 +1,9 @@
 package dev.drydock.imports.fit;
 
 import dev.drydock.imports.draft.Settings;
+import dev.drydock.protocol.text.TimeText;
 import dev.drydock.scenario.TimeShape;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.commons.math3.util.FastMath;
@@ -46,9 +48,8 @@ record Work(TimeShape shape, String yaml) {
     }
 
     static String time(double seconds) {
-        return seconds < 1
-                ? Settings.digits(1e3 * Math.max(seconds, Slices.SHORTEST), 3) + "ms"
-                : Settings.digits(seconds, 3) + "s";
+        return TimeText.decimal(
+                new BigDecimal(Settings.digits(1e9 * Math.max(seconds, Slices.SHORTEST), 3)), "s", "ms");
     }
 
     private static long nanos(double seconds) {

@@ -7,6 +7,7 @@ import dev.drydock.balance.proxy.Unit;
 import dev.drydock.imports.draft.DraftService;
 import dev.drydock.imports.draft.Ignored;
 import dev.drydock.imports.draft.Source;
+import dev.drydock.protocol.text.TimeText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +68,7 @@ record Translation(Section section, List<Map<String, Line>> servers, DraftServic
     }
 
     static String time(long millis) {
-        return millis % 1000 == 0 ? millis / 1000 + "s" : millis + "ms";
+        return TimeText.whole(1_000_000 * millis, "s", "ms");
     }
 
     void list(Line line, String instead) {

@@ -1,6 +1,7 @@
 package dev.drydock.lab.controls;
 
 import dev.drydock.record.Amount;
+import dev.drydock.scenario.text.TreeLeaves;
 import dev.drydock.scenario.text.YamlPrinter;
 import dev.drydock.scenario.text.YamlValue;
 import java.util.ArrayList;
@@ -68,11 +69,11 @@ record WrittenKey(String path, List<String> values, String swept) {
     }
 
     private static Stream<YamlValue> parts(YamlValue value) {
-        return Stream.concat(value.entries().values().stream(), value.elements().stream());
+        return TreeLeaves.parts(value, Integer.MAX_VALUE);
     }
 
     private static Stream<YamlValue> leaves(YamlValue value) {
-        return value.isScalar() ? Stream.of(value) : parts(value).flatMap(WrittenKey::leaves);
+        return TreeLeaves.scalars(value, Integer.MAX_VALUE);
     }
 
     private static String text(String path, YamlValue leaf) {

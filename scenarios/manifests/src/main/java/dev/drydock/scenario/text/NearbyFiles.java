@@ -1,5 +1,6 @@
 package dev.drydock.scenario.text;
 
+import dev.drydock.protocol.text.ListText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,11 +71,10 @@ public final class NearbyFiles {
         if (near.isPresent()) {
             return "; did you mean '" + missing.resolveSibling(near.get()) + "'?";
         }
-        String more = names.size() > MOST_NAMED ? " and " + (names.size() - MOST_NAMED) + " more" : "";
+
         return names.isEmpty()
                 ? ""
-                : "; the " + what + " in this folder are "
-                        + String.join(", ", names.subList(0, Math.min(MOST_NAMED, names.size()))) + more;
+                : "; the " + what + " in this folder are " + ListText.first(names, MOST_NAMED, ", ");
     }
 
     /** The same name with another extension, or else the nearest. */

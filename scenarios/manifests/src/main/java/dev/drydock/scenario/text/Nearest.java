@@ -1,5 +1,6 @@
 package dev.drydock.scenario.text;
 
+import dev.drydock.protocol.text.ListText;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -74,9 +75,7 @@ public final class Nearest {
 
     /** Joins words as {@code a, b or c}. */
     public static String oneOf(Collection<String> words) {
-        String all = String.join(", ", words);
-        int last = all.lastIndexOf(", ");
-        return last < 0 ? all : all.substring(0, last) + " or " + all.substring(last + 2);
+        return ListText.of(words, "or");
     }
 
     /**

@@ -2,6 +2,8 @@ package dev.drydock.protocol.text;
 
 import java.math.BigDecimal;
 import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Formats times that are given in nanoseconds. Measures and their intervals are formatted by the reports. */
 public final class TimeText {
@@ -45,10 +47,39 @@ public final class TimeText {
 
     /** Formats a time as the argument of a command, as a whole number: {@code 2000ms}, {@code 250us}, {@code 7ns}. */
     public static String wholeArgument(long nanos) {
-        if (nanos % MILLISECOND == 0) {
-            return nanos / MILLISECOND + "ms";
-        }
-        return nanos % MICROSECOND == 0 ? nanos / MICROSECOND + "us" : nanos + "ns";
+        return whole(nanos, "ms", "us", "ns");
+    }
+
+    /** Writes a time as scenarios do, in the first of these units of which it is a whole number, or else in the last: {@code 1500ms}. */
+    public static String whole(long nanos, String... units) {
+        return written(BigDecimal.valueOf(nanos), size -> nanos % size.longValue() == 0, units);
+    }
+
+    /** Writes a time as scenarios do, in the first of these units that it reaches, or else in the last: {@code 1.5s}. */
+    public static String decimal(BigDecimal nanos, String... units) {
+        return written(nanos, size -> nanos.compareTo(size) >= 0, units);
+    }
+
+    private static String written(BigDecimal nanos, Predicate<BigDecimal> fits, String... units) {
+        String unit = Stream.of(units)
+                .filter(each -> fits.test(size(each)))
+                .findFirst()
+                .orElse(units[units.length - 1]);
+        return nanos.signum() == 0
+                ? "0" + unit
+                : nanos.divide(size(unit)).stripTrailingZeros().toPlainString() + unit;
+    }
+
+    private static BigDecimal size(String unit) {
+        return BigDecimal.valueOf(
+                switch (unit) {
+                    case "ns" -> 1;
+                    case "us" -> MICROSECOND;
+                    case "ms" -> MILLISECOND;
+                    case "s" -> 1_000 * MILLISECOND;
+                    case "m" -> 60_000 * MILLISECOND;
+                    default -> throw new IllegalArgumentException("a unit must be ns, us, ms, s or m, not " + unit);
+                });
     }
 
     private static String exactSeconds(long nanos) {

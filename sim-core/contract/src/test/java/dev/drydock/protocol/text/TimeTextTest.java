@@ -2,9 +2,19 @@ package dev.drydock.protocol.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigDecimal;
 import org.junit.jupiter.api.Test;
 
 class TimeTextTest {
+    @Test
+    void writesTimesAsScenariosDo() {
+        assertThat(TimeText.whole(120_000_000_000L, "m", "s")).isEqualTo("2m");
+        assertThat(TimeText.whole(1_500_000_000, "s", "ms")).isEqualTo("1500ms");
+        assertThat(TimeText.decimal(BigDecimal.valueOf(1_500_000_000), "s", "ms"))
+                .isEqualTo("1.5s");
+        assertThat(TimeText.decimal(BigDecimal.valueOf(1_000), "s", "ms")).isEqualTo("0.001ms");
+    }
+
     @Test
     void exactFormatsLoseNothing() {
         assertThat(TimeText.seconds(0)).isEqualTo("0 s");

@@ -1,6 +1,7 @@
 package dev.drydock.check.cause;
 
 import dev.drydock.check.OperationValues;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.protocol.text.ShortText;
 import dev.drydock.record.Action;
 import dev.drydock.record.Operation;
@@ -191,9 +192,7 @@ public record CauseText(Places places) {
         if (more > 0) {
             shown.add(more + " other values");
         }
-        return shown.size() == 1
-                ? shown.getFirst()
-                : String.join(", ", shown.subList(0, shown.size() - 1)) + " or " + shown.getLast();
+        return ListText.of(shown, "or");
     }
 
     private static String shown(String value) {

@@ -1,6 +1,7 @@
 package dev.drydock.record.cause;
 
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.protocol.text.TimeText;
 import java.math.BigDecimal;
 import java.util.List;
@@ -122,10 +123,8 @@ public final class TermText {
     private static String things(Term term, String noun) {
         List<String> names = term.arguments().stream().map(Term::text).toList();
         if (!names.isEmpty()) {
-            String others = String.join(", ", names.subList(0, names.size() - 1));
-            return (noun.contains(" ") ? "the " + counted(term, noun) + " " : "")
-                    + (others.isEmpty() ? "" : others + " and ")
-                    + names.getLast();
+
+            return (noun.contains(" ") ? "the " + counted(term, noun) + " " : "") + ListText.of(names, "and");
         }
         return term.low() == 0
                 ? noun + "s"

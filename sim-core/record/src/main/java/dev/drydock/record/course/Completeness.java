@@ -1,5 +1,6 @@
 package dev.drydock.record.course;
 
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.Checks;
 import dev.drydock.record.Ending;
@@ -38,10 +39,9 @@ public final class Completeness {
         if (missing.isEmpty()) {
             return Verdict.held(NAME, new Evidence(1, "trial"), "everything that was planned happened");
         }
-        String listed = String.join("; ", missing.subList(0, Math.min(MOST_LISTED, missing.size())));
-        int more = missing.size() - MOST_LISTED;
+
         return Verdict.broken(
-                NAME, more > 0 ? listed + "; and " + more + " more" : listed, Violation.ofMissing(missing.getFirst()));
+                NAME, ListText.first(missing, MOST_LISTED, "; "), Violation.ofMissing(missing.getFirst()));
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.drydock.record.workload;
 
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.protocol.workload.WorkloadCommand;
 import dev.drydock.protocol.workload.WorkloadKind;
 import dev.drydock.record.Checks;
@@ -214,8 +215,6 @@ public abstract class WorkloadCheck {
 
     /** Lists a few things in a sentence, and counts the others: {@code n1, n2 and n3}. */
     public static String listed(List<String> all) {
-        int last = all.size() > MOST_LISTED + 1 ? MOST_LISTED : all.size() - 1;
-        String end = last == all.size() - 1 ? all.get(last) : all.size() - last + " more";
-        return last == 0 ? end : String.join(", ", all.subList(0, last)) + " and " + end;
+        return ListText.some(all, MOST_LISTED);
     }
 }
