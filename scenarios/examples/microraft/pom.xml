@@ -39,7 +39,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- The command line has it, and discards what is logged. -->
+    <!-- The command line has it. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>

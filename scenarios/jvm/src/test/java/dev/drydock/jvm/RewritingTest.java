@@ -11,6 +11,7 @@ import dev.drydock.record.Checks;
 import dev.drydock.record.Verdict;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.ScenarioText;
+import dev.example.library.Blocking;
 import dev.example.library.Careless;
 import dev.example.library.CarelessProvider;
 import dev.example.library.Tickets;
@@ -22,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
@@ -178,6 +180,38 @@ class RewritingTest {
                     .isInstanceOf(Escape.class)
                     .hasMessageContaining("(" + what + "), at dev.example.library.Careless");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "take",
+                "poll",
+                "offer",
+                "own interface",
+                "reference",
+                "bound reference",
+                "override",
+                "latch",
+                "semaphore",
+                "barrier",
+                "phaser",
+                "thread"
+            })
+    @SuppressWarnings("unchecked") // The type of Blocking.
+    void aBlockingCallIsRefusedOnlyIfItMustWait(String what) throws ReflectiveOperationException {
+        var calls = (BiConsumer<String, Boolean>) rewritten(Blocking.class, RewritingTest.class.getClassLoader());
+
+        process(1).run(() -> calls.accept(what, true));
+        assertThatThrownBy(() -> process(1).run(() -> calls.accept(what, false)))
+                .isInstanceOf(Escape.class)
+                .hasMessageMatching("waits for another thread .*Blocking.java:\\d+\\)");
+    }
+
+    @Test
+    @Tag("simulation")
+    void aReadLockCannotBeUpgraded() throws ReflectiveOperationException {
+        aBlockingCallIsRefusedOnlyIfItMustWait("lock");
     }
 
     @Test

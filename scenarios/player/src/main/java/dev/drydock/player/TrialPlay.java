@@ -149,6 +149,8 @@ final class TrialPlay implements Play {
             services.watchQueues(messages::queue);
         }
         run = Trials.of(spec, seed, null, stretch, services, shard);
+        // Libraries log only if there is a listener. The tape reads the lines from their steps.
+        run.passLogsTo(line -> {});
     }
 
     private static <S, M extends Message, O extends Record> Course course(Tape tape, ProtocolSpec<S, M, O> protocol) {

@@ -24,6 +24,11 @@ public interface Hosting {
     /** Takes a line of the guest's own log. */
     default void logged(String line) {}
 
+    /** Returns false if such lines are discarded. */
+    default boolean keepsLog() {
+        return true;
+    }
+
     /** Runs an action once, when the node goes down or its trial ends. */
     void whenStopped(Runnable action);
 }

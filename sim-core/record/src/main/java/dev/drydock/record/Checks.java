@@ -49,6 +49,12 @@ public final class Checks {
     /** The law of guests that all running nodes reach the same state; it counts as an invariant. */
     public static final String CATCHES_UP = "Catches Up";
 
+    /** The invariant that a term has at most one leader. */
+    public static final String ELECTION_SAFETY = "Election Safety";
+
+    /** Of libraries, in searches and counterexamples. A run has no such verdict, because an exception ends it. */
+    public static final String NO_EXCEPTION = "no exception";
+
     /** Those that {@code expect} and {@code answer} accept. */
     public static final List<String> EXPECTABLE = List.of(
             LINEARIZABLE, PROGRESS, COMPLETE, INVARIANTS, ECHOED, UNIQUE, CONVERGED, LOGGED, CONSISTENT, SERVED);

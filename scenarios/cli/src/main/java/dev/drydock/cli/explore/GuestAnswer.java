@@ -239,7 +239,10 @@ final class GuestAnswer {
     }
 
     private String headline() {
-        return broken.map(verdict -> "Failed: schedule " + schedules + " breaks the check " + verdict.name() + "."
+        return broken.map(verdict -> "Failed: schedule " + schedules
+                        + (verdict.name().equals(Checks.NO_EXCEPTION)
+                                ? " ends with an exception."
+                                : " breaks the check " + verdict.name() + ".")
                         + story().map(found -> " " + found.claim()).orElse(""))
                 .orElseGet(() -> gap().map(why -> why + ". ").orElse("") + "No violation in " + tried()
                         + (gap().isEmpty() ? ". That is no proof: others may have one." : "."));

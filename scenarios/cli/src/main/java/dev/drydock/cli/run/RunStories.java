@@ -14,6 +14,7 @@ import dev.drydock.report.wording.Failure;
 import dev.drydock.scenario.failure.GuestStory;
 import dev.drydock.scenario.failure.ShortStories;
 import dev.drydock.scenario.run.ScenarioRun;
+import dev.drydock.scenario.run.StoppedTrial;
 import dev.drydock.scenario.run.TrialException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -76,19 +77,29 @@ record RunStories(ScenarioRun run, RunResults results, Duration limit, Interrupt
                             "Trial " + failed.trial() + " ended with " + ThrowSite.describe(failed.getCause()) + ".");
                     return find(search);
                 });
+        print(found, folder);
+        return found.filter(ShortStory::isTold).isPresent() ? new ToldException(failed) : failed;
+    }
+
+    /** Prints and saves the story of a trial that a library has stopped. */
+    void tell(StoppedTrial stopped, RunFolder folder) {
+        print(GuestStory.ofStop(run, stopped).filter(any -> !limit.isZero()).flatMap(this::find), folder);
+    }
+
+    private void print(Optional<ShortStory> found, RunFolder folder) {
         found.filter(any -> interruption.hearsSignals() || !isInterrupted()).ifPresent(story -> {
-            Optional<String> command =
-                    save(story, folder).map(file -> PlayerCommand.ofScript(run.command(), file.toString()));
+            Optional<String> command = save(story, folder)
+                    .map(file -> PlayerCommand.ofScript(run.command(), file.toString()) + story.playOptions());
             PrintWriter err = results.spec().commandLine().getErr();
             err.println(StoryText.of(story, command, Console.style()));
             err.flush();
         });
-        return found.filter(ShortStory::isTold).isPresent() ? new ToldException(failed) : failed;
     }
 
     private Optional<Path> save(ShortStory story, RunFolder folder) {
         try {
-            return story.isTold() ? folder.writeScript(RunFolder.EXCEPTION, story.script()) : Optional.empty();
+            String name = story.isScenario() ? RunFolder.FAILURE_SCENARIO : RunFolder.EXCEPTION;
+            return story.isTold() ? folder.writeScript(name, story.script()) : Optional.empty();
         } catch (RecordFileException problem) {
             results.warn(problem.getMessage());
             return Optional.empty();

@@ -22,6 +22,7 @@ import dev.drydock.scenario.run.RunIdentity;
 import dev.drydock.scenario.run.Runner;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.run.Shard;
+import dev.drydock.scenario.run.StoppedTrial;
 import dev.drydock.scenario.run.TrialEngine;
 import dev.drydock.scenario.run.TrialException;
 import dev.drydock.scenario.search.BoundarySearch;
@@ -167,9 +168,16 @@ final class SimulatedRun {
                         ? watched.get().await(() -> stories.tell(failed, place.home()))
                         : stories.tell(failed, place.home());
             } catch (InputException problem) {
-                throw store.logsBefore(problem)
+                InputException end = store.logsBefore(problem)
                         .map(lines -> logs.stopped(problem, lines, loaded.variants(), place.home()))
                         .orElse(problem);
+                Supplier<RuntimeException> telling = () -> {
+                    if (problem instanceof StoppedTrial stopped) {
+                        stories.tell(stopped, place.home());
+                    }
+                    return end;
+                };
+                throw watched.isPresent() ? watched.get().await(telling) : telling.get();
             }
             Optional<WatchedEnding> ofPass = watched.map(each -> each.ending(ending));
             Optional<Shard> shard = options.store.shard();

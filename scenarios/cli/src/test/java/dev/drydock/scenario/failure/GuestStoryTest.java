@@ -1,6 +1,7 @@
 package dev.drydock.scenario.failure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.cli.Done;
 import dev.drydock.protocol.guest.GuestProvider;
@@ -13,6 +14,7 @@ import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.run.TrialSeeds;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.sim.workload.ListedRequest;
+import dev.example.shortened.Brittle;
 import dev.example.shortened.Flood;
 import dev.example.shortened.SmallRaft;
 import dev.example.workloads.StoreProvider;
@@ -27,6 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Goal: a failed trial of guests becomes a small scenario file that fails the same check. */
 class GuestStoryTest {
@@ -51,6 +55,15 @@ class GuestStoryTest {
         measure: { trials: 1 }
         """;
 
+    private static final String BRITTLE = """
+        scenario: A
+        duration: 3s
+        nodes: { group: { protocol: brittle, count: 2 }, brittle: { OPTION } }
+        workload: { arrivals: { poisson: 10/s } }
+        faults: [{ at: 1s, crash: n2, for: 100ms }]
+        measure: { trials: 1 }
+        """;
+
     @TempDir
     Path folder;
 
@@ -61,7 +74,11 @@ class GuestStoryTest {
         plugin = folder.resolve("plugin");
         Files.write(
                 Files.createDirectories(plugin.resolve("META-INF/services")).resolve(GuestProvider.class.getName()),
-                List.of(SmallRaft.class.getName(), Flood.class.getName(), StoreProvider.class.getName()));
+                List.of(
+                        SmallRaft.class.getName(),
+                        Brittle.class.getName(),
+                        Flood.class.getName(),
+                        StoreProvider.class.getName()));
     }
 
     @Test
@@ -128,6 +145,64 @@ class GuestStoryTest {
         assertThat(played.status()).as(played.err()).isZero();
         assertThat(played.out().replaceAll("\\s+", " "))
                 .contains("converged is broken", "is missing in the final read");
+    }
+
+    @ParameterizedTest
+    @Tag("simulation")
+    @CsvSource({
+        "start, 0 requests and 0 faults, 0.000 s",
+        "restart, 0 requests and 1 fault, n1 restarts",
+        "timer, 0 requests and 0 faults, 1.500 s",
+        "request3, 3 requests and 0 faults, never learns the outcome"
+    })
+    void anExceptionGetsAStoryThatThrowsItAgain(String place, String size, String step) throws IOException {
+        Done done = run(BRITTLE.replace("OPTION", "fails: " + place));
+
+        assertThat(done.status()).isEqualTo(1);
+        assertThat(done.err().replaceAll("\\s+", " ")).contains("1 node, " + size, step);
+        assertThat(out().file("node-logs/stopped/n1.log")).content().contains("n1 begins");
+        ScenarioRun again = read(Files.readString(out().file("failure.yaml")));
+        assertThatThrownBy(again::run).hasMessageContaining("Error: " + place);
+    }
+
+    @Test
+    @Tag("simulation")
+    void exploreSavesTheStoryOfAnException() throws IOException {
+        Path file = folder.resolve("bug.yaml");
+
+        assertThat(drydock("explore", "brittle", "fails=request3", "--random", "--save", file)
+                        .status())
+                .isEqualTo(1);
+        ScenarioRun again = read(Files.readString(file));
+        assertThatThrownBy(again::run).hasMessageContaining("Error: request3");
+    }
+
+    @Test
+    @Tag("simulation")
+    void twoLeadersOfATermFailAndAPassNamesTheInvariant() throws IOException {
+        String two = BRITTLE.replace("OPTION", "term: 1") + "expect: [invariants]";
+        run(two);
+        assertThat(storyThatFails("Election Safety").faults()).isEmpty();
+
+        assertThat(run(two.replace("count: 2", "count: 1").replace("crash: n2", "pause: n1"))
+                        .out())
+                .containsPattern("invariants +Election Safety: 1 term with one leader");
+    }
+
+    @Test
+    @Tag("simulation")
+    void aLibraryWithoutTermsPassesAndItsLogDoesNotChangeTheTrial() throws IOException {
+        Done done = run(BRITTLE.replace("OPTION", "term: 0"));
+
+        assertThat(done.status()).isZero();
+        // Only the first of the two runs keeps its log.
+        assertThat(done.out().replaceAll("\\s+", " "))
+                .contains("twice with the same events")
+                .doesNotContain("Election Safety");
+        assertThat(out().file("node-logs/trial-1/n2.log"))
+                .content()
+                .contains("INFO dev.example.shortened.Brittle: n2 begins boot", "fluent [1, 2]", "Exception: why")
+                .doesNotContain("hidden", "n1 begins");
     }
 
     private static String store(String flaw, String workload) {

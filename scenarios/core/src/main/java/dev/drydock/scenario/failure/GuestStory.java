@@ -1,6 +1,7 @@
 package dev.drydock.scenario.failure;
 
 import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.guest.GuestFailure;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Checks;
 import dev.drydock.record.NodeNaming;
@@ -18,11 +19,14 @@ import dev.drydock.scenario.failure.Shortening.Failing;
 import dev.drydock.scenario.program.ProgramOptions;
 import dev.drydock.scenario.run.RunPrograms;
 import dev.drydock.scenario.run.ScenarioRun;
+import dev.drydock.scenario.run.StoppedTrial;
+import dev.drydock.scenario.run.TrialSeeds;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.verdict.Moment;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -40,7 +44,26 @@ public record GuestStory(Scenario scenario, Protocols protocols, TrialRecord tri
 
     /** Returns true for the checks that get a story. Progress gets none: a request before any election fails it too. */
     public static boolean tells(String check) {
-        return Checks.OF_ANSWERS.contains(check) || check.equals(Checks.CATCHES_UP);
+        return Checks.OF_ANSWERS.contains(check) || check.equals(Checks.CATCHES_UP) || isOfStep(check);
+    }
+
+    /** Returns true for a check that a node's step breaks, whatever clients see. */
+    static boolean isOfStep(String check) {
+        return check.equals(Checks.ELECTION_SAFETY) || check.equals(Checks.NO_EXCEPTION);
+    }
+
+    /** Returns the search for a trial that has stopped its run; empty unless a library has failed. */
+    public static Optional<ShortStories.Search> ofStop(ScenarioRun run, StoppedTrial stopped) {
+        Scenario scenario = run.loaded().variants().get(stopped.variant()).scenario();
+        if (GuestFailure.in(stopped).isEmpty() || !WatchedTrial.isOfLibrary(scenario.trial(run.protocols()))) {
+            return Optional.empty();
+        }
+        String name = ShortStories.name(run, stopped.variant(), stopped.trial());
+        long seed = TrialSeeds.of(scenario.seed(), stopped.trial());
+        // The search repeats the trial, and needs only its number and seed for that.
+        TrialRecord trial = new TrialRecord(
+                stopped.trial(), seed, "", 0, 0, new TreeMap<>(), List.of(), List.of(), List.of(), List.of());
+        return Optional.of(new GuestStory(scenario, run.protocols(), trial, Checks.NO_EXCEPTION, name));
     }
 
     /** Returns the search for a run's first failure; empty unless guests fail a check that gets a story. */
@@ -86,12 +109,20 @@ public record GuestStory(Scenario scenario, Protocols protocols, TrialRecord tri
         }
         Suspects suspects = suspects(again);
         String asked = askedNode(again);
+        long last = suspects.settled();
+        if (again.brokenAt.containsKey(check)) {
+            // The faults must outlast the step.
+            last += Plot.MILLI;
+            file.runPast(last);
+        }
         Plot whole = new Plot(scenario.seed(), trial.number(), count(), again.requests, again.faults, List.of())
-                .until(Math.min(scenario.durationNanos() - 1, suspects.settled()));
+                .until(Math.min(scenario.durationNanos() - 1, last));
 
         // One wrong read of a register has several names, depending on the writes around it. So has a lost value,
         // depending on the nodes that are left.
-        String wanted = check.equals(Checks.LINEARIZABLE) || check.equals(Checks.CONVERGED) ? "" : symptom();
+        String wanted = check.equals(Checks.LINEARIZABLE) || check.equals(Checks.CONVERGED)
+                ? ""
+                : again.thrown.orElseGet(this::symptom);
         Shortening shortening =
                 new Shortening(file, check, wanted, program.isPresent() ? RUNS_OF_PROGRAMS : RUNS_OF_LIBRARIES, stop);
         return shortening
@@ -134,7 +165,7 @@ public record GuestStory(Scenario scenario, Protocols protocols, TrialRecord tri
 
     /** Returns the story that needs no run; empty if the failure is no wrong answer at one moment. */
     private Optional<ShortStory> asRecorded(StoryFile file, String asked) {
-        if (check.equals(Checks.CONVERGED) || check.equals(Checks.CATCHES_UP)) {
+        if (check.equals(Checks.CONVERGED) || !Checks.OF_ANSWERS.contains(check)) {
             return Optional.empty();
         }
 
@@ -172,7 +203,10 @@ public record GuestStory(Scenario scenario, Protocols protocols, TrialRecord tri
     }
 
     private String violation(Verdict broken) {
-        return (check.equals(Checks.CATCHES_UP) ? check : "the check '" + check + "'") + ": " + broken.detail();
+        return (check.equals(Checks.CATCHES_UP) || check.equals(Checks.ELECTION_SAFETY)
+                        ? check
+                        : "the check '" + check + "'")
+                + ": " + broken.detail();
     }
 
     private static String script(int number, long moment, String text) {

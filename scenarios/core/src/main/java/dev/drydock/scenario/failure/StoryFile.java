@@ -89,6 +89,11 @@ final class StoryFile {
         prune(template, loader.tree(source(YamlPrinter.print(template)), List.of()));
     }
 
+    /** Lets every plot run at least until this time, for a failure that a timer causes after the last request. */
+    void runPast(long nanos) {
+        under(template, "workload").put("quiet", (nanos / (1_000 * Plot.MILLI) + 1) + "s");
+    }
+
     private void prune(Map<String, Object> part, Object whole) {
         for (String key : List.copyOf(part.keySet())) {
             Map<String, Object> before = new LinkedHashMap<>(part);
@@ -162,7 +167,9 @@ final class StoryFile {
         if (start != TrialStart.AUTO) {
             under(tree, "measure").put("start", start == TrialStart.COLD ? "cold" : "running");
         }
-        tree.put("expect", List.of(Checks.covers(Checks.INVARIANTS, check) ? Checks.INVARIANTS : check));
+        if (!check.equals(Checks.NO_EXCEPTION)) {
+            tree.put("expect", List.of(Checks.covers(Checks.INVARIANTS, check) ? Checks.INVARIANTS : check));
+        }
         return YamlPrinter.print(tree);
     }
 

@@ -20,6 +20,7 @@ import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.failure.Shortening.Failing;
 import dev.drydock.scenario.program.ProgramMessage;
 import dev.drydock.scenario.program.ProgramMessage.ServiceCall;
+import dev.drydock.sim.workload.ListedRequest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -71,7 +72,12 @@ final class StoryWords {
         for (int i = 0; i < operations.size(); i++) {
             words.operation(names.of(requests.get(i).to()), requests.get(i).command(), operations.get(i));
         }
-        if (operations.isEmpty()) {
+        if (operations.isEmpty() && failing.trial().thrown.isPresent()) {
+            // Exchanges are recorded only at the end of a trial.
+            requests.forEach(each -> words.lines.add(new Line(
+                    each.at(),
+                    "A client sends \"" + ListedRequest.words(each.command()) + "\" to " + names.of(each.to()) + ".")));
+        } else if (operations.isEmpty()) {
             words.exchanges(failing.trial().history().exchanges(), requests.size());
         }
         if (isAbridged(failing)) {
@@ -80,6 +86,13 @@ final class StoryWords {
         }
         words.losses(failing.trial(), names);
         words.services(failing.trial(), names);
+        if (GuestStory.isOfStep(failing.verdict().name())) {
+            words.lines.add(new Line(
+                    words.settled,
+                    failing.trial().thrown.isPresent()
+                            ? "A node throws an exception."
+                            : "A second node becomes leader of the same term."));
+        }
         return words.steps();
     }
 

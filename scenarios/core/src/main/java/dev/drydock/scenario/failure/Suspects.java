@@ -34,7 +34,7 @@ record Suspects(List<Long> times, long culprit, long settled) {
                 lostAddition(trial)
                         .map(lost -> new Suspects(List.of(lost.invokedNanos()), -1, Long.MAX_VALUE))
                         .orElse(NONE);
-            default -> NONE;
+            default -> new Suspects(List.of(), -1, trial.brokenAt.getOrDefault(check, Long.MAX_VALUE));
         };
     }
 

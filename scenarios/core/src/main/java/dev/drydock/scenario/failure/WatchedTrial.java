@@ -6,6 +6,7 @@ import dev.drydock.engine.node.Witness;
 import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Display;
 import dev.drydock.protocol.Input;
+import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Note;
@@ -13,14 +14,19 @@ import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.Reply;
 import dev.drydock.protocol.RequestId;
 import dev.drydock.protocol.Start;
+import dev.drydock.protocol.guest.GuestFailure;
+import dev.drydock.protocol.text.ThrowSite;
 import dev.drydock.protocol.workload.NumberSet;
 import dev.drydock.protocol.workload.WorkloadResult;
+import dev.drydock.record.Checks;
+import dev.drydock.record.FaultBand;
 import dev.drydock.record.History;
 import dev.drydock.record.MessageLoss;
 import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.record.Violation;
 import dev.drydock.record.workload.WorkloadCheck;
 import dev.drydock.record.workload.WorkloadOperation;
 import dev.drydock.sim.cluster.ClusterRun;
@@ -62,6 +68,12 @@ public final class WatchedTrial implements Witness {
     /** The set that each node returned after the load. */
     final Map<Integer, NumberSet> finalSets = new TreeMap<>();
 
+    /** When a step broke a check, by the name of the check. */
+    final Map<String, Long> brokenAt = new TreeMap<>();
+
+    /** The symptom of the exception that has ended it, if any. */
+    Optional<String> thrown = Optional.empty();
+
     private final Set<RequestId> known = new HashSet<>();
     private final long duration;
     private final ProtocolProvider<?, ?, ?> provider;
@@ -100,9 +112,42 @@ public final class WatchedTrial implements Witness {
                 outcome = run.advance(EVENTS_AT_ONCE, seed, 1);
             }
             outcome.ifPresent(this::check);
+        } catch (InputException stopped) {
+            GuestFailure failure =
+                    GuestFailure.in(stopped).filter(any -> isOfLibrary(spec)).orElseThrow(() -> stopped);
+            record = upTo(failure, run, seed);
+            history = new History(run.parts().stream()
+                    .flatMap(part -> part.operations().stream())
+                    .toList());
+            thrown = Optional.of(record.verdicts().getFirst().violation().symptom());
+            brokenAt.put(Checks.NO_EXCEPTION, run.now());
         } finally {
             run.close();
         }
+    }
+
+    static boolean isOfLibrary(TrialSpec spec) {
+        return spec.guests().filter(group -> !group.protocol().runsPrograms()).isPresent();
+    }
+
+    /** Returns a record with only the faults and the failure. Its symptom is the exception's type and line. */
+    private TrialRecord upTo(GuestFailure failure, TrialRun run, long seed) {
+        Throwable thrown = failure.getCause() == null ? failure : failure.getCause();
+        Violation how = Violation.of(thrown.getClass().getSimpleName() + ThrowSite.suffix(thrown), run.now());
+        List<Verdict> verdicts = List.of(Verdict.broken(Checks.NO_EXCEPTION, failure.getMessage(), how));
+        List<FaultBand> bands = run.parts().stream()
+                .flatMap(part -> part.bands().stream())
+                .map(band -> isOver(band, run.now())
+                        ? band
+                        : new FaultBand(band.what(), band.fromNanos(), run.now() + 1, band.disruption()))
+                .toList();
+        return new TrialRecord(1, seed, "", 0, run.now() + 1, new TreeMap<>(), verdicts, List.of(), bands, List.of());
+    }
+
+    /** All bands are cut off now, but a restart at this very moment may be the cause. */
+    private boolean isOver(FaultBand band, long now) {
+        return band.untilNanos() < now
+                || faults.stream().anyMatch(fault -> fault.at() == band.fromNanos() && fault.end() == now);
     }
 
     private void check(TrialOutcome outcome) {
@@ -205,7 +250,9 @@ public final class WatchedTrial implements Witness {
     public void applied(long now, NodeId node, long index, ClientRequest request) {}
 
     @Override
-    public void broken(long now, String law, String how) {}
+    public void broken(long now, String law, String how) {
+        brokenAt.putIfAbsent(law, now);
+    }
 
     @Override
     public void duplicated(long now, int from, int to, Object message) {}

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Decides whether the expectations of a scenario are met.
@@ -128,6 +129,13 @@ final class Judgement {
                 .orElseGet(() -> Verdict.held(
                         text,
                         any.evidence() == null ? new Evidence(1, "trial") : any.evidence(),
-                        meant.size() > 1 ? "all " + meant.size() + " invariants held, over %s" : any.detail()));
+                        holds.check().equals(Checks.INVARIANTS) ? named(meant) : any.detail()));
+    }
+
+    /** Names a few invariants, so that their pass is not taken for that of a protocol's whole list. */
+    private static String named(List<Verdict> held) {
+        return held.size() > 2
+                ? "all " + held.size() + " invariants held, over %s"
+                : held.stream().map(each -> each.name() + ": " + each.detail()).collect(Collectors.joining("; "));
     }
 }

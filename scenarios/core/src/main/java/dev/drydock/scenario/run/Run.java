@@ -276,7 +276,11 @@ public abstract class Run {
         }
         if (problem instanceof InputException wrong) {
             return new StoppedTrial(
-                    named(variant, number), wrong, number, TrialCommand.of(command, variants.size(), variant, number));
+                    named(variant, number),
+                    wrong,
+                    variant,
+                    number,
+                    TrialCommand.of(command, variants.size(), variant, number));
         }
         if (problem instanceof OutOfMemoryError full) {
             return TooLittleMemory.of(named(variant, number), variants, measure.trials(), full);

@@ -9,13 +9,20 @@ public final class StoppedTrial extends InputException {
     @Serial
     private static final long serialVersionUID = 1;
 
+    private final int variant;
     private final int trial;
     private final String command;
 
-    StoppedTrial(String named, InputException cause, int trial, String command) {
+    StoppedTrial(String named, InputException cause, int variant, int trial, String command) {
         super(named + ": " + cause.getMessage(), cause);
+        this.variant = variant;
         this.trial = trial;
         this.command = command;
+    }
+
+    /** The variant, from 0. */
+    public int variant() {
+        return variant;
     }
 
     /** The number of the trial, from 1. */

@@ -1,5 +1,6 @@
 package dev.drydock.jvm.guest;
 
+import dev.drydock.engine.node.guest.GuestLog;
 import dev.drydock.jvm.rewrite.Escape;
 import dev.drydock.jvm.rewrite.FreshClasses;
 import dev.drydock.jvm.rewrite.VirtualProcess;
@@ -29,6 +30,9 @@ final class RewrittenGuest implements Guest {
         this.self = self;
         this.process = new VirtualProcess(host.seed(), host::now, host::wallClock, classes);
         this.observer = process.observer();
+        if (host instanceof GuestLog log) {
+            process.logTo(log);
+        }
         this.inner = call(process, () -> boot.apply(new OwnHost(host)));
     }
 

@@ -54,7 +54,8 @@ final class ClassRewriter extends ClassVisitor {
             }
         };
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-        ClassRewriter rewriter = new ClassRewriter(writer, classes, isRestorable);
+        ClassRewriter rewriter =
+                new ClassRewriter(isRestorable ? writer : new WaitGuards(writer, classes), classes, isRestorable);
         reader.accept(
                 new ClassVisitor(Opcodes.ASM9) {
                     @Override
@@ -190,13 +191,13 @@ final class ClassRewriter extends ClassVisitor {
         return code;
     }
 
-    private static void end(MethodVisitor code, int returning) {
+    static void end(MethodVisitor code, int returning) {
         code.visitInsn(returning);
         code.visitMaxs(0, 0);
         code.visitEnd();
     }
 
-    private static void box(MethodVisitor code, Type type) {
+    static void box(MethodVisitor code, Type type) {
         if (type.getSort() < Type.ARRAY) {
             String box = boxed(type);
             code.visitMethodInsn(

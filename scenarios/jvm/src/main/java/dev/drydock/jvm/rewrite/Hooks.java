@@ -223,6 +223,7 @@ public final class Hooks {
         if (process != null) {
             StackTraceElement at = Stream.of(new Throwable().getStackTrace())
                     .filter(frame -> BETWEEN.stream().noneMatch(frame.getClassName()::startsWith))
+                    .filter(frame -> !frame.getMethodName().startsWith(WaitGuards.PREFIX))
                     .findFirst()
                     .orElseThrow();
             throw process.escaped(new Escape(effect + ", at "

@@ -72,6 +72,12 @@ final class MethodRewriter extends MethodVisitor {
         Optional<Handle> hook = opcode == Opcodes.INVOKESPECIAL ? Optional.empty() : Replacements.of(of, method, type);
         if (hook.isPresent()) {
             call(hook.get());
+        } else if (of.equals("org/slf4j/LoggerFactory") && method.equals("getLogger")) {
+            super.visitInsn(Opcodes.DUP);
+            super.visitMethodInsn(opcode, of, method, type, isInterface);
+            String wrap = "(Ljava/lang/Object;Ljava/lang/Object;)Ljava/lang/Object;";
+            super.visitMethodInsn(opcode, Type.getInternalName(LibraryLogger.class), "of", wrap, false);
+            super.visitTypeInsn(Opcodes.CHECKCAST, "org/slf4j/Logger");
         } else if (Replacements.takesClock(of, method, type)) {
             String arguments = type.substring(0, type.indexOf(')') + 1);
             hook("clock", arguments + "Ljava/time/Clock;");

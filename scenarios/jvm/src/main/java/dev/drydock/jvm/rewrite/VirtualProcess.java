@@ -1,5 +1,6 @@
 package dev.drydock.jvm.rewrite;
 
+import dev.drydock.engine.node.guest.GuestLog;
 import dev.drydock.protocol.hash.SplitMix;
 import java.util.HashMap;
 import java.util.Map;
@@ -31,6 +32,9 @@ public final class VirtualProcess {
     final SplittableRandom random;
     final Statics statics;
     final Map<ThreadLocal<?>, Object> locals;
+
+    /** Null unless this is a node. */
+    GuestLog log;
 
     private final LongSupplier nanos;
     private final LongSupplier wallClock;
@@ -86,6 +90,11 @@ public final class VirtualProcess {
     /** Returns a process that sees the state of this one, but does not use up its random numbers and hash codes. */
     public VirtualProcess observer() {
         return new VirtualProcess(~seed, nanos, wallClock, classes, statics, locals);
+    }
+
+    /** Sets where the lines of the library's loggers go. */
+    public void logTo(GuestLog lines) {
+        log = lines;
     }
 
     /** Reads the steady clock for the library. */

@@ -114,8 +114,11 @@ public final class ThrowSite {
                 + (frame.getLineNumber() > 0 ? ":" + frame.getLineNumber() : "") + ")";
     }
 
+    /** Methods that were added to a rewritten class have no line. */
     private static boolean isOwn(StackTraceElement frame) {
-        return frame.getClassName().startsWith(DRYDOCK) ? isIn(frame, PROTOCOLS) : !isIn(frame, JDK);
+        return frame.getClassName().startsWith(DRYDOCK)
+                ? isIn(frame, PROTOCOLS)
+                : !isIn(frame, JDK) && !frame.getMethodName().startsWith("drydock$");
     }
 
     private static boolean isIn(StackTraceElement frame, List<String> packages) {

@@ -425,6 +425,7 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, S
     public List<Verdict> verdicts() {
         List<Verdict> verdicts = new ArrayList<>(store.verdicts(
                 shard -> store.groups.get(shard).recorder.invariants.verdicts()));
+        cluster.recorder.leaders.verdict().ifPresent(verdicts::add);
         if (caughtUp != null) {
             verdicts.add(caughtUp);
         }

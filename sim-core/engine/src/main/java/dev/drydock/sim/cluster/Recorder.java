@@ -58,6 +58,9 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
     /** Null unless the nodes are guests. */
     CatchUp catchUp;
 
+    /** Empty unless the nodes are guests. */
+    final ReportedLeaders leaders = new ReportedLeaders();
+
     /** Null unless the group is a shard. */
     Shards.Watcher watcher;
 
@@ -142,6 +145,9 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
         String name = tracing.naming().of(node + 1);
         switch (note) {
             case Note.RoleChanged(Role role, long term) -> {
+                if (catchUp != null && role == Role.LEADER) {
+                    leaders.leads(simulation.now(), name, term, tracing.witness());
+                }
                 if (condition != null) {
                     boolean invited = leadership.role(node) == Role.FOLLOWER && !timedOut.test(node);
                     condition.changesRole(simulation.now(), node, role, invited);

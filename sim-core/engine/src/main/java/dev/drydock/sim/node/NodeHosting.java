@@ -56,6 +56,11 @@ final class NodeHosting implements Hosting, ClientTrace {
     }
 
     @Override
+    public boolean keepsLog() {
+        return tracing.keepsLogs();
+    }
+
+    @Override
     public void logged(String line) {
         tracing.log(node.name(), line);
     }

@@ -23,6 +23,7 @@ public final class Tracing {
     private Function<Object, String> wording = String::valueOf;
     private Consumer<GuestOutput> outputs = output -> {};
     private Consumer<TraceEvent> logs = line -> {};
+    private boolean keepsLogs;
 
     /**
      * Creates the tracing of one run.
@@ -121,6 +122,12 @@ public final class Tracing {
     /** Sets what receives the lines that guests log. */
     public void passLogsTo(Consumer<TraceEvent> listener) {
         logs = listener;
+        keepsLogs = true;
+    }
+
+    /** Returns true if anything receives the lines that guests log. */
+    public boolean keepsLogs() {
+        return keepsLogs || on();
     }
 
     /** Passes on a line that a guest logs. It is not hashed, so that a line added for debugging leaves the hash alone. */

@@ -2,6 +2,7 @@ package dev.drydock.engine.node.guest;
 
 import dev.drydock.protocol.Effects;
 import dev.drydock.protocol.EnvironmentException;
+import dev.drydock.protocol.Hosting;
 import dev.drydock.protocol.Input;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.JournalRecord;
@@ -21,7 +22,7 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /** A guest with its tasks. It turns the calls of its host into the effects of the current step. */
-final class LiveGuest implements Host, ClientTrace {
+final class LiveGuest implements Host, ClientTrace, GuestLog {
     /** The time of day when a clock without an offset shows 0: 14 November 2023. */
     private static final long EPOCH_NANOS = 1_700_000_000_000_000_000L;
 
@@ -67,18 +68,26 @@ final class LiveGuest implements Host, ClientTrace {
             }
             tasks.runUntil(now());
             return tasks.due();
-        } catch (InputException | EnvironmentException explained) {
-            throw explained;
-        } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
-            throw new GuestFailure(start.self() + " threw " + ThrowSite.describe(thrown), thrown);
-        } catch (NoClassDefFoundError missing) {
-            throw new InputException(
-                    start.self() + " needs a class that cannot be loaded (" + missing.getMessage()
-                            + "); give the library's jars with --plugin too",
-                    missing);
+        } catch (Throwable thrown) {
+            throw explained(thrown);
         } finally {
             effects = null;
         }
+    }
+
+    /** Returns what ends the trial. Other JVM languages also throw checked exceptions without declaring them. */
+    private RuntimeException explained(Throwable thrown) {
+        if (thrown instanceof OutOfMemoryError full) {
+            throw full;
+        } else if (thrown instanceof InputException || thrown instanceof EnvironmentException) {
+            return (RuntimeException) thrown;
+        } else if (thrown instanceof NoClassDefFoundError) {
+            return new InputException(
+                    start.self() + " needs a class that cannot be loaded (" + thrown.getMessage()
+                            + "); give the library's jars with --plugin too",
+                    thrown);
+        }
+        return new GuestFailure(start.self() + " threw " + ThrowSite.describe(thrown), thrown);
     }
 
     StateView view() {
@@ -86,7 +95,11 @@ final class LiveGuest implements Host, ClientTrace {
     }
 
     Optional<String> reached() {
-        return guest.reached();
+        try {
+            return guest.reached();
+        } catch (Throwable thrown) {
+            throw explained(thrown);
+        }
     }
 
     boolean isReady() {
@@ -171,6 +184,12 @@ final class LiveGuest implements Host, ClientTrace {
     @Override
     public void note(Note note) {
         effects().note(note);
+    }
+
+    @Override
+    public boolean keepsLog() {
+        return effects instanceof StepEffects step
+                && step.hosting().map(Hosting::keepsLog).orElse(true);
     }
 
     @Override

@@ -1,0 +1,89 @@
+package dev.example.shortened;
+
+import dev.drydock.protocol.About;
+import dev.drydock.protocol.ClientRequest;
+import dev.drydock.protocol.JournalRecord;
+import dev.drydock.protocol.KeyValueStore;
+import dev.drydock.protocol.NodeId;
+import dev.drydock.protocol.Note;
+import dev.drydock.protocol.Reply;
+import dev.drydock.protocol.Role;
+import dev.drydock.protocol.Start;
+import dev.drydock.protocol.guest.Guest;
+import dev.drydock.protocol.guest.GuestProvider;
+import dev.drydock.protocol.guest.Host;
+import java.util.Optional;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A library that logs, and fails in a chosen way. Only n1 serves clients. */
+public final class Brittle implements GuestProvider<Brittle.Options> {
+    private static final Logger LOG = LoggerFactory.getLogger(Brittle.class);
+
+    public record Options(
+            @About("Where it throws.") String fails,
+            @About("The term that every node leads.") int term) {}
+
+    private record Booted() implements JournalRecord {
+        @Override
+        public int bytes() {
+            return 1;
+        }
+
+        @Override
+        public String toString() {
+            return "boot " + UUID.randomUUID();
+        }
+    }
+
+    @Override
+    public String name() {
+        return "brittle";
+    }
+
+    @Override
+    public String summary() {
+        return "Fails in a chosen way.";
+    }
+
+    @Override
+    public Options defaults() {
+        return new Options("nowhere", 0);
+    }
+
+    private static void pass(Options options, String place) {
+        if (options.fails().equals(place)) {
+            throw place.equals("timer") ? new Error(place) : new AssertionError(place);
+        }
+    }
+
+    @Override
+    public Guest boot(Options options, Start start, Host host) {
+        LOG.info("{} begins {}", start.self(), new Booted());
+        LOG.atWarn().setCause(new IllegalStateException("why")).log("fluent {}", new int[] {1, 2});
+        LOG.debug("hidden");
+        pass(options, start.journal().isEmpty() ? "start" : "restart");
+        host.persist(new Booted());
+        host.note(new Note.RoleChanged(Role.LEADER, options.term()));
+        host.send(start.members().getLast(), UUID.randomUUID());
+        host.schedule(2_500_000_000L, () -> pass(options, "timer"));
+        KeyValueStore store = new KeyValueStore();
+        return new Guest() {
+            private int requests;
+
+            @Override
+            public void receive(NodeId from, Object message) {}
+
+            @Override
+            public void request(ClientRequest request) {
+                pass(options, "request" + ++requests);
+                host.reply(
+                        request.id(),
+                        start.self().number() == 1
+                                ? new Reply.Answered(store.apply(request.command()))
+                                : new Reply.NotLeader(Optional.of(new NodeId(1))));
+            }
+        };
+    }
+}

@@ -1,0 +1,40 @@
+package dev.drydock.sim.cluster;
+
+import dev.drydock.engine.node.Witness;
+import dev.drydock.protocol.text.TimeText;
+import dev.drydock.record.Checks;
+import dev.drydock.record.Evidence;
+import dev.drydock.record.Verdict;
+import dev.drydock.record.Violation;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Election Safety for guests: no two nodes report that they lead the same term. A term below 1 stands for none. */
+final class ReportedLeaders {
+    private final Map<Long, String> leaders = new TreeMap<>();
+    private Verdict broken;
+
+    /** @param witness receives the first violation; or null */
+    void leads(long now, String node, long term, Witness witness) {
+        String first = term < 1 ? null : leaders.putIfAbsent(term, node);
+        if (broken == null && first != null && !first.equals(node)) {
+            String how = first + " and " + node + " both reported that they lead term " + term;
+            broken = Verdict.broken(
+                    Checks.ELECTION_SAFETY,
+                    "at " + TimeText.seconds(now, 3) + ", " + how,
+                    Violation.ofLaw(now, node, how));
+            if (witness != null) {
+                witness.broken(now, Checks.ELECTION_SAFETY, how);
+            }
+        }
+    }
+
+    /** Returns the verdict; empty if no leader has reported a term. */
+    Optional<Verdict> verdict() {
+        return broken != null || leaders.isEmpty()
+                ? Optional.ofNullable(broken)
+                : Optional.of(Verdict.held(
+                        Checks.ELECTION_SAFETY, new Evidence(leaders.size(), "term"), "%s with one leader"));
+    }
+}
