@@ -76,10 +76,11 @@ record RandomAnswer(Subject<?, ?, ?> subject, Sampling.Result result, long wante
             }
             rows.add(new Answer.Row("left out", String.join(", ", leftOut())));
         }
+        Verdict.Status status = result.status(hasClients(), earlyStop().isPresent());
         ExploreJson json = new ExploreJson(
                 subject.name(),
                 subject.options(),
-                status(),
+                status,
                 headline(),
                 Optional.empty(),
                 Optional.of(details()),
@@ -87,7 +88,7 @@ record RandomAnswer(Subject<?, ?, ?> subject, Sampling.Result result, long wante
                 leftOut(),
                 failure().map(each -> each.json(completeSearch())));
         return new Answer(
-                status(),
+                status,
                 headline(),
                 rows,
                 failure().map(each -> subject.script(each.failure())).orElse(List.of()),
@@ -169,31 +170,25 @@ record RandomAnswer(Subject<?, ?, ?> subject, Sampling.Result result, long wante
         return all;
     }
 
-    /** Returns why finding nothing says too little; empty if it is what was asked for. */
-    private Optional<String> gap() {
-        boolean servesClients = subject.bounds().get(Bound.WRITES) > 0;
-        Optional<Watch.Reason> early = watch.reason()
-                .filter(reason ->
-                        tried().schedules() < wanted && (reason != Watch.Reason.TIME || wanted < Long.MAX_VALUE));
-        if (early.isPresent()) {
-            return Optional.of("Stopped early: " + watch.words(early.get()));
-        } else if (tried().schedules() == 0) {
-            return Optional.of("Not checked: no schedule has run");
-        } else if (tried().halts() > 0) {
-            return Optional.of("Undecided: nodes halted " + CountText.grouped(tried().halts(), "time")
-                    + " although their journals were intact");
-        } else if (servesClients && tried().acknowledgedWrites() == 0) {
-            return Optional.of("Not checked: no write was acknowledged");
-        }
-        return servesClients && tried().answeredReads() == 0
-                ? Optional.of("Not checked: no read was answered")
-                : Optional.empty();
+    private boolean hasClients() {
+        return subject.bounds().get(Bound.WRITES) > 0;
     }
 
-    private Verdict.Status status() {
-        return result.found().isPresent()
-                ? Verdict.Status.BROKEN
-                : gap().isPresent() ? Verdict.Status.UNDECIDED : Verdict.Status.HELD;
+    private Optional<Watch.Reason> earlyStop() {
+        return watch.reason()
+                .filter(reason ->
+                        tried().schedules() < wanted && (reason != Watch.Reason.TIME || wanted < Long.MAX_VALUE));
+    }
+
+    private String words(Coverage.Gap gap) {
+        return switch (gap) {
+            case NO_SCHEDULE -> "Not checked: no schedule has run";
+            case HALTS ->
+                "Undecided: nodes halted " + CountText.grouped(tried().halts(), "time")
+                        + " although their journals were intact";
+            case NO_WRITE -> "Not checked: no write was acknowledged";
+            case NO_READ -> "Not checked: no read was answered";
+        };
     }
 
     private String headline() {
@@ -201,8 +196,11 @@ record RandomAnswer(Subject<?, ?, ?> subject, Sampling.Result result, long wante
             return "Failed: " + failure().orElseThrow().deed() + ". "
                     + result.found().get().claim();
         }
+        Optional<String> gap = earlyStop()
+                .map(reason -> "Stopped early: " + watch.words(reason))
+                .or(() -> tried().gap(hasClients()).map(this::words));
         String more = tried().stillFindsStates() ? ", and new states were still turning up." : ".";
-        return gap().map(why -> why + ". ").orElse("") + "No violation in " + schedules()
-                + (gap().isEmpty() ? ". That is no proof: others may have one" + more : ".");
+        return gap.map(why -> why + ". ").orElse("") + "No violation in " + schedules()
+                + (gap.isEmpty() ? ". That is no proof: others may have one" + more : ".");
     }
 }

@@ -13,6 +13,7 @@ import dev.drydock.protocol.Message;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.protocol.SearchBounds;
 import dev.drydock.protocol.SearchBounds.Switch;
+import dev.drydock.record.Verdict;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -29,9 +30,10 @@ public final class Sampling {
      * @param isStress whether they were {@linkplain Strategy#stress stress schedules}
      */
     public record Result(long seed, Limits limits, Coverage tried, Optional<Reduction> found, boolean isStress) {
-        /** Creates the result of guided schedules. */
-        public Result(long seed, Limits limits, Coverage tried, Optional<Reduction> found) {
-            this(seed, limits, tried, found, false);
+        /** Returns the verdict. It holds if all schedules that were asked for ran, with no failure and no gap. */
+        public Verdict.Status status(boolean hasClients, boolean stoppedEarly) {
+            boolean proves = !stoppedEarly && tried.gap(hasClients).isEmpty();
+            return found.isPresent() ? Verdict.Status.BROKEN : proves ? Verdict.Status.HELD : Verdict.Status.UNDECIDED;
         }
     }
 

@@ -3,6 +3,7 @@ package dev.drydock.check.explore;
 import dev.drydock.check.schedule.ClientLaws;
 import dev.drydock.check.schedule.Failure;
 import dev.drydock.check.schedule.Reduction;
+import dev.drydock.check.schedule.guided.Coverage;
 import dev.drydock.protocol.SearchBounds.Bound;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Verdict;
@@ -149,10 +150,10 @@ public record Widened(
         goals().stream()
                 .filter(goal -> goal.way().isEmpty())
                 .forEach(goal -> gaps.add("the goal '" + goal.name() + "' is not reached so far"));
-        Optional.of(Stream.concat(random.stream(), stress.stream().limit(1))
-                        .mapToLong(result -> result.tried().halts())
-                        .sum())
-                .filter(halts -> halts > 0)
+        Stream.concat(random.stream(), stress.stream().limit(1))
+                .filter(result -> result.tried().has(Coverage.Gap.HALTS))
+                .map(result -> result.tried().halts())
+                .reduce(Long::sum)
                 .ifPresent(halts -> gaps.add("in random schedules, nodes halted " + CountText.grouped(halts, "time")
                         + " although their journals were intact"));
         return gaps.stream().distinct().toList();

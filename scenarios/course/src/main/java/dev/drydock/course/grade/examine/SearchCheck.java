@@ -138,19 +138,10 @@ final class SearchCheck {
         Coverage coverage = result.tried();
         if (result.found().isPresent()) {
             return Optional.of(told(spec, result.found().get().failure()));
-        } else if (coverage.halts() > 0) {
+        } else if (coverage.has(Coverage.Gap.HALTS)) {
             return Optional.of(Outcome.notChecked("Nodes halted although their journals were intact."));
         }
-        if (coverage.acknowledgedWrites() > 0) {
-            bench.evidence().add(ClientLaws.WRITES);
-            bench.evidence().addAll(spec.provider().replicatesLog() ? Group.LOG_LAWS : List.of());
-        }
-        if (coverage.answeredReads() > 0) {
-            bench.evidence().add(ClientLaws.READS);
-        }
-        if (coverage.fairEndings() > 0) {
-            bench.evidence().add(FairEnding.LAW);
-        }
+        bench.evidence().addAll(coverage.invariantsWithEvidence(spec.provider().replicatesLog()));
         tried.add(CountText.grouped(coverage.schedules(), search.isStress() ? "stress schedule" : "random schedule")
                 + " of a group of " + members);
         return Optional.empty();

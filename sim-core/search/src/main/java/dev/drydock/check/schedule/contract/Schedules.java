@@ -7,6 +7,7 @@ import dev.drydock.check.schedule.Reducer;
 import dev.drydock.check.schedule.Reduction;
 import dev.drydock.check.schedule.contract.FailureText.Told;
 import dev.drydock.check.schedule.contract.FirstFailures.Way;
+import dev.drydock.check.schedule.guided.Coverage.Gap;
 import dev.drydock.check.schedule.guided.Driver;
 import dev.drydock.check.schedule.guided.Fault;
 import dev.drydock.check.schedule.guided.GuidedSearch;
@@ -48,7 +49,7 @@ final class Schedules<S, M extends Message, O extends Record> {
     private final Supplier<Protocol<S, M>> protocols;
     private final List<Integer> sizes;
     private final Map<Integer, Flaw> flaws = new LinkedHashMap<>();
-    private final Tried tried = new Tried();
+    private final PassedSchedules tried = new PassedSchedules();
     private final List<String> more = new ArrayList<>();
 
     /** @param protocols makes the protocol that each group runs, with whatever watches it */
@@ -71,7 +72,9 @@ final class Schedules<S, M extends Message, O extends Record> {
         Consumer<Driver<S, M>> story = driver -> driver.atRandom(odds, events);
         for (int size : sizes) {
             int planned = size == sizes.getFirst() ? Math.max(1, schedules - other * (sizes.size() - 1)) : other;
-            for (int seed = 1; isOpen(size) && (seed <= planned || (!tried.isEvidence() && seed <= PATIENCE)); seed++) {
+            for (int seed = 1;
+                    isOpen(size) && (seed <= planned || (tried.has(Gap.NO_WRITE) && seed <= PATIENCE));
+                    seed++) {
                 play(size, spares, seed, story).ifPresent(driver -> tried.add(size, driver.group));
             }
         }
@@ -267,7 +270,7 @@ final class Schedules<S, M extends Message, O extends Record> {
     /** Returns the finding, unless it is kept although no read was answered by a protocol that serves them. */
     Finding findingWithReads(String each) {
         Finding finding = finding(each);
-        return finding.isKept() && subject.style().servesReads() && !tried.hasReads()
+        return finding.isKept() && subject.style().servesReads() && tried.has(Gap.NO_READ)
                 ? Finding.notChecked(
                         "no read was answered, so none could be wrong; start with the check Makes Progress")
                 : finding;

@@ -1,11 +1,18 @@
 package dev.drydock.check.schedule.guided;
 
+import dev.drydock.check.schedule.ClientLaws;
+import dev.drydock.check.schedule.FairEnding;
+import dev.drydock.check.schedule.Group;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * What a {@link GuidedSearch} has tried. Events that a schedule repeats to reach its starting point are not counted again.
+ * What a {@link GuidedSearch} has tried, and what that proves. Events that a schedule repeats to reach its starting point are not counted again.
  *
  * @param schedules number of schedules
  * @param events number of events in them
@@ -35,9 +42,43 @@ public record Coverage(
         faults = Collections.unmodifiableMap(new TreeMap<>(faults));
     }
 
-    /** Returns the share of the signatures that were first seen in the last tenth of the schedules, from 0 to 1. */
-    public double recentShare() {
-        return signatures == 0 ? 0 : (double) recentSignatures / signatures;
+    /** A reason why schedules without a violation prove nothing. */
+    public enum Gap {
+        NO_SCHEDULE,
+        HALTS,
+        NO_WRITE,
+        NO_READ
+    }
+
+    /** Returns the coverage of other schedules, in which only the answers to clients were counted. */
+    public static Coverage of(long schedules, long acknowledgedWrites, long answeredReads) {
+        return new Coverage(schedules, 0, acknowledgedWrites, answeredReads, 0, new TreeMap<>(), 0, 0, 0);
+    }
+
+    /** Whether the schedules have this gap. */
+    public boolean has(Gap gap) {
+        return switch (gap) {
+            case NO_SCHEDULE -> schedules == 0;
+            case HALTS -> halts > 0;
+            case NO_WRITE -> acknowledgedWrites == 0;
+            case NO_READ -> answeredReads == 0;
+        };
+    }
+
+    /** Returns the first gap. Without clients, no write or read is missing. */
+    public Optional<Gap> gap(boolean hasClients) {
+        return (hasClients ? Stream.of(Gap.values()) : Stream.of(Gap.NO_SCHEDULE, Gap.HALTS))
+                .filter(this::has)
+                .findFirst();
+    }
+
+    /** Returns those of the search's own invariants that the schedules could have broken. */
+    public List<String> invariantsWithEvidence(boolean isLog) {
+        List<String> names = new ArrayList<>(isLog && !has(Gap.NO_WRITE) ? Group.LOG_LAWS : List.of());
+        names.addAll(has(Gap.NO_WRITE) ? List.of() : List.of(ClientLaws.WRITES));
+        names.addAll(has(Gap.NO_READ) ? List.of() : List.of(ClientLaws.READS));
+        names.addAll(fairEndings == 0 ? List.of() : List.of(FairEnding.LAW));
+        return names;
     }
 
     /**
@@ -46,6 +87,6 @@ public record Coverage(
      * states share one signature.
      */
     public boolean stillFindsStates() {
-        return recentShare() >= SETTLED;
+        return signatures > 0 && (double) recentSignatures / signatures >= SETTLED;
     }
 }

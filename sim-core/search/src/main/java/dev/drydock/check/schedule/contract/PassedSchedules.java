@@ -1,33 +1,34 @@
 package dev.drydock.check.schedule.contract;
 
 import dev.drydock.check.schedule.Group;
+import dev.drydock.check.schedule.guided.Coverage;
+import dev.drydock.check.schedule.guided.Coverage.Gap;
 import dev.drydock.protocol.text.CountText;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Counts the schedules that have broken no promise. They are evidence only if the protocol has acknowledged writes in them. */
-final class Tried {
+final class PassedSchedules {
     private final SortedMap<Integer, Long> writesBySize = new TreeMap<>();
     private int schedules;
-    private boolean reads;
+    private long reads;
 
     /** Adds the schedule that a group with this number of members has finished. */
     void add(int members, Group<?, ?> group) {
         schedules++;
-        reads |= group.answeredReads() > 0;
+        reads += group.answeredReads();
         writesBySize.merge(members, (long) group.acknowledged(), Long::sum);
     }
 
-    /** Whether a read was answered. */
-    boolean hasReads() {
-        return reads;
+    /** The writes of a single node count only if no larger group was tried: it has nothing to agree on. */
+    boolean has(Gap gap) {
+        long writes = writes(writesBySize.tailMap(2).isEmpty() ? 1 : 2);
+        return Coverage.of(schedules, writes, reads).has(gap);
     }
 
-    /** Whether a write was acknowledged. A single node counts only if no larger group was tried: it has nothing to agree on. */
-    boolean isEvidence() {
-        SortedMap<Integer, Long> several = writesBySize.tailMap(2);
-        return (several.isEmpty() ? writesBySize : several).values().stream().anyMatch(writes -> writes > 0);
+    private long writes(int fewestMembers) {
+        return writesBySize.tailMap(fewestMembers).values().stream().reduce(0L, Long::sum);
     }
 
     /**
@@ -37,13 +38,12 @@ final class Tried {
      */
     Finding finding(String each) {
         String what = (CountText.grouped(schedules, "schedule") + " " + each).strip();
-        if (!isEvidence()) {
+        if (has(Gap.NO_WRITE)) {
             return Finding.notChecked("no group acknowledged a write in " + what
                     + ", so nothing could break this promise; start with the check Makes Progress");
         }
-        long writes = writesBySize.values().stream().mapToLong(Long::longValue).sum();
         String sizes = writesBySize.keySet().stream().map(String::valueOf).collect(Collectors.joining(", "));
-        return Finding.kept(
-                what + ", with " + CountText.grouped(writes, "acknowledged write") + " (group sizes: " + sizes + ")");
+        return Finding.kept(what + ", with " + CountText.grouped(writes(1), "acknowledged write") + " (group sizes: "
+                + sizes + ")");
     }
 }
