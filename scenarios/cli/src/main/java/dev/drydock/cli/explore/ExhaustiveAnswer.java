@@ -146,14 +146,7 @@ final class ExhaustiveAnswer {
             return rows;
         }
         rows.add(new Answer.Row("left out", String.join(", ", bounds.leftOut())));
-        if (result.end() == Exploration.End.COMPLETE) {
-            rows.addAll(laws().rows());
-        } else {
-            result.laws().stream()
-                    .filter(law -> law.detail().startsWith("it cannot be searched"))
-                    .forEach(law ->
-                            rows.add(new Answer.Row("invariants", law.status(), law.name() + ": " + law.detail())));
-        }
+        rows.addAll(laws().rows());
         result.goals().forEach(goal -> rows.add(LawsText.row(goal, result.end() == Exploration.End.COMPLETE)));
         rows.add(new Answer.Row(
                 "search",

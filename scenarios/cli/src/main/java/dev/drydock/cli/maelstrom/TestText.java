@@ -128,8 +128,7 @@ record TestText(TestOptions test, RunRecord run, TextStyle style) {
                         only().verdicts().stream()
                                 .filter(each -> each.status() != Verdict.Status.HELD)
                                 .filter(each -> !List.of(own, Checks.REPEATABLE).contains(each.name()))
-                                .map(each -> "the check " + each.name() + " is undecided: "
-                                        + each.detail().replaceFirst("^not checked: ", "")),
+                                .map(each -> "the check " + each.name() + " is undecided (" + each.detail() + ")"),
                         only().expectations().stream()
                                 .filter(each -> !List.of(own, Checks.SERVED).contains(each.text())
                                         && each.status() != Verdict.Status.HELD)

@@ -81,6 +81,7 @@ class ExploreCommandTest {
                 "raft --timeouts 0 --writes 0 | Not checked: no invariant has anything to check",
                 "raft --time 0ms | Stopped at depth 0, not complete: the time is up",
                 "raft --depth 3 | Stopped at depth 3, not complete: that is the limit of --depth",
+                "raft --depth 2 | : the search was not complete",
                 "raft --timeouts any --time 1ms | not complete: the time is up",
                 "raft --timeouts any --memory 1m | not complete: it needs more than --memory allows",
                 "raft --random --schedules 1000000000 --time 1ms | Stopped early: the time is up",

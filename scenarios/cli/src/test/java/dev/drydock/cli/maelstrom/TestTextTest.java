@@ -205,7 +205,7 @@ final class TestTextTest {
     @Test
     void aPassNamesAnUndecidedCheck() {
         assertThat(test("--node-count 1 --nemesis pause", TestTextTest::serve, "faults=[{ at: 3.9s, crash: n1 }]"))
-                .contains("Passed:", "The check progress is undecided: faults lasted until the end.");
+                .contains("Passed:", "The check progress is undecided (not checked: faults lasted until the end).");
     }
 
     @Test
