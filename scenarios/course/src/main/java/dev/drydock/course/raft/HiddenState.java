@@ -2,7 +2,7 @@ package dev.drydock.course.raft;
 
 import static dev.drydock.course.raft.Surroundings.FIXED;
 
-import dev.drydock.course.raft.Rehearsal.Decision;
+import dev.drydock.course.raft.DecisionTrace.Decision;
 import dev.drydock.jvm.rewrite.RestorableCode.Use;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.text.ListText;
@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 
 /**
  * Finds out whether a student's decisions depend on a clock, on random numbers or on shared static fields. It repeats a {@link
- * Rehearsal} with one of these let loose, so code that only prints them is not refused. A dependence that it misses cannot make
+ * DecisionTrace} with one of these let loose, so code that only prints them is not refused. A dependence that it misses cannot make
  * points vary, because the checks run in {@link Surroundings#FIXED}. This catches habits, and is no defence against an attacker.
  */
 final class HiddenState {
@@ -35,7 +35,7 @@ final class HiddenState {
     private HiddenState(ClassLoader loader, Student student, Runnable onStep) {
         this.loader = loader;
         this.onStep = onStep;
-        this.usual = Rehearsal.of(student, onStep);
+        this.usual = DecisionTrace.of(student, onStep);
     }
 
     /**
@@ -126,7 +126,7 @@ final class HiddenState {
 
     /** Returns the first handler that decides otherwise than usual. Until then, both schedules are the same. */
     private Optional<String> differing(Student student) {
-        List<Decision> other = Rehearsal.of(student, onStep);
+        List<Decision> other = DecisionTrace.of(student, onStep);
         return IntStream.range(0, usual.size())
                 .filter(place -> !usual.get(place).equals(other.get(place)))
                 .mapToObj(place -> usual.get(place).handler())

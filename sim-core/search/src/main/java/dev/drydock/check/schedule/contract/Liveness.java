@@ -38,7 +38,7 @@ final class Liveness<S, M extends Message, O extends Record> {
     Finding finding(boolean isRaft) {
         Odds odds = subject.odds();
         int few = Math.max(1, schedules / 6);
-        boolean endsQuietly = isRaft && subject.looksLikeRaft();
+        boolean endsQuietly = isRaft && subject.displayFitsRaft();
         Schedules<S, M, O> all = new Schedules<>(
                         endsQuietly ? subject.withRaftLaws() : subject, () -> new EffectRules<>(subject))
                 .stories(schedules, driver -> afterFaults(driver, odds))

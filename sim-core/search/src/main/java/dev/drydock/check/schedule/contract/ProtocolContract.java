@@ -125,7 +125,7 @@ public final class ProtocolContract<S, M extends Message, O extends Record> {
     }
 
     private boolean isRaft(Subject<S, M, O> subject) {
-        return raft == Raft.ALWAYS || (raft == Raft.IF_THE_DISPLAY_FITS && subject.looksLikeRaft());
+        return raft == Raft.ALWAYS || (raft == Raft.IF_THE_DISPLAY_FITS && subject.displayFitsRaft());
     }
 
     private Finding keepsItsLaws(Subject<S, M, O> plain) {

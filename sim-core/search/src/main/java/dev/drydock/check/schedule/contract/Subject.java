@@ -73,7 +73,7 @@ record Subject<S, M extends Message, O extends Record>(
     }
 
     /** Whether the display of a group without faults shows all that Raft's laws read, with a leader that has a log. */
-    boolean looksLikeRaft() {
+    boolean displayFitsRaft() {
         try {
             Subject<S, M, O> judged = withRaftLaws();
             Driver<S, M> driver = judged.driver(sizes().getFirst(), 0, protocol(), 1);

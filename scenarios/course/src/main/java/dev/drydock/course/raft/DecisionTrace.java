@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * Records what a student's servers decide in one fixed schedule with elections, commands, lost messages and crashes. Unlike a
  * search, it judges nothing, takes each step exactly once, and goes on after any mistake.
  */
-final class Rehearsal {
+final class DecisionTrace {
     private static final int SERVERS = 5;
     private static final int EVENTS = 4_000;
     /** Calm and troubled phases of this many events take turns. */
@@ -35,17 +35,17 @@ final class Rehearsal {
     private final List<InFlight> network = new ArrayList<>();
     private final List<Decision> decisions = new ArrayList<>();
 
-    private Rehearsal(Student student, Runnable onStep) {
+    private DecisionTrace(Student student, Runnable onStep) {
         this.student = student;
         this.onStep = onStep;
     }
 
     /** @throws InputException if the lab cannot run a step; the message is for the student */
     static List<Decision> of(Student student, Runnable onStep) {
-        Rehearsal rehearsal = new Rehearsal(student, onStep);
-        IntStream.rangeClosed(1, SERVERS).forEach(rehearsal::boot);
-        IntStream.range(0, EVENTS).forEach(rehearsal::event);
-        return rehearsal.decisions;
+        DecisionTrace trace = new DecisionTrace(student, onStep);
+        IntStream.rangeClosed(1, SERVERS).forEach(trace::boot);
+        IntStream.range(0, EVENTS).forEach(trace::event);
+        return trace.decisions;
     }
 
     private void event(int number) {
