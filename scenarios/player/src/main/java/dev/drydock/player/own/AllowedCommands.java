@@ -1,6 +1,7 @@
 package dev.drydock.player.own;
 
 import dev.drydock.check.schedule.Group;
+import dev.drydock.check.schedule.PossibleCommands;
 import dev.drydock.player.story.Goal;
 import dev.drydock.player.story.WrongLine;
 import dev.drydock.protocol.InputException;
@@ -70,7 +71,7 @@ final class AllowedCommands {
             throw new InputException("this goal must be reached without '" + command.getFirst() + "'"
                     + reason(goal, command.getFirst()));
         }
-        if (command.getFirst().equals("timeout") && !CommandUse.isSet(group, command.get(1), command.get(2))) {
+        if (command.getFirst().equals("timeout") && !PossibleCommands.isSet(group, command.get(1), command.get(2))) {
             throw new InputException("on the way to a goal only timers that are set can fire, and the " + command.get(2)
                     + " timer of " + command.get(1) + " is not");
         }

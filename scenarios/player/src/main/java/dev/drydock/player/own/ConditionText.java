@@ -1,5 +1,6 @@
 package dev.drydock.player.own;
 
+import dev.drydock.check.schedule.PossibleCommands;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.Role;
 import dev.drydock.scenario.text.Nearest;
@@ -57,11 +58,11 @@ final class ConditionText {
             case "message", "client", "acknowledged", "read", "broken", "progress" -> others.read(first, rest);
             default -> {
                 NodeConditions.refuseChosen(first);
-                if (CommandUse.node(first) == 0) {
+                if (PossibleCommands.node(first) == 0) {
                     throw new InputException("a condition must begin with a node such as n1, or with "
                             + Nearest.oneOf(WORDS) + (first.isEmpty() ? "" : "; not '" + first + "'"));
                 }
-                yield of(CommandUse.requireNode(nodes.size(), first), rest);
+                yield of(PossibleCommands.requireNode(nodes.size(), first), rest);
             }
         };
     }

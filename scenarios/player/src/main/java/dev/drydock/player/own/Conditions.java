@@ -2,6 +2,7 @@ package dev.drydock.player.own;
 
 import dev.drydock.check.schedule.Breach;
 import dev.drydock.check.schedule.Group;
+import dev.drydock.check.schedule.PossibleCommands;
 import dev.drydock.protocol.InputException;
 import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.text.Nearest;
@@ -84,8 +85,8 @@ final class Conditions {
         if (words.size() < 2) {
             throw new InputException("'message' must name a sender and a receiver, such as message n1 n2 RequestVote");
         }
-        int from = CommandUse.requireNode(group, words.get(0));
-        int to = CommandUse.requireNode(group, words.get(1));
+        int from = PossibleCommands.requireNode(group.size(), words.get(0));
+        int to = PossibleCommands.requireNode(group.size(), words.get(1));
         List<String> wanted = words.subList(2, words.size());
         Supplier<List<String>> texts = () -> group.messages().stream()
                 .filter(each -> each.from().number() == from && each.to().number() == to)

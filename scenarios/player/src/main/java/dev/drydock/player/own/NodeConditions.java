@@ -1,5 +1,6 @@
 package dev.drydock.player.own;
 
+import dev.drydock.check.schedule.PossibleCommands;
 import dev.drydock.check.schedule.RealCommands;
 import dev.drydock.check.schedule.Transcript;
 import dev.drydock.protocol.InputException;
@@ -106,7 +107,7 @@ final class NodeConditions {
         if (view.get().fact(fact).matches("[0-9]+")) {
             wanted.numeric(fact);
         } else if (wanted.value().matches("(?i)n[0-9]+")) {
-            CommandUse.requireNode(nodes.size(), wanted.value());
+            PossibleCommands.requireNode(nodes.size(), wanted.value());
         }
         Supplier<String> value = () -> {
             String found = view.get().fact(fact);

@@ -4,6 +4,7 @@ import dev.drydock.check.schedule.ClientStyle;
 import dev.drydock.check.schedule.Envelope;
 import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.GroupMoment;
+import dev.drydock.check.schedule.PossibleCommands;
 import dev.drydock.check.schedule.Words;
 import dev.drydock.player.scene.RecordText;
 import dev.drydock.player.tape.Halting;
@@ -272,7 +273,7 @@ final class OwnWords<S, M extends Message, O extends Record> implements Words<S,
             return false;
         }
         List<String> content = new ArrayList<>(command);
-        int node = command.size() < 2 ? 0 : CommandUse.node(command.get(1));
+        int node = command.size() < 2 ? 0 : PossibleCommands.node(command.get(1));
         if (node > 0) {
             content.remove(1);
         }

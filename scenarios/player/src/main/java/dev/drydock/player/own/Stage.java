@@ -229,8 +229,8 @@ final class Stage {
         return copy;
     }
 
-    /** The names of all laws that are checked. */
-    List<String> laws() {
+    /** The names of all invariants that are checked. */
+    List<String> invariants() {
         return new Views<>(protocol(), group()).laws();
     }
 

@@ -1,6 +1,7 @@
 package dev.drydock.player.own;
 
 import dev.drydock.check.schedule.Group;
+import dev.drydock.check.schedule.PossibleCommands;
 import dev.drydock.player.own.Outlook.Cut;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,7 @@ final class Wiring {
     static void perform(Group<?, ?> group, List<String> command) {
         List<Integer> named = command.stream()
                 .skip(1)
-                .map(word -> CommandUse.requireNode(group, word))
+                .map(word -> PossibleCommands.requireNode(group.size(), word))
                 .toList();
         switch (command.getFirst()) {
             case "disconnect" -> disconnect(group, named.get(0), named.get(1));

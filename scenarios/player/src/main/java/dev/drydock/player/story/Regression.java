@@ -1,5 +1,6 @@
 package dev.drydock.player.story;
 
+import dev.drydock.check.schedule.RegressionJudge.Skip;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,14 +25,6 @@ public record Regression(
         Optional<Broken> broken) {
     /** The step, from 1, at which a law fails the script, and the beginning of the reason, which says only that. */
     public record Broken(int step, String brief) {}
-
-    /** A command that was not possible, with its line and the reason. */
-    public record Skip(int line, String command, String reason) {
-        /** Returns it as one line of a list. */
-        public String text() {
-            return "Line " + line + ", " + command + ": " + reason + ".";
-        }
-    }
 
     /** Whether the bug is gone. */
     public enum Outcome {

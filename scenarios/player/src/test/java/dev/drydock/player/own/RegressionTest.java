@@ -3,6 +3,8 @@ package dev.drydock.player.own;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.drydock.check.schedule.RegressionJudge;
+import dev.drydock.check.schedule.ScriptFile;
 import dev.drydock.player.Player;
 import dev.drydock.player.Situation;
 import dev.drydock.player.lecture.LectureDesk;
@@ -20,6 +22,8 @@ import dev.drydock.raft.RaftOptions;
 import dev.drydock.raft.RaftProvider;
 import dev.drydock.raft.RaftState;
 import dev.drydock.scenario.Protocols;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +31,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class RegressionTest {
     private static final Protocols CORRECT = Protocols.builtIn();
@@ -92,7 +97,7 @@ class RegressionTest {
         Regression early = verdict(CORRECT, mended.replace("$ expect", impossible.replace("$ e", "$ crash n1\n$ e")));
         assertThat(early.text()).isEqualTo("Passed. No invariant is broken. 3 of 12 " + counted);
         assertThat(early.skips())
-                .extracting(Regression.Skip::text)
+                .extracting(RegressionJudge.Skip::text)
                 .containsExactly(
                         "Line 12, deliver-one n2 n3 2: no message is under way from n2 to n3.",
                         "Line 13, timeout n2 heartbeat: n2 has not set this timer.",
@@ -103,17 +108,22 @@ class RegressionTest {
     }
 
     @Test
-    void withoutEvidenceItIsNotChecked() {
+    void withoutEvidenceItIsNotChecked(@TempDir Path folder) {
         String begin = "# regression: Election Safety\n$ group 3\n$ start\n";
         String end = "$ expect not broken\n";
         assertThat(List.of(
                         begin + end,
+                        begin + "$ deliver n1 n2\n$ heal\n" + end,
                         begin + "$ deliver-one n1 n2\n" + end,
                         begin + "$ crash n3\n" + "$ deliver-one n1 n2\n".repeat(3) + end,
                         "# regression: Election Safty\n" + ELECTION + end,
                         "# regression: Progress\n" + ELECTION + end))
-                .allSatisfy(
-                        script -> assertThat(verdict(CORRECT, script).outcome()).isEqualTo(Outcome.NOT_CHECKED));
+                .allSatisfy(script -> {
+                    assertThat(verdict(CORRECT, script).outcome()).isEqualTo(Outcome.NOT_CHECKED);
+                    Path file = Files.writeString(folder.resolve("script.txt"), script);
+                    assertThatThrownBy(() -> ScriptFile.verify(new OwnWords<>(new RaftProvider(), 0), file))
+                            .hasMessageContaining("was not checked");
+                });
     }
 
     @Test

@@ -29,6 +29,9 @@ public record Failure(String law, String violation, int members, int spares, Lis
     /** The last command of a regression test for {@link FairEnding#LAW}. */
     static final String PROGRESS = "expect progress";
 
+    /** Matches the name of an exception, in the place of an invariant's. */
+    static final String EXCEPTION = "\\S*(Exception|Error)";
+
     private static final int COLUMNS = 76;
 
     /** What a group that makes no progress leaves unanswered. */
@@ -98,7 +101,7 @@ public record Failure(String law, String violation, int members, int spares, Lis
 
     /** Whether the protocol threw an exception, which takes the place of the law. */
     public boolean isException() {
-        return law.matches("\\S*(Exception|Error)");
+        return law.matches(EXCEPTION);
     }
 
     /**

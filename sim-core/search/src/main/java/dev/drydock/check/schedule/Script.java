@@ -84,28 +84,7 @@ public final class Script<S, M extends Message> {
      * @throws IllegalArgumentException if a line is invalid; the message says which
      */
     public static <S, M extends Message> String run(Words<S, M> words, List<String> lines) {
-        Script<S, M> script = new Script<>(words);
-        if (RegressionScript.marks(lines)) {
-            return new RegressionScript(script, lines).transcript();
-        }
-        for (String line : lines) {
-            if (line.startsWith("$ ")) {
-                script.transcript.add(line);
-                script.execute(line);
-            } else if (line.isEmpty() || line.startsWith("#")) {
-                script.transcript.add(line);
-            }
-        }
-        script.transcript.addAll(script.group().violations());
-        return String.join("\n", script.transcript) + "\n";
-    }
-
-    private void execute(String line) {
-        try {
-            interpret(line.substring(2));
-        } catch (IllegalArgumentException problem) {
-            throw new IllegalArgumentException(line + ": " + problem.getMessage(), problem);
-        }
+        return new ScriptRun(words, lines).transcript();
     }
 
     /**
@@ -128,32 +107,10 @@ public final class Script<S, M extends Message> {
         return opened.orElseThrow(() -> new IllegalArgumentException("a script must begin with $ group"));
     }
 
-    /** Returns the group that these commands lead to in a new script. */
-    Group<S, M> copy(List<String> commands) {
-        Script<S, M> copy = new Script<>(words);
-        commands.forEach(copy::perform);
-        return copy.group();
-    }
-
-    /** Whether the message, timer or client that a command acts on exists; true for all other commands. */
-    boolean isPossible(String line) {
-        List<String> command = Arrays.asList(line.trim().split(" +"));
-        if (opened.isPresent() && !Channels.objection(group(), command).isEmpty()) {
-            return false;
-        }
-        return switch (command.get(0)) {
-            case "deliver-one", "lose-one", "duplicate-one" ->
-                message(group(), command).isPresent();
-            case "timeout" -> group().node(node(command, 1)).timers().contains(timer(word(command, 2)));
-            case "again" -> requests.containsKey(number(command, 2));
-            default -> true;
-        };
-    }
-
     private void interpret(String line) {
         List<String> command = Arrays.asList(line.trim().split(" +"));
         if (command.get(0).equals("group")) {
-            open(command);
+            use(words.open(count(command, 1), command.subList(2, command.size())));
             return;
         }
         String objection = Channels.objection(group(), command);
@@ -162,11 +119,6 @@ public final class Script<S, M extends Message> {
         } else if (!words.perform(group(), command)) {
             perform(command);
         }
-    }
-
-    private void open(List<String> command) {
-        Group<S, M> group = words.open(count(command, 1), command.subList(2, command.size()));
-        use(group);
     }
 
     private void use(Group<S, M> group) {
@@ -332,18 +284,15 @@ public final class Script<S, M extends Message> {
     }
 
     private static int node(Group<?, ?> group, List<String> command, int place) {
-        int number = name(command, place).number();
-        if (number > group.size()) {
-            throw new IllegalArgumentException("there is no node " + number);
-        }
-        return number;
+        return PossibleCommands.requireNode(group.size(), word(command, place));
     }
 
     private static NodeId name(List<String> command, int place) {
-        String word = word(command, place);
-        return Transcript.node(word)
-                .map(NodeId::new)
-                .orElseThrow(() -> new IllegalArgumentException("expected a node such as n1, not '" + word + "'"));
+        int node = PossibleCommands.node(word(command, place));
+        if (node == 0) {
+            throw new IllegalArgumentException("expected a node such as n1, not '" + command.get(place) + "'");
+        }
+        return new NodeId(node);
     }
 
     private static int count(List<String> command, int place) {

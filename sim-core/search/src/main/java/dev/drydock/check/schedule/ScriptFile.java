@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 
 /** Keeps scripts with their results in files that reviewers read. */
 public final class ScriptFile {
@@ -14,17 +13,17 @@ public final class ScriptFile {
     /**
      * Runs a script in a file and compares the result with the file. With {@code -Drewrite} it writes the result to the
      * file instead, so that a reviewer sees how behaviour changed. A {@linkplain Failure#script saved failure} has no
-     * results to compare: it must break no law.
+     * results to compare: it must pass by the rules of {@code drydock play --check}.
      *
      * @throws AssertionError if they differ; the message shows the first line that does
      */
     public static <S, M extends Message> void verify(Words<S, M> words, Path file) throws IOException {
-        List<String> lines = Files.readAllLines(file);
-        if (RegressionScript.marks(lines)) {
-            new RegressionScript(new Script<>(words), lines).verify(file.toString());
+        ScriptRun run = new ScriptRun(words, Files.readAllLines(file));
+        if (run.isRegression()) {
+            run.verify(file.toString());
             return;
         }
-        String result = Script.run(words, lines);
+        String result = run.transcript();
         if (System.getProperty("rewrite") != null) {
             Files.writeString(file, result);
         }

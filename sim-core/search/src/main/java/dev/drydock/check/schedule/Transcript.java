@@ -11,7 +11,6 @@ import dev.drydock.protocol.Result;
 import dev.drydock.protocol.TimerName;
 import dev.drydock.protocol.UnknownOutcome;
 import java.util.Locale;
-import java.util.Optional;
 
 /** The text forms, in transcripts, of values that all protocols share: short enough to compare by eye. */
 public final class Transcript {
@@ -71,9 +70,5 @@ public final class Transcript {
     /** Returns a constant's name in lower case, with hyphens: {@code PRE_CANDIDATE} becomes {@code pre-candidate}. */
     public static String word(String constant) {
         return constant.toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    static Optional<Integer> node(String word) {
-        return word.matches("n[1-9][0-9]*") ? Optional.of(Integer.valueOf(word.substring(1))) : Optional.empty();
     }
 }

@@ -6,6 +6,6 @@
  *
  * <p>{@code ClientLaws} checks the clients' results with the same checker as trials, and {@code LogLaws} checks a
  * replicated log. {@code ClientStyle} says which commands a protocol gets. {@code Reducer} shortens a counterexample,
- * and {@code scenario.failure} records a trial for it.
+ * and {@code scenario.failure} records a trial for it. {@code RegressionJudge} judges its saved script.
  */
 package dev.drydock.check.schedule;

@@ -220,15 +220,6 @@ class ReducerTest {
                 .hasMessageContaining("breaks Progress: " + FairEnding.NO_PROGRESS);
     }
 
-    @Test
-    void aSavedScriptOfWhichNothingIsPossibleDoesNotPass() throws IOException {
-        Path file = Files.write(
-                folder.resolve("empty.txt"), List.of("# regression: One Order", "$ group 3", "$ deliver-one n1 n2"));
-
-        assertThatThrownBy(() -> ScriptFile.verify(new CopiesWords(), file))
-                .hasMessageContaining("was not checked: only 0 of its 1 commands are possible");
-    }
-
     private static Stream<Failure> failures(Mistake mistake, int members) {
         return LongStream.rangeClosed(1, 5_000).boxed().flatMap(seed -> {
             Group<?, ?> group = CopiesWords.group(members, mistake);

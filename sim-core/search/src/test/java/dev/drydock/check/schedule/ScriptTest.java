@@ -39,8 +39,8 @@ class ScriptTest {
     void saysWhichLineMakesNoSense() {
         assertRefuses("$ begin: a script must begin with $ group", "$ begin");
         assertRefuses("$ jump: unknown command", "$ group 3", "$ jump");
-        assertRefuses("$ start x: expected a node such as n1, not 'x'", "$ group 3", "$ start x");
-        assertRefuses("$ crash n7: there is no node 7", "$ group 3", "$ crash n7");
+        assertRefuses("$ start x: there is no node 'x'; the nodes are n1 to n3", "$ group 3", "$ start x");
+        assertRefuses("$ crash n7: there is no n7; the nodes are n1 to n3", "$ group 3", "$ crash n7");
         assertRefuses("$ timeout n1 tea: unknown timer 'tea'", "$ group 3", "$ timeout n1 tea");
         assertRefuses("$ deliver-one n1 n2: there is no such message in flight", "$ group 3", "$ deliver-one n1 n2");
         assertRefuses("$ again n1 4: there is no such request", "$ group 3", "$ again n1 4");
