@@ -71,6 +71,47 @@ class RaftLabTest {
         assertThat(lackOfProgress(contract.withoutRaftLaws())).isEmpty();
     }
 
+    @Test
+    void aQuietEndingNeedsOnlyAMajority() throws IOException {
+        assertStalls(
+                "crash n3",
+                "a follower does not apply",
+                "private void replicateTo(int peer) {",
+                "private void replicateTo(int peer) { if (matchIndex[peer] == log.lastIndex() && peers.stream().anyMatch(p -> matchIndex[p] == 0)) {"
+                        + " send(peer, new AppendEntries(currentTerm, id, 0, 0, List.of(), 0)); return; }");
+    }
+
+    @Test
+    void aPauseDoesNotHideAStallOfABusyLeader() throws IOException {
+        assertStalls(
+                "lose-one n1 n2\n$ lose-one n1 n3",
+                "no new write is acknowledged",
+                "if (timeout == Timeout.HEARTBEAT) {",
+                "if (timeout == Timeout.HEARTBEAT) { if (busy) { busy = false; return; }",
+                "private void replicate() {",
+                "boolean busy; private void replicate() { if (busy && commitIndex < log.lastIndex() - 1) {"
+                        + " peers.forEach(p -> send(p, new AppendEntries(currentTerm, id, 0, 0, List.of(), 0))); return; }",
+                "log.append(new Entry(currentTerm, command));",
+                "busy = true; log.append(new Entry(currentTerm, command));");
+    }
+
+    private void assertStalls(String afterWrite, String says, String... edits) throws IOException {
+        Grading grading = new Grading(Grading.edited(edits), folder);
+        Path script = Files.writeString(folder.resolve("stall.txt"), """
+                # regression: Progress
+                $ protocol lab-raft
+                $ group 3 rules=none
+                $ start
+                $ timeout n1 election
+                $ deliver
+                $ write n1 a
+                $ %s
+                $ expect progress
+                """.formatted(afterWrite));
+
+        assertThat(grading.replay("Progress after faults", script).reason()).contains("still fails", says);
+    }
+
     private static <S, M extends Message, O extends Record> ProtocolContract<S, M, O> withoutOwnInvariants(
             ProtocolProvider<S, M, O> lab) {
         return new ProtocolContract<>(new ForwardingProvider<S, M, O>(lab) {

@@ -21,8 +21,8 @@ final class Recovery {
         Stage stage = quiet(copies.get());
         try {
             if (replicated == Replicated.WORDS) {
-                return FairEnding.obstacle(stage.group(), true)
-                        .or(() -> FairEnding.waitingClient(quiet(copies.get()).group()))
+                return FairEnding.inAnyEnding(
+                                stage.group(), () -> quiet(copies.get()).group())
                         .map(Breach::how);
             } else if (!acknowledges(stage, replicated)) {
                 return Optional.of(FairEnding.NO_PROGRESS);

@@ -10,10 +10,11 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /**
  * Lets a group run without faults until a new request is served: all nodes start, all links work, timers fire in the
- * order in which they are due, and clients ask the leader, or each node in turn. A Raft must first reach a {@link QuietEnding}.
+ * order in which they are due, and clients ask the leader, or each node in turn. A Raft must also reach a {@link QuietEnding}.
  */
 public final class FairEnding {
     /** The name of the law that this must be possible. */
@@ -54,18 +55,27 @@ public final class FairEnding {
      * @param reads false to ask only for the write, as also happens if the protocol serves no reads
      */
     public static Optional<Breach> obstacle(Group<?, ?> group, boolean reads) {
-        return new FairEnding(group, null).obstacle(reads);
+        return new FairEnding(group, null).unserved(reads);
     }
 
-    /** Like {@link #obstacle(Group, boolean)}, and adds each event to a list just before it happens. */
-    public static Optional<Breach> obstacle(Group<?, ?> group, boolean reads, List<Event> events) {
-        return new FairEnding(group, events).obstacle(reads);
+    /**
+     * Like {@link #obstacle(Group, boolean)}, with reads. A group that does not even serve new requests is reported for that.
+     *
+     * @param quietFirst whether a {@link QuietEnding} comes first. It shows some stalls and ends others, so neither choice finds all
+     * @param events gets each event just before it happens; may be null
+     */
+    public static Optional<Breach> inOneEnding(Group<?, ?> group, boolean quietFirst, List<Event> events) {
+        Optional<Breach> stall =
+                quietFirst ? QuietEnding.obstacle(group, new FairSteps(group, events)) : Optional.empty();
+        return new FairEnding(group, events).unserved(true).or(() -> stall);
     }
 
-    /** A group that does not even serve new requests is reported for that. */
-    private Optional<Breach> obstacle(boolean reads) {
-        Optional<Breach> stall = QuietEnding.obstacle(group, new FairSteps(group, listed));
-        return unserved(reads).or(() -> stall);
+    /** Decides {@code expect progress}. It uses up the group in the first kind of ending, and a copy in each of the others. */
+    public static Optional<Breach> inAnyEnding(Group<?, ?> group, Supplier<Group<?, ?>> copies) {
+        boolean owesQuiet = QuietEnding.isOwed(group);
+        return inOneEnding(group, true, null)
+                .or(() -> owesQuiet ? obstacle(copies.get(), true) : Optional.empty())
+                .or(() -> waitingClient(copies.get()));
     }
 
     private Optional<Breach> unserved(boolean reads) {

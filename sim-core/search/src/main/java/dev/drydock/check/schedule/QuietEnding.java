@@ -52,22 +52,31 @@ public final class QuietEnding {
     static Optional<Breach> obstacle(Group<?, ?> group, FairSteps run) {
         if (!isOwed(group)) {
             return Optional.empty();
-        } else if (stallsWithMinorityDown(group, run)) {
-            return breach(UNANSWERED);
         }
-        run.endFaults();
-        return run.waitsFor(() -> isReached(group))
-                ? Optional.empty()
-                : breach(owesAnswer(group) ? UNANSWERED : UNAPPLIED);
+        return withMinorityDown(group, run)
+                .or(() -> {
+                    run.endFaults();
+                    return stall(group, run);
+                })
+                .flatMap(QuietEnding::breach);
     }
 
-    /** With learners, a majority need not be a quorum. So this counts only a stall that further writes end. */
-    private static boolean stallsWithMinorityDown(Group<?, ?> group, FairSteps run) {
+    private static Optional<String> stall(Group<?, ?> group, FairSteps run) {
+        return run.waitsFor(() -> isReached(group))
+                ? Optional.empty()
+                : Optional.of(owesAnswer(group) ? UNANSWERED : UNAPPLIED);
+    }
+
+    /** With learners, a majority need not be a quorum. So a missing answer counts only if further writes get one. */
+    private static Optional<String> withMinorityDown(Group<?, ?> group, FairSteps run) {
         long down = members(group).filter(node -> !node.isUp()).count();
         group.mend();
-        if (down == 0 || 2 * down >= members(group).count() || run.waitsFor(() -> !owesAnswer(group))) {
-            return false;
-        }
+        return down == 0 || 2 * down >= members(group).count()
+                ? Optional.empty()
+                : stall(group, run).filter(how -> !owesAnswer(group) || servesFurtherWrites(group, run));
+    }
+
+    private static boolean servesFurtherWrites(Group<?, ?> group, FairSteps run) {
         int before = group.acknowledged();
         return run.serves(
                 FairRun.ROUNDS,

@@ -46,7 +46,7 @@ public final class Rehearsal {
     /** Like {@link #lawsBroken}, but if there are none, returns {@link FairEnding#LAW} if the group is then stuck. */
     public List<String> lawsBrokenOrStuck() {
         Replay replay = new Replay(group, recording.schedule(true), Optional.empty(), new TreeMap<>(), this::isLast);
-        replay.endFairly();
+        replay.endFairly(false);
         return laws(replay);
     }
 

@@ -77,14 +77,15 @@ final class Replay {
         return number;
     }
 
-    /** Unless a law is broken or the steps were cut off, goes on as {@code expect progress} does, which may break {@link FairEnding#LAW}. */
-    void endFairly() {
+    /** Unless a law is broken or the steps were cut off, tries one ending of {@code expect progress}, which may break {@link FairEnding#LAW}. */
+    void endFairly(boolean quietFirst) {
         if (!violations.isEmpty() || cutOff) {
             return;
         }
         group.origins().begin(Integer.MAX_VALUE);
         try {
-            violations = FairEnding.obstacle(group, true).stream().toList();
+            violations =
+                    FairEnding.inOneEnding(group, quietFirst, null).stream().toList();
         } catch (RuntimeException | StackOverflowError | AssertionError failure) {
             thrown = Optional.of(failure);
             violations = List.of(FairEnding.failsWith(Reducer.lawOf(failure)));

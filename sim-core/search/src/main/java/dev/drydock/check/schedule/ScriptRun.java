@@ -41,16 +41,20 @@ final class ScriptRun {
         return judge != null;
     }
 
+    private Group<?, ?> copy() {
+        Script<?, ?> copy = new Script<>(words);
+        performed.forEach(copy::perform);
+        return copy.group();
+    }
+
     private void perform(int number, String command) {
         // The words of a test know their protocol, and the invariants are looked at in the end.
         if (isRegression() && (command.startsWith("protocol ") || command.equals(Failure.EXPECTATION))) {
             return;
         } else if (isRegression() && command.equals(Failure.PROGRESS)) {
-            Script<?, ?> copy = new Script<>(words);
-            performed.forEach(copy::perform);
+
             script.group().transcribe(line -> {});
-            FairEnding.obstacle(script.group(), true)
-                    .or(() -> FairEnding.waitingClient(copy.group()))
+            FairEnding.inAnyEnding(script.group(), this::copy)
                     .ifPresentOrElse(breach -> violations.add(breach.text()), () -> judge.met(command));
             return;
         }

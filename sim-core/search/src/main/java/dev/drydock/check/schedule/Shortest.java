@@ -28,6 +28,10 @@ final class Shortest {
     private Optional<Throwable> located = Optional.empty();
 
     private boolean swept;
+
+    /** Which ending shows a lack of progress. The first schedule decides that. */
+    private boolean quietFirst = true;
+
     private long work;
     private boolean refused;
     private boolean otherLaw;
@@ -104,7 +108,7 @@ final class Shortest {
     private String obstacleAtStart(int ofMembers) {
         if (!obstaclesAtStart.containsKey(ofMembers)) {
             Replay replay = new Replay(groups.open(ofMembers, spares), List.of(), Optional.empty(), new TreeMap<>());
-            replay.endFairly();
+            replay.endFairly(quietFirst);
             work += replay.tried();
             obstaclesAtStart.put(ofMembers, replay.obstacle());
         }
@@ -138,9 +142,14 @@ final class Shortest {
         Optional<Set<Origin>> kept = onlyThese.filter(any -> !isOfProgress());
         Replay replay = new Replay(group, steps, kept, equal);
         if (isOfProgress()) {
-            replay.endFairly();
+            replay.endFairly(quietFirst);
         }
         work += replay.tried();
+        if (best == null && isOfProgress() && quietFirst && replay.violations().isEmpty()) {
+            quietFirst = false;
+            quietFirst = !play(groups.open(ofMembers, ofSpares), ofMembers, ofSpares, steps, onlyThese, equal);
+            return !quietFirst;
+        }
         if (replay.violationOf(law).isEmpty()
                 || (best != null && !replay.obstacle().equals(best.obstacle()))) {
             otherLaw |= !replay.violations().isEmpty();

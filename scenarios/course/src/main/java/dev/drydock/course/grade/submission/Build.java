@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 /** Builds a submission: Java sources become a folder of classes that {@code --plugin} accepts. */
 public final class Build {
     private static final int MOST_LINES = 60;
+    private static final int ROOM = 1 << 20;
 
     private final Points points;
     private final Submission submission;
@@ -121,10 +122,31 @@ public final class Build {
         return submission.files().values().stream().map(StudentFile::shown).collect(Collectors.joining(", "));
     }
 
+    /** Compilers report a full disk like any other error, and that must not cost a student points. */
+    private void requireRoom() {
+        try {
+            Path probe = Files.createTempFile("drydock-room", "");
+            try {
+                Files.write(probe, new byte[ROOM]);
+            } finally {
+                Files.delete(probe);
+            }
+            if (submission.program().isPresent()
+                    && Files.isWritable(submission.folder())
+                    && Files.getFileStore(submission.folder()).getUsableSpace() < ROOM) {
+                throw new IOException("the disk of " + submission.folder() + " is full");
+            }
+        } catch (IOException e) {
+            throw new EnvironmentException(
+                    "a build needs 1 MiB of free disk space (" + e.getMessage() + "); free some, and grade again", e);
+        }
+    }
+
     private Outcome outcome(Tool.Result result) {
         if (result.status() == 0) {
             return Outcome.passed(names());
         }
+        requireRoom();
         Stream<String> quoted = result.text().lines().limit(MOST_LINES).map(line -> " " + line);
         return Outcome.failed(Stream.concat(Stream.of("The submission does not compile."), quoted)
                 .collect(Collectors.joining("\n")));

@@ -91,12 +91,16 @@ final class CanvasNames {
         return left.size();
     }
 
-    /** Returns true if some files have one solution, apart from its backups, its numbered copies and the skeleton. */
+    /** Returns true if some files have one solution, apart from backups and numbered copies of the wanted file. */
     static boolean isOneStudents(Points points, List<Upload> files) {
         List<Upload> current = files.stream()
                 .filter(file -> FileNames.backupWords(file.belowTop()) == 0)
                 .toList();
-        return withoutVersions(points, solutions(points, current), false) == 1;
+        return solutions(points, current).stream()
+                        .map(file -> byName(points, file).isPresent() ? FileNames.original(file.name()) : file.name())
+                        .distinct()
+                        .count()
+                == 1;
     }
 
     /** Returns the files that could each be a different student's. */
@@ -104,18 +108,23 @@ final class CanvasNames {
         List<Upload> work = files.stream()
                 .filter(file -> Submission.mayBeWhole(points, file.name()) || isText(file.name()))
                 .toList();
+        Optional<Candidate> named =
+                work.stream().flatMap(file -> byName(points, file).stream()).findFirst();
         return work.size() > 1
                         && work.stream()
                                 .anyMatch(file -> candidate(points, file).isPresent())
-                ? work.stream().filter(file -> !isHelper(points, file)).toList()
+                ? work.stream().filter(file -> !isHelper(points, file, named)).toList()
                 : work;
     }
 
     /** A Java file that lacks the type of its name may be another student's broken solution. */
-    private static boolean isHelper(Points points, Upload upload) {
+    private static boolean isHelper(Points points, Upload upload, Optional<Candidate> named) {
+        Optional<Candidate> own = candidate(points, upload);
+        if (own.isPresent()) {
+            return named.filter(main -> main.uses(own.get())).isPresent();
+        }
         String name = FileNames.original(upload.name()).replaceFirst(".*/", "");
         return !FileNames.isArchive(name)
-                && candidate(points, upload).isEmpty()
                 && (!name.endsWith(".java")
                         || new JavaSource(upload.read(StudentFile::text).orElse("")).declares(FileNames.stem(name)));
     }
@@ -128,6 +137,10 @@ final class CanvasNames {
                 .findFirst();
     }
 
+    private static Optional<Candidate> byName(Points points, Upload upload) {
+        return candidate(points, upload).filter(each -> each.fit() == Candidate.Fit.NAME);
+    }
+
     /** Counts solutions without numbered copies and a leftover skeleton. Equal names are copies only in a marked export. */
     private static int withoutVersions(Points points, List<Upload> files, boolean isMarked) {
         if (files.size() < 2
@@ -135,9 +148,8 @@ final class CanvasNames {
             return files.size();
         }
         return (int) files.stream()
-                .filter(file -> candidate(points, file)
-                        .filter(each -> each.isSkeleton() && each.fit() == Candidate.Fit.NAME)
-                        .isEmpty())
+                .filter(file ->
+                        byName(points, file).filter(Candidate::isSkeleton).isEmpty())
                 .map(file -> FileNames.original(file.name()))
                 .distinct()
                 .count();

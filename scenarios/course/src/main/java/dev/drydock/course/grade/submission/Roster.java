@@ -86,11 +86,7 @@ public final class Roster implements AutoCloseable {
             if (wrapper.isEmpty()) {
                 return files;
             }
-            if (files.stream().map(Upload::top).anyMatch(top -> top.endsWith("/") && !top.equals(wrapper))) {
-                warnings.add(
-                        "the folder " + wrapper
-                                + " counts as the class, since the others are empty; if it is one student's, unzip the class and grade its folder");
-            }
+
             files.stream()
                     .filter(file -> !file.top().equals(wrapper))
                     .forEach(file -> leftOut.add(file.name() + " (outside " + wrapper + ")"));
@@ -104,7 +100,7 @@ public final class Roster implements AutoCloseable {
     }
 
     /** Returns the folder of all submissions that a zip was made from; empty if there is none. */
-    private static String wrapper(List<Upload> files, Points points) {
+    private String wrapper(List<Upload> files, Points points) {
         List<Upload> filled = files.stream().filter(Upload::hasContent).toList();
         List<String> tops = (filled.isEmpty() ? files : filled)
                 .stream()
@@ -119,8 +115,15 @@ public final class Roster implements AutoCloseable {
                 || ExportName.of(tops.getFirst()).isPresent()) {
             return "";
         }
+        if (filled.isEmpty() || filled.size() == files.size()) {
+            return tops.getFirst();
+        }
         // Beside empty folders, it may belong to the only student who has handed in.
-        return filled.size() < files.size() && CanvasNames.isOneStudents(points, filled) ? "" : tops.getFirst();
+        boolean isStudents = CanvasNames.isOneStudents(points, filled);
+        warnings.add("only one folder has files, and " + tops.getFirst() + " counts as "
+                + (isStudents ? "one student" : "the class")
+                + "; if that is wrong, unzip the class and grade its folder");
+        return isStudents ? "" : tops.getFirst();
     }
 
     private static boolean isSkipped(String top) {

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
@@ -137,10 +138,11 @@ final class RosterTest {
         "all/jos\u00e9/Raft.java all/jose\u0301/Mine.java all/jose\u0301/Util.java, 2, Unicode",
         "all/a.java all/b.java all/c.java README.txt, 3,",
         "all/a/Raft.java all/b/Raft.java all/c.zip late/, 3, all/ counts as the class",
-        "a/Raft.java a/old/Raft.java a/Raft-1.java b/ c/, 3,",
+        "a/Raft.java a/old/Raft.java a/Raft-1.java b/ c/, 3, a/ counts as one student",
+        "all/team-1.java all/team-2.java all/team-3.java late/, 3, counts as the class",
         "a.java handout_2026_10_v2.pdf, 1, may not come",
         "a_1_1_Raft.java a_1_2_Util.java b_2_3_Raft.java c_3_4_Raft.java, 3, as on Canvas: a_1_*;",
-        "a/Raft.java a/Util.java b/ c/, 3,"
+        "a/Raft.java a/Util.java b/ c/, 3, a/ counts as one student"
     })
     void doubtfulClasses(String names, int students, String warning) throws IOException {
         List<String> entries = new ArrayList<>();
@@ -159,6 +161,17 @@ final class RosterTest {
         Files.createDirectory(folder.resolve("all"));
         try (Roster roster = new Roster(folder, RAFT, folder.resolve("out"))) {
             assertThat(roster.warnings()).singleElement().asString().contains("all counts as one student");
+        }
+    }
+
+    @Test
+    void aLibraryThatAnswersForItsUserIsNoSecondSolution() throws IOException {
+        Object[] entries = Stream.of("a_1", "b_2", "c_3")
+                .flatMap(who -> Stream.of(who + "_1_node.py", "import wire", who + "_2_wire.py", "init_ok"))
+                .toArray();
+        try (Roster roster = roster(Points.read(LABS.resolve("broadcast/points.yaml")), zip(entries))) {
+            assertThat(roster.submissions()).hasSize(3);
+            assertThat(roster.warnings()).isEmpty();
         }
     }
 

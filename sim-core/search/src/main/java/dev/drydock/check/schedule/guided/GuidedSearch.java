@@ -268,7 +268,7 @@ public final class GuidedSearch<S, M extends Message, O extends Record> {
                     case STRESS -> stress();
                 };
                 if (endsFairly && progress && driver.owesProgress()) {
-                    ending = Optional.of(Healing.endFairly(driver.group, time.matters()));
+                    ending = Optional.of(Healing.endFairly(driver.group, driver.dice.below(4) > 0, time.matters()));
                 }
             });
         }

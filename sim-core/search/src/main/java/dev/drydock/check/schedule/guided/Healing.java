@@ -81,12 +81,12 @@ final class Healing {
     }
 
     /** Uses up a group in a fair ending, after which one client sends several requests. */
-    static Outcome endFairly(Group<?, ?> group, boolean timeMatters) {
+    static Outcome endFairly(Group<?, ?> group, boolean quietFirst, boolean timeMatters) {
         List<Event> events = new ArrayList<>();
         Optional<Breach> obstacle;
         boolean harmed;
         try {
-            obstacle = FairEnding.obstacle(group, true, events);
+            obstacle = FairEnding.inOneEnding(group, quietFirst, events);
             if (obstacle.isEmpty()) {
                 ReturningClient.visit(group, events);
             }
