@@ -4,34 +4,33 @@ import dev.drydock.live.orchestration.ContainerEvent;
 import dev.drydock.live.orchestration.ContainerEvent.What;
 import dev.drydock.live.orchestration.ContainerTimeline;
 import dev.drydock.live.orchestration.UpdateProgress;
+import dev.drydock.orchestrator.deployment.DeploymentObserver;
+import dev.drydock.orchestrator.deployment.DeploymentRun;
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
-import dev.drydock.sim.Entity;
-import dev.drydock.sim.Simulation;
+import dev.drydock.orchestrator.deployment.PlannedChange;
 import dev.drydock.sim.container.Behaviour;
 import dev.drydock.sim.container.Container;
-import dev.drydock.sim.container.ContainerObserver;
 import dev.drydock.sim.container.ContainerSpec;
-import dev.drydock.sim.container.Docker;
-import dev.drydock.sim.machine.Machines;
-import dev.drydock.sim.orchestration.Course;
-import dev.drydock.sim.orchestration.Orchestrator;
+import dev.drydock.sim.measure.MeasureSpec;
+import dev.drydock.sim.measure.TrialRun;
 import dev.drydock.sim.orchestration.RolloutStatus;
-import dev.drydock.sim.orchestration.World;
+import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
+import dev.drydock.trial.TrialSpec;
+import dev.drydock.trial.Trials;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** One simulated trial of a deployment, recorded in the same form as events of a real engine. */
-final class ModelledCourse extends Entity implements ContainerObserver, Course {
-    private final Simulation simulation;
-    private final DeploymentSpec spec;
-    private final Orchestrator orchestrator;
+final class ModelledCourse implements DeploymentObserver {
+    private final TrialRun trial;
     private final long stopLagNanos;
     private final List<ContainerEvent> moments = new ArrayList<>();
     private final List<UpdateProgress> progress = new ArrayList<>();
-    private final Map<String, RolloutStatus> statuses = new LinkedHashMap<>();
+    private final List<Long> zeros = new ArrayList<>(List.of(0L));
     /**
      * Behaviour of the revisions of each container in the order in which they appeared, by its name, which is that of
      * its workload.
@@ -45,15 +44,9 @@ final class ModelledCourse extends Entity implements ContainerObserver, Course {
         }
     }
 
-    private ModelledCourse(DeploymentSpec spec, long stopLagNanos, Simulation simulation) {
-        super(simulation);
+    private ModelledCourse(TrialRun trial, long stopLagNanos) {
+        this.trial = trial;
         this.stopLagNanos = stopLagNanos;
-        this.spec = spec;
-        this.simulation = simulation;
-        Machines machines = new Machines(spec.machines().machines());
-        Docker engine = new Docker(simulation, machines, spec.machines().registry());
-        engine.observeProcesses(this);
-        this.orchestrator = spec.orchestrator().create(new World(simulation, machines, engine, this), spec.workloads());
     }
 
     /**
@@ -63,24 +56,22 @@ final class ModelledCourse extends Entity implements ContainerObserver, Course {
      * @param stopLagNanos the part of each stop that passes before the process is signalled
      */
     static List<ContainerTimeline> of(DeploymentSpec spec, long stopLagNanos, long seed) {
-        ModelledCourse course = new ModelledCourse(spec, stopLagNanos, new Simulation(seed));
-        return course.run();
+        // As on the real engine, the start is cold, and the changes come at the same times in every trial.
+        RandomStream random = new RandomStream(1);
+        List<PlannedChange> changes = spec.changes().stream()
+                .map(each -> new PlannedChange(Distribution.constant(each.at().sample(random)), each.change()))
+                .toList();
+        MeasureSpec cold = MeasureSpec.lasting(spec.measure().durationNanos());
+        DeploymentSpec fixed =
+                new DeploymentSpec(spec.machines(), spec.orchestrator(), spec.workloads(), changes, cold);
+        TrialRun trial = Trials.of(new TrialSpec(Optional.empty(), Optional.empty(), Optional.of(fixed)), seed, null);
+        ModelledCourse course = new ModelledCourse(trial, stopLagNanos);
+        DeploymentRun.in(trial).observe(course);
+        trial.run(seed, 1, () -> false);
+        return course.timelines();
     }
 
-    private List<ContainerTimeline> run() {
-        orchestrator.start();
-        List<Long> zeros = new ArrayList<>();
-        zeros.add(0L);
-        RandomStream random = new RandomStream(1);
-        for (int i = 0; i < spec.changes().size(); i++) {
-            long at = spec.changes().get(i).at().sample(random);
-            if (at < spec.measure().durationNanos()) {
-                simulation.schedule(this, at, 0, i);
-                zeros.add(at);
-            }
-        }
-        zeros.sort(null);
-        simulation.runUntil(spec.measure().durationNanos());
+    private List<ContainerTimeline> timelines() {
         ContainerTimeline all = new ContainerTimeline(moments, progress);
         List<ContainerTimeline> parts = new ArrayList<>();
         for (int i = 0; i < zeros.size(); i++) {
@@ -91,8 +82,8 @@ final class ModelledCourse extends Entity implements ContainerObserver, Course {
     }
 
     @Override
-    protected void handle(int kind, long argument, Object payload) {
-        orchestrator.change(spec.changes().get((int) argument).change());
+    public void asked() {
+        zeros.add(trial.now());
     }
 
     private void tell(Container container, What what) {
@@ -104,7 +95,7 @@ final class ModelledCourse extends Entity implements ContainerObserver, Course {
         }
         int code = what == What.ENDED ? container.exitCode() : 0;
         moments.add(new ContainerEvent(
-                simulation.now() + (what == What.STOPPING ? stopLagNanos : 0),
+                trial.now() + (what == What.STOPPING ? stopLagNanos : 0),
                 what,
                 workload,
                 String.valueOf(container.id()),
@@ -136,9 +127,7 @@ final class ModelledCourse extends Entity implements ContainerObserver, Course {
 
     @Override
     public void rollout(String workload, RolloutStatus status) {
-        if (statuses.put(workload, status) != status) {
-            progress.add(new UpdateProgress(simulation.now(), workload, state(status), ""));
-        }
+        progress.add(new UpdateProgress(trial.now(), workload, state(status), ""));
     }
 
     private static UpdateProgress.State state(RolloutStatus status) {

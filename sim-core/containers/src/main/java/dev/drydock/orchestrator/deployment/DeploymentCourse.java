@@ -50,6 +50,7 @@ final class DeploymentCourse implements Course, MachineObserver {
 
     private Consumer<String> killed = workload -> {};
     private Runnable wantedChanged = () -> {};
+    private DeploymentObserver observer = new DeploymentObserver() {};
 
     /** The updates of one workload. */
     private static final class Rollouts {
@@ -126,6 +127,15 @@ final class DeploymentCourse implements Course, MachineObserver {
         wantedChanged = listener;
     }
 
+    void observe(DeploymentObserver only) {
+        observer = only;
+    }
+
+    @Override
+    public void resized(String workload, int revision, int replicas) {
+        observer.resized(workload, revision, replicas);
+    }
+
     Window window() {
         return window;
     }
@@ -160,6 +170,7 @@ final class DeploymentCourse implements Course, MachineObserver {
     /** Records that an operator asks for something. */
     void asked(String text) {
         record(Kind.ASKED, "-", text);
+        observer.asked();
     }
 
     private Rollouts rollouts(String workload) {
@@ -182,6 +193,7 @@ final class DeploymentCourse implements Course, MachineObserver {
         }
         all.status = status;
         all.changed = simulation.now();
+        observer.rollout(workload, status);
     }
 
     private void end(String workload, Rollouts all, RolloutStatus status) {

@@ -22,6 +22,7 @@ import dev.drydock.sim.machine.Machines;
 import dev.drydock.sim.measure.EndState;
 import dev.drydock.sim.measure.Part;
 import dev.drydock.sim.measure.Sampled;
+import dev.drydock.sim.measure.TrialRun;
 import dev.drydock.sim.orchestration.Change;
 import dev.drydock.sim.orchestration.Decision;
 import dev.drydock.sim.orchestration.Obstacle;
@@ -133,6 +134,20 @@ public final class DeploymentRun extends Entity implements Part, EndState, Conta
         course.onKill(watch::killed);
         course.onWantedChanged(() -> meters.forEach(ReplicaMeter::wantedChanged));
         engine.observeProcesses(this);
+    }
+
+    /** Returns the deployment of a trial that has one. */
+    public static DeploymentRun in(TrialRun trial) {
+        return (DeploymentRun) trial.parts().stream()
+                .filter(DeploymentRun.class::isInstance)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Sets the only observer, before the start. */
+    public void observe(DeploymentObserver observer) {
+        engine.observeProcesses(observer);
+        course.observe(observer);
     }
 
     public World world() {
