@@ -119,6 +119,14 @@ final class ChangeProgress {
                 } else if (!scales) {
                     endings.add(left.failedUpdate(status));
                 }
+            } else if (each.change() instanceof Change.Drain(int machine)
+                    && left.isDraining(machine, orchestrator.obstacle(machine).isPresent())) {
+                endings.add(Ending.of(
+                        workload,
+                        Ending.State.UNFINISHED,
+                        true,
+                        "the drain is still moving " + workload + " at the end",
+                        "a longer duration would let it go on"));
             }
         }
         return endings;

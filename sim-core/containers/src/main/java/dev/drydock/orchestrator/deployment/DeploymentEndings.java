@@ -98,7 +98,11 @@ final class DeploymentEndings implements ContainerObserver, MachineObserver {
 
     /** True if a machine is off, cut off or drained, or the orchestrator has not yet noticed its return. */
     private boolean isAway(int machine) {
-        return drained[machine] || !world.machines().isReachable(machine) || !orchestrator.isReady(machine);
+        return drained[machine] || isDown(machine);
+    }
+
+    private boolean isDown(int machine) {
+        return !world.machines().isReachable(machine) || !orchestrator.isReady(machine);
     }
 
     /**
@@ -108,6 +112,8 @@ final class DeploymentEndings implements ContainerObserver, MachineObserver {
      */
     List<Ending> now(List<ReplicaCounts> replicas, ChangeProgress changes, boolean groupIsDown) {
         boolean keptAway = groupIsDown || IntStream.range(0, drained.length).anyMatch(this::isAway);
+        boolean onlyDrained =
+                keptAway && !groupIsDown && IntStream.range(0, drained.length).noneMatch(this::isDown);
         Map<String, List<Container>> containers = new TreeMap<>();
         for (int machine = 0; machine < drained.length; machine++) {
             engine.containers(machine)
@@ -127,7 +133,8 @@ final class DeploymentEndings implements ContainerObserver, MachineObserver {
                     orchestrator.obstacle(counts.workload()),
                     now,
                     now - Math.max(version.lastEvent(), lastMachineEvent),
-                    keptAway);
+                    keptAway,
+                    onlyDrained);
             List<Ending> found = new ArrayList<>();
             left.crashLoop().ifPresent(found::add);
             found.addAll(changes.endings(counts.workload(), left));

@@ -9,6 +9,7 @@ import dev.drydock.sim.container.Container;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.Obstacle;
 import dev.drydock.sim.orchestration.RolloutStatus;
+import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param obstacle what the orchestrator knows to be in the way
  * @param quietNanos time since the last event of its containers or of any machine
  * @param keptAway true if the scenario still keeps a machine or the managers away, so that replicas may be missing
+ * @param onlyDrained true if drains are the only reason for that
  */
 record WorkloadEnding(
         VersionWatch version,
@@ -27,7 +29,8 @@ record WorkloadEnding(
         Optional<Obstacle> obstacle,
         long nowNanos,
         long quietNanos,
-        boolean keptAway) {
+        boolean keptAway,
+        boolean onlyDrained) {
 
     private String name() {
         return counts.workload();
@@ -67,6 +70,28 @@ record WorkloadEnding(
         }
         boolean busy = containers.stream().anyMatch(this::isInTransit);
         return busy || (!isBlocked() && quietNanos < Completeness.PATIENCE_NANOS + plannedPause());
+    }
+
+    /** True if replicas that a drain has moved are on their way back. */
+    boolean isReturning() {
+        return onlyDrained
+                && isShort()
+                && !isBlocked()
+                && !hangs()
+                && version.crashes().count() == 0
+                && isMoving();
+    }
+
+    /** True if an unfinished drain waits for its replicas to come back, or to leave with nothing in their way. */
+    boolean isDraining(int machine, boolean obstructed) {
+        boolean stays = obstructed || version.current().kind() == WorkloadSpec.Kind.GLOBAL;
+        return isReturning()
+                || (onlyDrained
+                        && containers.stream()
+                                .filter(each -> each.machine() == machine)
+                                .anyMatch(each -> stays
+                                        ? each.state() == Container.State.STOPPING
+                                        : each.state().hasProcess()));
     }
 
     private boolean isInTransit(Container container) {
@@ -135,7 +160,8 @@ record WorkloadEnding(
     private Ending shortage() {
         String share = counts.serving() + " of " + CountText.of(counts.wanted(), "replica") + " serving";
         boolean hangs = hangs();
-        if (!hangs && !keptAway && (!isBlocked() || containers.stream().anyMatch(this::isInTransit))) {
+        if (isReturning()
+                || (!hangs && !keptAway && (!isBlocked() || containers.stream().anyMatch(this::isInTransit)))) {
             return Ending.noted(name(), State.RECOVERING, "the trial ends while " + name() + " has " + share);
         }
         boolean down = counts.serving() == 0;

@@ -51,7 +51,8 @@ public final class Completeness {
     public static Verdict verdict(List<String> missing, List<Ending> endings) {
         List<String> wrong = new ArrayList<>(missing);
         endings.stream()
-                .filter(ending -> ending.fails() && !ending.state().isFailedUpdate())
+                .filter(ending ->
+                        ending.fails() && !ending.state().isFailedUpdate() && ending.state() != Ending.State.UNFINISHED)
                 .forEach(ending -> wrong.add(ending.explained()));
         return endings.stream()
                 .filter(ending -> wrong.isEmpty() && ending.state() == Ending.State.UNFINISHED)
