@@ -3,6 +3,7 @@ package dev.drydock.verdict;
 import dev.drydock.record.Ending;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.record.Verdict;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -19,7 +20,11 @@ public final class Endings {
 
     /** Returns the endings of a variant, the worst first. */
     public static List<Ending> of(VariantRecord variant) {
-        return variant.verdicts().stream()
+        return in(variant.verdicts());
+    }
+
+    static List<Ending> in(List<Verdict> checks) {
+        return checks.stream()
                 .flatMap(verdict -> verdict.endings().stream())
                 .sorted(WORST_FIRST)
                 .toList();

@@ -5,6 +5,7 @@ import dev.drydock.record.Ending;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.Verdict.Status;
@@ -13,12 +14,18 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Decides whether the updates of some workloads succeed: they finish in every trial, the orchestrator never calls them
+ * Decides whether updates or a drain succeed: they finish in every trial, the orchestrator never calls them
  * failed, the workloads are whole afterwards, and no check of the run fails.
  *
- * @param workloads those that are updated
+ * @param workloads those that are updated; for a drain, all
+ * @param trial the only one whose status is asked for; empty for all of the variant
  */
-public record UpdateVerdict(VariantRecord variant, List<String> workloads) {
+public record UpdateVerdict(VariantRecord variant, List<String> workloads, Optional<TrialRecord> trial) {
+    /** Creates the verdict of all trials. */
+    public UpdateVerdict(VariantRecord variant, List<String> workloads) {
+        this(variant, workloads, Optional.empty());
+    }
+
     /** Returns the verdict of each variant that has a finished trial. */
     public static List<UpdateVerdict> of(RunRecord run, List<String> workloads) {
         return Variants.begun(run).variants().stream()
@@ -48,14 +55,14 @@ public record UpdateVerdict(VariantRecord variant, List<String> workloads) {
 
     /** Returns the worst ending that fails the update, whether or not it would fail a scenario that asks for it. */
     public Optional<Ending> failure() {
-        return Endings.of(variant).stream()
-                .filter(ending -> ending.fails() || (workloads.contains(ending.subject()) && !isOpen(ending)))
+        return Endings.in(checks()).stream()
+                .filter(ending -> !isOpen(ending) && (ending.fails() || workloads.contains(ending.subject())))
                 .findFirst();
     }
 
     /** Returns an ending of an updated workload that a longer trial would not have. */
     public Optional<Ending> open() {
-        return Endings.of(variant).stream()
+        return Endings.in(checks()).stream()
                 .filter(ending -> isOpen(ending)
                         && (workloads.contains(ending.subject()) || ending.state() == Ending.State.UNFINISHED))
                 .findFirst();
@@ -70,17 +77,22 @@ public record UpdateVerdict(VariantRecord variant, List<String> workloads) {
 
     /** Returns a check that failed, such as {@link Checks#COMPLETE} if some workload never had all its replicas. */
     public Optional<Verdict> brokenCheck() {
-        return variant.verdicts().stream()
+        return checks().stream()
                 .filter(verdict -> verdict.status() == Status.BROKEN)
+                // A drain that is under way fails a scenario, but here it only needs more time.
+                .filter(verdict -> verdict.endings().stream().noneMatch(ending -> ending.fails() && isOpen(ending)))
                 .findFirst();
     }
 
     /** Returns a workload whose update the orchestrator called failed in some trial, even if it finished later. */
     public Optional<String> late() {
         return workloads.stream()
-                .filter(workload -> summary(workload, Measures.ROLLOUTS_FAILED)
-                        .filter(failures -> failures.max() > 0)
-                        .isPresent())
+                .filter(workload ->
+                        trial.map(one -> one.measures().getOrDefault(name(workload, Measures.ROLLOUTS_FAILED), 0.0))
+                                        .or(() -> summary(workload, Measures.ROLLOUTS_FAILED)
+                                                .map(MeasureSummary::max))
+                                        .orElse(0.0)
+                                > 0)
                 .findFirst();
     }
 
@@ -109,6 +121,14 @@ public record UpdateVerdict(VariantRecord variant, List<String> workloads) {
 
     /** Returns a measure of a workload, such as {@link Measures#ROLLOUT}. */
     public Optional<MeasureSummary> summary(String workload, String measure) {
-        return Variants.summary(variant, workload.replace('.', '-') + "." + measure);
+        return Variants.summary(variant, name(workload, measure));
+    }
+
+    private static String name(String workload, String measure) {
+        return workload.replace('.', '-') + "." + measure;
+    }
+
+    private List<Verdict> checks() {
+        return trial.map(TrialRecord::verdicts).orElse(variant.verdicts());
     }
 }

@@ -13,12 +13,8 @@ import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine;
 
-/**
- * Prints the course of a drain, or of any change on a real Kubernetes control plane.
- *
- * @param bounded true if the user has set the duration
- */
-record KubeRollout(boolean live, boolean bounded, boolean json, CommandLine command) {
+/** Prints the course of a drain, or of any change on a real Kubernetes control plane. */
+record KubeRollout(boolean live, boolean json, CommandLine command) {
 
     /** Refuses other files and orchestrators than those of Kubernetes. */
     static void requireKubernetes(String option, Imported files, String orchestrators, String otherwise) {
@@ -31,8 +27,7 @@ record KubeRollout(boolean live, boolean bounded, boolean json, CommandLine comm
     /** Returns the exit status. */
     int run(ClusterChange change, List<Path> deployed, Interruption interruption) {
         interruption.exiting(live ? "Stopping: removing the control plane ..." : "Stopped.");
-        ChangeResult result =
-                live ? change.perform(deployed, bounded, text -> Console.note(command, text)) : change.predict(bounded);
+        ChangeResult result = live ? change.perform(deployed, text -> Console.note(command, text)) : change.predict();
         command.getOut()
                 .append(json ? JsonTree.text(result) + "\n" : new ChangeAnswer(result).render(Console.style(command)))
                 .flush();

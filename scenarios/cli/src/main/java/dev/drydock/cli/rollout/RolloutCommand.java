@@ -269,12 +269,13 @@ public final class RolloutCommand implements Callable<Integer> {
     }
 
     private int follow(ScenarioText text, Interruption interruption) {
-        ScenarioRun run = options().load(text);
-        return scenario != null ? write(run) : kube().run(new ClusterChange(run), files, interruption);
+        return scenario != null
+                ? write(options().load(text))
+                : kube().run(new ClusterChange(text, options()), files, interruption);
     }
 
     private KubeRollout kube() {
-        return new KubeRollout(live, !options().mayLengthen(), json, spec.commandLine());
+        return new KubeRollout(live, json, spec.commandLine());
     }
 
     private UpdateWatch watch(Interruption interruption, String command) {

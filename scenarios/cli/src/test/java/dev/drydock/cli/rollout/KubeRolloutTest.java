@@ -65,6 +65,25 @@ class KubeRolloutTest {
     }
 
     @Test
+    void aSlowDrainGetsLongerTrials() throws IOException {
+        // After 30 minutes, the last of 4 pods is still starting, and the last of 5 has not left.
+        for (int pods : new int[] {8, 10}) {
+            assertThat(rollout(pods - 1, "--drain=m1", "--machines=2,cpu=16", "--now=start: 9m, replicas: " + pods)
+                            .status())
+                    .isZero();
+        }
+        assertThat(rollout(3, "--drain=m1", "--now=preStop: 40m, grace: 1h").status())
+                .isZero();
+    }
+
+    @Test
+    void aDrainFailsLikeItsScenarioIfPodsAreNeverReady() throws IOException {
+        Done done = rollout(0, "--drain=m1", "--now=ready: 40m");
+        assertThat(done.status()).isOne();
+        assertThat(done.out()).contains("web never had all replicas");
+    }
+
+    @Test
     void wrongOptionsAreNamed() throws IOException {
         assertThat(rollout(3, "--drain=m9").err()).contains("--drain m9: there is no machine 'm9'");
         assertThat(rollout(3, "--drain=m1", "--update=web").err()).contains("remove --update");

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Simulates an update for as long as it takes to judge it.
@@ -18,12 +19,23 @@ import java.util.function.Consumer;
  * @param settings arguments of {@code --set}
  * @param mayLengthen false if the user has set the length of the trials
  * @param stopping is told how to stop each simulation
+ * @param runners creates the runner of each simulation
  */
-public record UpdateWatch(String command, List<String> settings, boolean mayLengthen, Consumer<Runnable> stopping) {
+public record UpdateWatch(
+        String command,
+        List<String> settings,
+        boolean mayLengthen,
+        Consumer<Runnable> stopping,
+        Function<ScenarioRun, Runner> runners) {
     /** The length of a trial, unless that is too short. */
     public static final String USUAL = "30m";
 
     private static final List<String> LONGER = List.of("2h", "8h", "32h", "128h", "512h");
+
+    /** Creates one whose trials are not observed. */
+    public UpdateWatch(String command, List<String> settings, boolean mayLengthen, Consumer<Runnable> stopping) {
+        this(command, settings, mayLengthen, stopping, run -> run.runner(RunProgress.SILENT));
+    }
 
     /**
      * Returns the result of the finished trials; empty if there are none.
@@ -60,7 +72,7 @@ public record UpdateWatch(String command, List<String> settings, boolean mayLeng
         List<String> all = new ArrayList<>(settings);
         all.addAll(List.of(more));
         ScenarioRun run = ScenarioRun.of(text, all, List.<Path>of()).repeatedBy(command);
-        Runner runner = run.runner(RunProgress.SILENT);
+        Runner runner = runners.apply(run);
         stopping.accept(runner::abandon);
         runner.run();
         return runner.done() == 0

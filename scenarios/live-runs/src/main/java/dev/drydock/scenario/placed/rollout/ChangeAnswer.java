@@ -19,6 +19,7 @@ import dev.drydock.scenario.placed.rollout.ChangeCourse.Workload;
 import dev.drydock.scenario.placed.rollout.ChangeResult.Agreement;
 import dev.drydock.scenario.placed.rollout.ChangeResult.Aspect;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
@@ -63,7 +64,7 @@ public record ChangeAnswer(ChangeResult result) {
     private ChangeCourse worst() {
         return result.model().stream()
                 .filter(each -> !each.succeeds())
-                .findFirst()
+                .min(Comparator.comparing(each -> each.outcome() == Outcome.UNDECIDED))
                 .orElse(result.model().getFirst());
     }
 
@@ -213,7 +214,7 @@ public record ChangeAnswer(ChangeResult result) {
     }
 
     private String comparison(ChangeCourse course) {
-        if (course.outcome() == Outcome.UNDECIDED) {
+        if (course.outcome() == Outcome.UNDECIDED || worst().outcome() == Outcome.UNDECIDED) {
             return "; wait longer with --for.";
         }
         long failed = result.model().stream().filter(each -> !each.succeeds()).count();

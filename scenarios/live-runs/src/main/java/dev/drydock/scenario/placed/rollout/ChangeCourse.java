@@ -58,6 +58,10 @@ public record ChangeCourse(
     @Json("Wanted pods of the old and of the new version.")
     public record Sizes(int old, int updated) {}
 
+    ChangeCourse ending(Outcome how, String why) {
+        return new ChangeCourse(how, nanos, longestPauseNanos, why, workloads);
+    }
+
     Workload workload(String name) {
         return workloads.stream()
                 .filter(each -> each.name().equals(name))

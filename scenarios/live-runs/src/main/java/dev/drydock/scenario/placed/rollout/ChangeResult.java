@@ -35,7 +35,7 @@ public record ChangeResult(
         boolean slowOnBusyHost,
 
         @Json(
-                value = "Why new files fail whatever the courses are, such as a Service without pods; clauses.",
+                value = "Why the change fails whatever the courses are, such as a Service without pods; clauses.",
                 omitEmpty = true)
         List<String> failures,
 
@@ -81,7 +81,8 @@ public record ChangeResult(
                 .filter(each -> evictions(each).equals(evictions(course)))
                 .toList();
         List<ChangeCourse> trials = alike.isEmpty() ? model : alike;
-        List<Aspect> found = new ArrayList<>(differences(trials, course));
+        boolean cutShort = trials.stream().anyMatch(each -> each.outcome() == Outcome.UNDECIDED);
+        List<Aspect> found = new ArrayList<>(cutShort ? Set.of() : differences(trials, course));
         boolean slow = busy
                 && found.contains(Aspect.DURATION)
                 && trials.stream().anyMatch(each -> each.outcome() == Outcome.DONE && each.nanos() < course.nanos());
@@ -94,7 +95,8 @@ public record ChangeResult(
         if (alike.isEmpty() && !found.isEmpty()) {
             verdict = Agreement.UNDECIDED;
             all.add("The real scheduler put other pods on the node than any trial did; try more --trials.");
-        } else if (found.isEmpty() && (course.outcome() == Outcome.UNDECIDED || course.outcome() == Outcome.CRASHING)) {
+        } else if (found.isEmpty()
+                && (cutShort || course.outcome() == Outcome.UNDECIDED || course.outcome() == Outcome.CRASHING)) {
             verdict = Agreement.UNDECIDED;
         }
         return new ChangeResult(
@@ -161,7 +163,7 @@ public record ChangeResult(
                         workload.sizes().getLast());
     }
 
-    /** True if there are no failures, and the change succeeds in every trial and, if it was made for real, also there and as predicted. */
+    /** True if the outcomes and failures, which come from the verdict, are good, and any real course confirms them. */
     public boolean succeeds() {
         return failures.isEmpty()
                 && model.stream().allMatch(ChangeCourse::succeeds)

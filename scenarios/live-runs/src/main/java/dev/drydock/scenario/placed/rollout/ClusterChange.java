@@ -10,38 +10,52 @@ import dev.drydock.manifest.change.DeployEffect;
 import dev.drydock.manifest.rollout.ChangeForecast;
 import dev.drydock.manifest.rollout.ChangedFiles;
 import dev.drydock.manifest.rollout.RolloutOptions;
+import dev.drydock.manifest.rollout.UpdateForecast;
+import dev.drydock.manifest.rollout.UpdateWatch;
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
 import dev.drydock.orchestrator.kube.Derivation;
 import dev.drydock.orchestrator.kube.KubernetesFactory;
 import dev.drydock.orchestrator.kube.api.KubernetesOptions;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.text.TimeText;
+import dev.drydock.record.Ending;
+import dev.drydock.record.VariantRecord;
+import dev.drydock.record.Verdict;
 import dev.drydock.scenario.Deployed;
 import dev.drydock.scenario.IgnoredInFiles;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.WorkloadNames;
 import dev.drydock.scenario.placed.ClusterFiles;
 import dev.drydock.scenario.placed.KubeObjects;
+import dev.drydock.scenario.placed.rollout.ChangeCourse.Outcome;
+import dev.drydock.scenario.placed.rollout.ModelledChange.ObservedTrial;
+import dev.drydock.scenario.run.Runner;
 import dev.drydock.scenario.run.ScenarioRun;
-import dev.drydock.scenario.run.TrialSeeds;
+import dev.drydock.scenario.run.TrialRunner;
+import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.sim.container.ContainerSpec;
 import dev.drydock.sim.machine.MachinesSpec;
 import dev.drydock.sim.orchestration.Change;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTermsBuilder;
 import dev.drydock.sim.orchestration.WorkloadSpec;
+import dev.drydock.trial.Trials;
+import dev.drydock.verdict.UpdateVerdict;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -54,6 +68,8 @@ public final class ClusterChange {
     private static final Duration SHORTEST_WAIT = Duration.ofMinutes(2);
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
 
+    private final ScenarioText text;
+    private final RolloutOptions given;
     private final ScenarioRun run;
     private final DeploymentSpec spec;
     private final Deployed deployed;
@@ -62,15 +78,18 @@ public final class ClusterChange {
     private final Set<String> warnings = new LinkedHashSet<>();
     private final Map<String, WorkloadSpec> before = new LinkedHashMap<>();
     private final Map<String, WorkloadSpec> after = new LinkedHashMap<>();
-    private final Map<WorkloadSpec, PodFate> fates = new HashMap<>();
+    private final Map<WorkloadSpec, OptionalLong> readyTimes = new HashMap<>();
+    private final Set<String> crashing = new HashSet<>();
     private List<Path> newFiles = List.of();
     private List<String> failures = List.of();
     private Map<String, WorkloadSpec> wanted = Map.of();
     private Optional<String> refusal = Optional.empty();
 
-    /** @param run of a {@link RolloutScenario} under Kubernetes */
-    public ClusterChange(ScenarioRun run) {
-        this.run = run;
+    /** @param text of a {@code RolloutScenario} under Kubernetes */
+    public ClusterChange(ScenarioText text, RolloutOptions given) {
+        this.text = text;
+        this.given = given;
+        run = given.load(text);
         Scenario scenario = run.loaded().variants().getFirst().scenario();
         spec = scenario.trial(run.protocols()).deployment().orElseThrow();
         deployed = scenario.nodes().orElseThrow().deployed().orElseThrow();
@@ -96,7 +115,7 @@ public final class ClusterChange {
 
     /** Returns the change that applies new files. */
     public static ClusterChange to(List<Path> newFiles, ChangedFiles.Plan plan, RolloutOptions options) {
-        ClusterChange change = new ClusterChange(options.load(plan.scenario()));
+        ClusterChange change = new ClusterChange(plan.scenario(), options);
         ChangeForecast forecast = plan.effects();
         change.newFiles = newFiles;
         change.warnings.addAll(forecast.warnings());
@@ -126,16 +145,36 @@ public final class ClusterChange {
         }
     }
 
-    /** Simulates all trials, until the outcome is known or, if {@code bounded}, the scenario's duration is over. */
-    public ChangeResult predict(boolean bounded) {
-        long limit = bounded ? timeLeft().toNanos() : Long.MAX_VALUE;
+    /** Makes the prediction of {@code drydock rollout}, and counts the pods in its trials. */
+    public ChangeResult predict() {
+        if (!timeLeft().isPositive()) {
+            throw new InputException("--for must be more than the 2m before the change, not "
+                    + TimeText.secondsArgument(spec.measure().durationNanos()));
+        }
+        List<String> judged = before.keySet().stream()
+                .filter(each -> drained().isPresent() || after.containsKey(each))
+                .toList();
+        Map<ScenarioRun, Map<Integer, ObservedTrial>> observed = new HashMap<>();
+        UpdateWatch watch = new UpdateWatch(
+                "", given.settings(), given.mayLengthen(), stop -> {}, each -> observing(each, observed));
+        UpdateForecast forecast = watch.of(text, judged).orElseThrow();
+        VariantRecord variant = forecast.record().variants().getFirst();
         List<ChangeCourse> trials = new ArrayList<>();
         List<String> failed = new ArrayList<>(failures);
-        for (int trial = 1; trial <= run.trials(); trial++) {
-            ModelledChange modelled = new ModelledChange(this, TrialSeeds.of(seed(), trial));
-            trials.add(modelled.run(limit));
-            if (failed.isEmpty() && drained().isEmpty() && trials.getLast().succeeds()) {
-                modelled.displaced().ifPresent(each -> failed.add("in the model, " + each.text()));
+        for (int number = 1; number <= variant.trialsDone(); number++) {
+            ObservedTrial trial = observed.get(forecast.run()).get(number);
+            UpdateVerdict verdict = new UpdateVerdict(
+                    variant, judged, Optional.of(trial.outcome().record()));
+            ChangeCourse course = refusal.map(why -> trial.course().ending(Outcome.REFUSED, why))
+                    .orElse(trial.under(verdict));
+            trials.add(course);
+            trial.crashing(verdict).ifPresent(crashing::add);
+            // Files that update nothing are judged by their effects alone.
+            if (failed.isEmpty() && !judged.isEmpty() && (course.succeeds() || course.outcome() == Outcome.UNDECIDED)) {
+                verdict.failure()
+                        .map(Ending::explained)
+                        .or(() -> verdict.brokenCheck().map(Verdict::detail))
+                        .ifPresent(why -> failed.add("in the model, " + why));
             }
         }
         List<String> all = new ArrayList<>(warnings);
@@ -152,22 +191,25 @@ public final class ClusterChange {
         return ChangeResult.predicted(title(), trials, failed, all);
     }
 
+    private Runner observing(ScenarioRun each, Map<ScenarioRun, Map<Integer, ObservedTrial>> observed) {
+        Map<Integer, ObservedTrial> trials = observed.computeIfAbsent(each, any -> new ConcurrentHashMap<>());
+        TrialRunner counting = (trial, seed, number) -> {
+            trials.put(number, new ModelledChange(this, Trials.of(trial, seed, null)).run(seed, number));
+            return trials.get(number).outcome();
+        };
+        return each.runnerOn(counting, each.trials());
+    }
+
     private Duration timeLeft() {
-        Duration left = Duration.ofNanos(spec.measure().durationNanos()).minus(START);
-        if (!left.isPositive()) {
-            throw new InputException("--for must be more than the 2m before the change, not "
-                    + TimeText.secondsArgument(spec.measure().durationNanos()));
-        }
-        return left;
+        return Duration.ofNanos(spec.measure().durationNanos()).minus(START);
     }
 
     /**
      * Predicts the change, and makes it on a control plane of its own.
      *
      * @param files those that the scenario deploys
-     * @param bounded whether the scenario's duration ends the real wait
      */
-    public ChangeResult perform(List<Path> files, boolean bounded, Consumer<String> progress) {
+    public ChangeResult perform(List<Path> files, Consumer<String> progress) {
         Imported imported = deployed.files().orElseThrow().imported();
         requireAsWritten(before.values(), imported.byName());
         requireAsWritten(after.values(), newFiles.isEmpty() ? imported.byName() : wanted);
@@ -177,17 +219,17 @@ public final class ClusterChange {
                 .map(each -> ClusterFiles.of(KubeObjects.read(each), spec, ownNodes, imported.originalNames())
                         .objects());
         ChangeRequest request = new ChangeRequest(this, old, next);
-        ChangeResult predicted = predict(false);
+        ChangeResult predicted = predict();
         List<ChangeCourse> done = predicted.model().stream()
-                .filter(each -> each.outcome() == ChangeCourse.Outcome.DONE)
+                .filter(each -> each.outcome() == Outcome.DONE)
                 .toList();
         long expected =
                 predicted.model().stream().mapToLong(ChangeCourse::nanos).max().orElseThrow();
         long pause =
                 done.stream().mapToLong(ChangeCourse::longestPauseNanos).max().orElse(0);
-        Duration limit = bounded
-                ? timeLeft()
-                : Duration.ofNanos(Math.clamp(3 * expected, SHORTEST_WAIT.toNanos(), LONGEST_WAIT.toNanos()));
+        Duration limit = given.mayLengthen()
+                ? Duration.ofNanos(Math.clamp(3 * expected, SHORTEST_WAIT.toNanos(), LONGEST_WAIT.toNanos()))
+                : timeLeft();
         progress.accept("Starting Kubernetes; it gets at most " + limit.toSeconds() + " s for the " + title() + " ...");
         try (ControlPlane plane = ControlPlane.start();
                 FakeCluster cluster = old.start(plane)) {
@@ -250,12 +292,8 @@ public final class ClusterChange {
         return spec.machines();
     }
 
-    KubernetesFactory orchestrator() {
-        return (KubernetesFactory) spec.orchestrator();
-    }
-
     KubernetesOptions options() {
-        return orchestrator().options();
+        return ((KubernetesFactory) spec.orchestrator()).options();
     }
 
     /** Returns the workloads as they are first deployed. */
@@ -302,20 +340,19 @@ public final class ClusterChange {
         return Stream.concat(before.values().stream(), after.values().stream());
     }
 
-    PodFate fate(WorkloadSpec version) {
-        return fates.computeIfAbsent(version, each -> PodFate.of(each, machines(), options(), seed()));
+    OptionalLong readyNanos(WorkloadSpec version) {
+        return readyTimes.computeIfAbsent(version, each -> PodReadiness.nanos(each, machines(), options(), seed()));
     }
 
-    /** True if the new pods of a workload fail after they were ready, unlike the old ones. */
+    /** True if the prediction has found that the new pods of a workload fail after they were ready. */
     boolean breaks(String workload) {
-        return fate(version(workload, true)).fails()
-                && !fate(version(workload, false)).fails();
+        return crashing.contains(workload);
     }
 
     /** Returns the longest time that any pod may take to become available and to stop. */
     long longestTurnNanos() {
         return versions()
-                .mapToLong(each -> fate(each).readyNanos().orElse(0)
+                .mapToLong(each -> readyNanos(each).orElse(0)
                         + Derivation.terms(each).minReadyNanos()
                         + Derivation.terms(each).graceNanos())
                 .max()

@@ -199,7 +199,7 @@ final class RealChange {
         madeRoom |= gone;
         tally.pod(now, workload, Pods.uid(pod), stage, mustLeave(pod));
         simulated.see(pod, gone, change.version(workload, updated));
-        if (updated && stage == Stage.READY && change.knows(workload) && change.breaks(workload)) {
+        if (updated && stage == Stage.READY && change.breaks(workload)) {
             end(Outcome.CRASHING, "");
         }
     }

@@ -119,7 +119,7 @@ final class SimulatedPods {
         } else if (!mirror.pod.refusal().isEmpty()) {
             return Optional.of("the simulated pod " + mirror.pod.name() + " cannot start: " + mirror.pod.refusal());
         }
-        return change.fate(mirror.version).readyNanos().isEmpty()
+        return change.readyNanos(mirror.version).isEmpty()
                 ? Optional.of("the simulated pod " + mirror.pod.name() + " does not become ready")
                 : Optional.empty();
     }

@@ -58,6 +58,9 @@ class ChangeResultTest {
 
     @Test
     void aWaitThatRunsOutDecidesNothing() {
+        assertThat(new ChangeAnswer(compared(done(20), false, course(Outcome.UNDECIDED, 5, 3, 0))).answer())
+                .startsWith("Undecided")
+                .contains("--for");
         ChangeResult open = compared(course(Outcome.UNDECIDED, 5, 3, 0), false, done(20));
         assertThat(open.agreement()).contains(Agreement.UNDECIDED);
         assertThat(new ChangeAnswer(open).answer()).startsWith("Undecided").contains("--for");

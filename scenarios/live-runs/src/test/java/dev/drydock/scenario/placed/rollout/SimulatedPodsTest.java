@@ -3,7 +3,6 @@ package dev.drydock.scenario.placed.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.live.kube.KubeApi;
-import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.ScenarioText;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +13,8 @@ import tools.jackson.databind.JsonNode;
 class SimulatedPodsTest {
     private static final long SECOND = 1_000_000_000L;
 
-    private final ClusterChange change = new ClusterChange(ScenarioRun.of(new ScenarioText("pods.yaml", """
+    private final ClusterChange change =
+            new ClusterChange(new ScenarioText("pods.yaml", """
         scenario: Pods
         duration: 30m
         measure: { trials: 1 }
@@ -24,7 +24,7 @@ class SimulatedPodsTest {
           containers:
             web: { replicas: 4, start: 2s, ready: 8s, preStop: 5s, stop: 1s, probes: { readiness: { period: 1s } } }
           changes: [ { at: 2m, update: web, with: { ready: 100h } } ]
-        """)));
+        """), ClusterChangeTest.options(1));
     private final List<String> reports = new ArrayList<>();
     private final SimulatedPods pods = new SimulatedPods(
             change, (real, running, ready) -> reports.add(ready ? "ready" : "running"), real -> reports.add("gone"));
@@ -51,7 +51,7 @@ class SimulatedPodsTest {
         pods.see(pod, false, change.version("web", true));
         assertThat(pods.isInTransit(pod)).isFalse();
         assertThat(pods.obstacle(pod)).contains("the simulated pod web-a does not become ready");
-        ChangeCourse predicted = change.predict(false).model().getFirst();
+        ChangeCourse predicted = change.predict().model().getFirst();
         assertThat(predicted.outcome()).isEqualTo(ChangeCourse.Outcome.STUCK);
         assertThat(predicted.workload("web").sizes()).endsWith(new ChangeCourse.Sizes(3, 2));
     }

@@ -2,7 +2,6 @@ package dev.drydock.scenario.placed.rollout;
 
 import dev.drydock.orchestrator.kube.DrivenKubelets;
 import dev.drydock.orchestrator.kube.api.KubernetesOptions;
-import dev.drydock.orchestrator.kube.api.Pod;
 import dev.drydock.sim.machine.MachinesSpec;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.time.Duration;
@@ -12,16 +11,14 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
-/**
- * What becomes of a single pod in the model of the kubelet. Knowing it saves waiting for a pod that will never be ready.
- *
- * @param readyNanos time until it is ready; empty for never
- * @param fails whether it keeps crashing, or stays unready, after that
- */
-record PodFate(OptionalLong readyNanos, boolean fails) {
+/** Tries a single pod in the model of the kubelet, which saves waiting for one that will never be ready. */
+final class PodReadiness {
     private static final long HORIZON_NANOS = Duration.ofHours(2).toNanos();
 
-    static PodFate of(WorkloadSpec workload, MachinesSpec machines, KubernetesOptions options, long seed) {
+    private PodReadiness() {}
+
+    /** Returns the time until it is ready; empty for never. */
+    static OptionalLong nanos(WorkloadSpec workload, MachinesSpec machines, KubernetesOptions options, long seed) {
         List<Long> readyAt = new ArrayList<>();
         DrivenKubelets kubelets = new DrivenKubelets(machines, options, seed, pod -> {
             if (pod.isReady()) {
@@ -33,12 +30,8 @@ record PodFate(OptionalLong readyNanos, boolean fails) {
                 .max(Comparator.comparingLong(
                         each -> machines.machines().get(each).capacity().memoryBytes()))
                 .orElseThrow();
-        Pod pod = kubelets.start(workload.name(), workload, largest);
+        kubelets.start(workload.name(), workload, largest);
         kubelets.simulation().runUntil(HORIZON_NANOS);
-        return readyAt.isEmpty()
-                ? new PodFate(OptionalLong.empty(), false)
-                : new PodFate(
-                        OptionalLong.of(readyAt.getFirst()),
-                        !pod.isReady() || (readyAt.size() > 1 && pod.status().restarts() > 1));
+        return readyAt.stream().mapToLong(Long::longValue).findFirst();
     }
 }
