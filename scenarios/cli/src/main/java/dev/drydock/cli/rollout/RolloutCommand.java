@@ -126,8 +126,8 @@ public final class RolloutCommand implements Callable<Integer> {
             completionCandidates = Names.Orchestrators.class,
             paramLabel = "LIST",
             description =
-                    "Orchestrators to compare. Default: kubernetes and swarm, and compose for Compose files;"
-                            + " with --live only swarm, or kubernetes for its manifests; when comparing files, those that accept them.")
+                    "Orchestrators to compare. Default: kubernetes for its manifests; for Compose files also swarm and compose,"
+                            + " or with --live only swarm; when comparing files, those that accept them.")
     private String orchestrators;
 
     @Option(

@@ -84,6 +84,13 @@ class KubeRolloutTest {
     }
 
     @Test
+    void manifestsAreUpdatedOnlyUnderKubernetesUnlessAsked() throws IOException {
+        assertThat(rollout(3, "--update=web", "--for=3m").out())
+                .contains("The update of web takes")
+                .doesNotContain("swarm");
+    }
+
+    @Test
     void wrongOptionsAreNamed() throws IOException {
         assertThat(rollout(3, "--drain=m9").err()).contains("--drain m9: there is no machine 'm9'");
         assertThat(rollout(3, "--drain=m1", "--update=web").err()).contains("remove --update");

@@ -44,14 +44,15 @@ class MissingReplicasTest {
     @Test
     void eachCauseInAManifestIsNamedOnlyWhileItIsThere() throws IOException {
         assertThat(rollout(manifest("{}", PROBE)))
-                .startsWith("Update of api Under kubernetes, ")
+                .startsWith("Update of api The update of api takes ")
                 .containsOnlyOnce("maxUnavailable (25%) lets 2 of 8 stop before a new one is ready. Add --cure")
                 .doesNotContain("readinessProbe");
         assertThat(rollout(manifest(SURGE, ""), "--orchestrator", "kubernetes"))
                 .contains("missing because without a readinessProbe")
                 .doesNotContain("maxUnavailable");
         assertThat(rollout(manifest("{ type: Recreate }", PROBE))).contains("missing because the strategy Recreate");
-        assertThat(rollout(manifest(SURGE, PROBE))).contains(WHOLE).doesNotContain("because");
+        assertThat(rollout(manifest(SURGE, PROBE))).doesNotContain("because");
+        assertThat(rollout(manifest(SURGE, PROBE), "--now=preStop: 5s")).contains(WHOLE);
     }
 
     @Test

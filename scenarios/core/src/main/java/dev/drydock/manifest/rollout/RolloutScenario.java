@@ -35,7 +35,7 @@ public record RolloutScenario(
 
     /** Orchestrators that accept such files, as a value of {@code orchestrators}. */
     public static String accepting(Origin origin) {
-        return origin == Origin.COMPOSE ? "swarm,kubernetes,compose" : "kubernetes,swarm";
+        return origin == Origin.COMPOSE ? "swarm,kubernetes,compose" : "kubernetes";
     }
 
     /**
