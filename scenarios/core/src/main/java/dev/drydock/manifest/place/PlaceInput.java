@@ -212,7 +212,7 @@ public record PlaceInput(
             Protocols protocols) {
         String name = String.join(" ", files.stream().map(Path::toString).toList());
         List<Path> absolute = files.stream().map(Path::toAbsolutePath).toList();
-        ScenarioFiles source = new RememberingFiles(name);
+        ScenarioFiles source = new RememberingFiles(ScenarioFiles.beside(name));
         Imported imported = Manifests.read(absolute, reading, source);
         if (!imported.isAccepted() || imported.workloads().isEmpty()) {
             // Messages name the files as the user did.

@@ -26,6 +26,7 @@ import dev.drydock.scenario.remark.Remarks;
 import dev.drydock.scenario.text.Document;
 import dev.drydock.scenario.text.Mistake;
 import dev.drydock.scenario.text.Mistakes;
+import dev.drydock.scenario.text.RememberingFiles;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.Setting;
 import dev.drydock.scenario.text.YamlPrinter;
@@ -137,7 +138,8 @@ public final class ScenarioLoader {
         }
     }
 
-    private Loaded load(ScenarioText text, List<Setting> settings, Composing composing) throws Mistakes {
+    private Loaded load(ScenarioText given, List<Setting> settings, Composing composing) throws Mistakes {
+        ScenarioText text = new ScenarioText(given.name(), given.text(), new RememberingFiles(given.files()));
         Base base = base(text, settings, composing);
         Document document = base.document();
         Scenario scenario = base.scenario();

@@ -6,16 +6,21 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * The files beside a scenario, which remember what was parsed from them. The variants of a scenario then share one
+ * The files of a scenario, which remember what was parsed from them. The variants of a scenario then share one
  * import of manifests, which takes seconds for a whole cluster.
  */
 public final class RememberingFiles implements ScenarioFiles {
     private final ScenarioFiles disk;
     private final Map<Object, Object> known = new LinkedHashMap<>();
 
-    /** Creates the files beside this scenario file, with nothing remembered yet. */
-    public RememberingFiles(String scenario) {
-        this.disk = ScenarioFiles.beside(scenario);
+    /** Wraps these files, with nothing remembered yet. */
+    public RememberingFiles(ScenarioFiles disk) {
+        this.disk = disk;
+    }
+
+    @Override
+    public Path data(Path name, String key) {
+        return disk.data(name, key);
     }
 
     @Override
@@ -25,6 +30,6 @@ public final class RememberingFiles implements ScenarioFiles {
 
     @Override
     public <T> T parsed(Object request, Class<T> type, Supplier<T> parser) {
-        return type.cast(known.computeIfAbsent(request, any -> parser.get()));
+        return type.cast(known.computeIfAbsent(request, any -> disk.parsed(request, type, parser)));
     }
 }

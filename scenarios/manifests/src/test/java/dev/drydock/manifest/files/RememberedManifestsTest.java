@@ -6,6 +6,7 @@ import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.Target;
 import dev.drydock.scenario.text.RememberingFiles;
+import dev.drydock.scenario.text.ScenarioFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ class RememberedManifestsTest {
     void theSameFilesAndOptionsGiveTheSameImport(@TempDir Path folder) throws IOException {
         List<Path> files =
                 List.of(Files.writeString(folder.resolve("compose.yaml"), "services: { web: { image: web } }"));
-        RememberingFiles source = new RememberingFiles("scenario.yaml");
+        RememberingFiles source = new RememberingFiles(ScenarioFiles.beside("scenario.yaml"));
         Imported first = Manifests.read(files, ImportOptions.DEFAULT, source);
 
         assertThat(first).isEqualTo(Manifests.read(files, ImportOptions.DEFAULT));
