@@ -55,6 +55,15 @@ class LintClaimsTest {
     }
 
     @Test
+    void aContainerCannotRunAsRootIfItMustNot() throws IOException {
+        String text = web("", "securityContext: { runAsNonRoot: true }", "securityContext: { runAsUser: 0 }");
+        assertThat(said(1, "lint", files.write("a.yaml", text))).contains("runAsNonRoot forbids");
+        assertThat(files.change(1, WEB, text)).contains("runAsNonRoot forbids");
+        assertThat(files.change(WEB, text.replace("User: 0", "User: 0, runAsNonRoot: false")))
+                .doesNotContain("forbids");
+    }
+
+    @Test
     void absentObjectsAreOneAssumption() throws IOException {
         Path file = files.write("a.yaml", web("", "serviceAccountName: a", "envFrom: [ { secretRef: { name: s } } ]"));
         String assumed = "This assumes that the cluster has the ServiceAccount 'a'";

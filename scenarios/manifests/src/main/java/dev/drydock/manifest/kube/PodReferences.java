@@ -3,7 +3,9 @@ package dev.drydock.manifest.kube;
 import dev.drydock.scenario.text.TextPosition;
 import dev.drydock.scenario.text.YamlValue;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -12,6 +14,7 @@ final class PodReferences {
     private final List<ToObject> objects = new ArrayList<>();
     private final List<UnknownPort> ports = new ArrayList<>();
     private final List<String> portNames = new ArrayList<>();
+    private final Map<String, Name> forbiddenUsers = new LinkedHashMap<>();
 
     /** A name and its position, without the rest of its object. */
     record Name(String text, TextPosition place, String path) {
@@ -48,6 +51,11 @@ final class PodReferences {
         return ports;
     }
 
+    /** The users that containers may not run as, by container. */
+    Map<String, Name> forbiddenUsers() {
+        return forbiddenUsers;
+    }
+
     /** The names of the ports of all containers. */
     List<String> portNames() {
         return portNames;
@@ -67,7 +75,7 @@ final class PodReferences {
             add("StorageClass", Name.under(volume, "ephemeral", "volumeClaimTemplate", "spec", "storageClassName"));
         }
         for (String key : List.of("initContainers", "containers")) {
-            Refusals.elements(pod, key).forEach(container -> container(container, volumes));
+            Refusals.elements(pod, key).forEach(container -> container(container, pod, volumes));
         }
     }
 
@@ -75,7 +83,8 @@ final class PodReferences {
         name.ifPresent(found -> objects.add(new ToObject(kind, found, "", List.of())));
     }
 
-    private void container(YamlValue container, List<YamlValue> volumes) {
+    private void container(YamlValue container, YamlValue pod, List<YamlValue> volumes) {
+        PodSecurity.forbiddenRoot(container, pod).ifPresent(user -> forbiddenUsers.put(name(container), user));
         portNames.addAll(names(container, "ports"));
         List<YamlValue> sources = new ArrayList<>(Refusals.elements(container, "envFrom"));
         Refusals.elements(container, "env")

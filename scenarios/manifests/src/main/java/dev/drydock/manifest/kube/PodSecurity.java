@@ -96,11 +96,21 @@ final class PodSecurity {
         if (capabilities(container, "drop").noneMatch("ALL"::equals)) {
             return Optional.of("capabilities.drop: [ALL]");
         }
-        if (!is("true", setting(container, pod, "runAsNonRoot"), CONTEXT, "runAsNonRoot")) {
+        if (!isNonRoot(container, pod)) {
             return Optional.of("runAsNonRoot: true");
         }
         String profile = Refusals.text(setting(container, pod, "seccompProfile"), CONTEXT, "seccompProfile", "type");
         return profile.isEmpty() || profile.equals("Unconfined") ? Optional.of("a seccompProfile") : Optional.empty();
+    }
+
+    /** Returns the {@code runAsUser} of a container that the kubelet does not start because of {@code runAsNonRoot}. */
+    static Optional<PodReferences.Name> forbiddenRoot(YamlValue container, YamlValue pod) {
+        return PodReferences.Name.under(setting(container, pod, "runAsUser"), CONTEXT, "runAsUser")
+                .filter(user -> user.text().equals("0") && isNonRoot(container, pod));
+    }
+
+    private static boolean isNonRoot(YamlValue container, YamlValue pod) {
+        return is("true", setting(container, pod, "runAsNonRoot"), CONTEXT, "runAsNonRoot");
     }
 
     /** Returns the container if it sets a key of its security context, and else its pod. */

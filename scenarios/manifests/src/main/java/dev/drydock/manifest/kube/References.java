@@ -133,6 +133,7 @@ final class References {
         Map<String, Defect> defects() {
             PodReferences references = byObject.get(findings);
             references.objects().forEach(this::object);
+            references.forbiddenUsers().forEach(this::user);
             references.ports().forEach(this::port);
             return defects;
         }
@@ -170,6 +171,12 @@ final class References {
                                 .map(near -> "key: " + near)
                                 .orElse("one of its keys, or optional: true"));
             }
+        }
+
+        private void user(String container, Name user) {
+            String reason = "the container '" + container + "' has runAsUser: 0, which runAsNonRoot forbids";
+            defects.putIfAbsent(container, new Defect(false, reason));
+            report(user, "its pods cannot start: " + reason, true, "another runAsUser, or runAsNonRoot: false");
         }
 
         /** The kubelet discards the result of such a probe (kubernetes, pkg/kubelet/prober/worker.go). */

@@ -14,7 +14,7 @@ final class ReferenceBroken implements LintRule {
 
     @Override
     public String advice() {
-        return "Refer only to ports, keys and workloads that exist in the same namespace.";
+        return "Refer only to ports, keys and workloads that exist in the same namespace, and to permitted users.";
     }
 
     @Override
