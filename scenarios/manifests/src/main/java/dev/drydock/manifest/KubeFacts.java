@@ -17,23 +17,27 @@ public record KubeFacts(
         List<Finding> refusals,
         List<BrokenReference> broken,
         List<ServiceAddress> services,
+        List<DataObject> data,
         Map<String, Meshed> mesh) {
     /** Those of Compose files. */
-    public static final KubeFacts NONE = new KubeFacts(List.of(), List.of(), List.of(), List.of());
+    public static final KubeFacts NONE =
+            new KubeFacts(List.of(), List.of(), List.of(), List.of(), List.of(), Collections.emptyMap());
 
     public KubeFacts {
         objects = List.copyOf(objects);
         refusals = List.copyOf(refusals);
         broken = List.copyOf(broken);
         services = List.copyOf(services);
+        data = List.copyOf(data);
         mesh = Collections.unmodifiableMap(new LinkedHashMap<>(mesh));
     }
 
-    /** Creates the facts of manifests without a mesh. */
-    public KubeFacts(
-            List<Listed> objects, List<Finding> refusals, List<BrokenReference> broken, List<ServiceAddress> services) {
-        this(objects, refusals, broken, services, Map.of());
-    }
+    /**
+     * A ConfigMap or a Secret.
+     *
+     * @param hash of its values, which may be secret
+     */
+    public record DataObject(String namespace, String title, boolean immutable, long hash) {}
 
     /**
      * The settings of a mesh for one workload.

@@ -112,6 +112,18 @@ class LintClaimsTest {
     }
 
     @Test
+    void immutableDataMayOnlyBeRewritten() throws IOException {
+        String old = WEB
+                + "---\n{ apiVersion: v1, kind: Secret, metadata: { name: s }, immutable: true, data: { k: YQ== } }";
+        assertThat(files.change(1, old, old.replace("YQ", "Yg"))).contains("the change of Secret/s is refused");
+        String mutable = old.replace("immutable: true,", "");
+        assertThat(files.change(1, old, mutable)).contains("is refused");
+        assertThat(files.change(mutable, old.replace("YQ", "Yg"))).doesNotContain("refused");
+        assertThat(files.change(old, old.replace("data: { k: YQ== }", "stringData: { k: a }")))
+                .doesNotContain("refused");
+    }
+
+    @Test
     void theAddressOfAServiceIsImmutable() throws IOException {
         assertThat(files.change(1, service(""), service("clusterIP: None")))
                 .contains("spec.clusterIP", "the change of Service/team is refused");

@@ -12,8 +12,8 @@ import dev.drydock.manifest.Target;
 import dev.drydock.manifest.change.Consequence;
 import dev.drydock.manifest.change.Consequences;
 import dev.drydock.manifest.change.DeployEffect;
+import dev.drydock.manifest.change.ImmutableFields;
 import dev.drydock.manifest.change.ReplicaChanges;
-import dev.drydock.manifest.change.ServiceChanges;
 import dev.drydock.manifest.files.Manifests;
 import dev.drydock.manifest.kube.EmptiedServices;
 import dev.drydock.protocol.InputException;
@@ -145,8 +145,7 @@ public record ChangedFiles(RolloutOptions given, Function<String, UpdateWatch> w
                         ? ReplicaChanges.in(each, running.get(each.workload()), wanted.get(each.workload()))
                         : each)
                 .collect(Collectors.toCollection(ArrayList::new));
-        consequences.addAll(
-                ServiceChanges.between(old.facts().services(), now.facts().services()));
+        consequences.addAll(ImmutableFields.changed(old.facts(), now.facts()));
         List<String> emptied = EmptiedServices.between(old, now, ChangeForecast.refused(consequences));
         List<String> warnings =
                 new ArrayList<>(Omissions.about().in(inactive(Consequences.of(was, is, target), consequences)));

@@ -1,14 +1,18 @@
 package dev.drydock.manifest.kube;
 
+import dev.drydock.manifest.KubeFacts.DataObject;
 import dev.drydock.manifest.KubeFacts.Listed;
 import dev.drydock.manifest.KubeFacts.ServiceAddress;
 import dev.drydock.scenario.text.YamlValue;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -18,6 +22,7 @@ final class Inventory {
     private final List<Listed> objects = new ArrayList<>();
     private final Set<String> defined = new HashSet<>();
     private final Map<String, Set<String>> dataKeys = new HashMap<>();
+    private final Map<String, DataObject> dataObjects = new LinkedHashMap<>();
     private final Map<String, String> classOfClaim = new HashMap<>();
     private final Map<String, ServiceAddress> services = new LinkedHashMap<>();
     private final Set<String> withoutNamespace = new HashSet<>();
@@ -45,7 +50,13 @@ final class Inventory {
                 .flatMap(UnusedObjects::injection)
                 .ifPresent(any -> withInjection.add(kind.equals("Namespace") ? name : namespace));
         switch (version + " " + kind) {
-            case "v1 ConfigMap", "v1 Secret" -> dataKeys.put(key, dataKeys(value));
+            case "v1 ConfigMap", "v1 Secret" -> {
+                dataKeys.put(key, dataKeys(value));
+                boolean immutable =
+                        value.under("immutable").flatMap(YamlScalars::canonical).equals(Optional.of("true"));
+                dataObjects.put(
+                        key, new DataObject(namespace, kind + "/" + name, immutable, immutable ? hash(value) : 0));
+            }
             case "v1 PersistentVolumeClaim" -> classOfClaim.put(key, storageClass(value));
             // A claim binds to a volume of its class even if no object defines that class.
             case "v1 PersistentVolume" ->
@@ -83,6 +94,27 @@ final class Inventory {
             }
         }
         return keys;
+    }
+
+    /** Hashes the values as the API server stores them: in no order, and with {@code stringData} encoded. */
+    private static long hash(YamlValue object) {
+        Map<String, String> values = new TreeMap<>();
+        for (String field : List.of("data", "binaryData", "stringData")) {
+            object.under(field)
+                    .ifPresent(data -> data.entries().forEach((key, value) -> {
+                        String text = value.text().orElse("");
+                        values.put(
+                                key,
+                                field.equals("stringData")
+                                        ? Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))
+                                        : text);
+                    }));
+        }
+        long hash = 0;
+        for (char each : values.toString().toCharArray()) {
+            hash = hash * 1_000_003 + each;
+        }
+        return hash;
     }
 
     /** Returns the class that must provide the volume of a claim; an empty text for none, or the default one. */
@@ -127,5 +159,9 @@ final class Inventory {
 
     List<ServiceAddress> services() {
         return List.copyOf(services.values());
+    }
+
+    List<DataObject> data() {
+        return List.copyOf(dataObjects.values());
     }
 }

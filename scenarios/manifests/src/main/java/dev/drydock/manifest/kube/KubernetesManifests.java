@@ -112,7 +112,13 @@ public final class KubernetesManifests {
                 workloads.originalNames(),
                 documents.jobTemplates(),
                 attachments.budgets(),
-                new KubeFacts(inventory.objects(), findings.refusals(), broken, inventory.services(), mesh));
+                new KubeFacts(
+                        inventory.objects(),
+                        findings.refusals(),
+                        broken,
+                        inventory.services(),
+                        inventory.data(),
+                        mesh));
     }
 
     /** Reads the objects that apply to pods even if they are defined further below or in another file. */
