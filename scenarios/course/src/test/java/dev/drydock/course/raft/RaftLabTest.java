@@ -98,6 +98,7 @@ class RaftLabTest {
     private void assertStalls(String afterWrite, String says, String... edits) throws IOException {
         Grading grading = new Grading(Grading.edited(edits), folder);
         Path script = Files.writeString(folder.resolve("stall.txt"), """
+                # title: A stall
                 # regression: Progress
                 $ protocol lab-raft
                 $ group 3 rules=none
