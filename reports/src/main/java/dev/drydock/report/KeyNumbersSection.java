@@ -16,7 +16,7 @@ import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.sweep.TableMeasures;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.ShownMeasures;
+import dev.drydock.verdict.MeasureOrder;
 import dev.drydock.verdict.Variants;
 import j2html.tags.DomContent;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ final class KeyNumbersSection {
     }
 
     private static DomContent tiles(RunRecord run, VariantRecord variant) {
-        List<MeasureSummary> chosen = ShownMeasures.answers(run).stream()
+        List<MeasureSummary> chosen = MeasureOrder.answers(run).stream()
                 .map(measure -> Variants.summary(variant, measure.name()))
                 .flatMap(Optional::stream)
                 .limit(MAX_TILES)

@@ -20,7 +20,7 @@ import dev.drydock.report.text.TextStyle;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Setup;
-import dev.drydock.report.wording.ShownMeasures;
+import dev.drydock.verdict.MeasureOrder;
 import dev.drydock.verdict.Recovery;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
@@ -152,21 +152,22 @@ final class MeasureText {
     }
 
     private void one() {
-        TableMeasures measures = TableMeasures.inQuestion(run);
+        TableMeasures measures = TableMeasures.of(run, MeasureOrder.inQuestion(run));
         String owner = firstOfSeveral();
         int most = Math.max(
-                ShownMeasures.named(run).size() + ShownMeasures.expected(run).size(),
+                MeasureOrder.of(run, MeasureOrder.Reason.NAMED).size()
+                        + MeasureOrder.of(run, MeasureOrder.Reason.EXPECTED).size(),
                 // Each of several services has a row in their own table.
                 owner.isEmpty() ? Math.max(FEW_MEASURES, style.height() / FEW_MEASURES) : 2);
         List<Measure> shown = measures.shown().stream().limit(most).toList();
-        table(2, ShownMeasures.named(run).size(), shown.size(), count -> {
+        table(2, MeasureOrder.of(run, MeasureOrder.Reason.NAMED).size(), shown.size(), count -> {
             List<Measure> first = shown.subList(0, count);
             return first.isEmpty() ? "" : BlockText.of(List.of(MeasureTables.ofOne(run, first, owner)), "", style);
         });
     }
 
     private void several() {
-        List<Measure> measures = TableMeasures.inQuestion(run).shown().stream()
+        List<Measure> measures = TableMeasures.of(run, MeasureOrder.inQuestion(run)).shown().stream()
                 .limit(FEW_MEASURES)
                 .toList();
         if (matrix.isPresent() && Recovery.appliesTo(run)) {

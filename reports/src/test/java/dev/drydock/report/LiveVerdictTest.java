@@ -94,6 +94,17 @@ class LiveVerdictTest {
     }
 
     @Test
+    void theNamedMeasureAnswersAndJudges() {
+        RunRecord named =
+                RunRecordBuilder.builder(PASSED).answer(List.of("read.p99")).build();
+        LiveComparison both =
+                single(compared("all.p50", 1, 0.03, Status.INSIDE), compared("read.p99", 1.8, 0.03, Status.OUTSIDE));
+
+        assertThat(LiveAnswer.of(named, both).orElseThrow()).startsWith("The p99 read latency was 1.80 ms live");
+        assertThat(summary(named, both)).contains("✗ The simulation is off for the p99 read latency.");
+    }
+
+    @Test
     void agreementInOneMeasureDoesNotHideThatNothingWasAnswered() {
         LiveComparison dead = single(CLOSE, compared(Measures.THROUGHPUT, 0, 0, Status.OUTSIDE));
 

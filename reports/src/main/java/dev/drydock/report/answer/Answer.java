@@ -48,11 +48,6 @@ public record Answer(String text, List<String> notices, List<String> rest) {
                 .findFirst();
     }
 
-    /** Returns the measures that a run is about; its variants must all have begun. */
-    public static List<Measure> stated(RunRecord run) {
-        return Questions.measures(run);
-    }
-
     /**
      * Returns the whole answer to a run.
      *

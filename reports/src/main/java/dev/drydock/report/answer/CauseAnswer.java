@@ -16,6 +16,7 @@ import dev.drydock.verdict.Delay;
 import dev.drydock.verdict.Finding;
 import dev.drydock.verdict.HeldAutoscaler;
 import dev.drydock.verdict.Losses;
+import dev.drydock.verdict.MeasureOrder;
 import dev.drydock.verdict.Variants;
 import java.util.List;
 import java.util.Optional;
@@ -96,10 +97,9 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
 
     /** A ranking states the losses of its variants itself. */
     private boolean isRanked(VariantRecord variant) {
-        return run.comparing() != null
-                && Variants.summary(variant, run.comparing().measure())
-                        .flatMap(value -> new Losses(value.measure()).of(variant))
-                        .isPresent();
+        return MeasureOrder.names(run, MeasureOrder.Reason.COMPARED)
+                .flatMap(name -> Variants.summary(variant, name).stream())
+                .anyMatch(value -> new Losses(value.measure()).of(variant).isPresent());
     }
 
     private String obstacle(CauseSummary held) {

@@ -4,10 +4,11 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
-import dev.drydock.report.sweep.SweptAxis;
+import dev.drydock.report.sweep.AxisLabels;
 import dev.drydock.report.wording.MoreTrialsWords;
 import dev.drydock.report.wording.SettingWords;
 import dev.drydock.verdict.Contrast;
+import dev.drydock.verdict.SweptAxis;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -84,7 +85,7 @@ final class CurveAnswer {
                                     .variant()));
         }
         crossing().ifPresent((many ? details : clauses)::add);
-        axis.together(run).ifPresent(clauses::add);
+        new AxisLabels(axis).together(run).ifPresent(clauses::add);
         details.addAll(KeyEffects.clauses(run, measure, axis.rest()));
         clauses.addAll(new SweepAnswer(run, measure).gaps(true));
         boolean single = run.variants().stream().allMatch(variant -> variant.trialsDone() == 1);

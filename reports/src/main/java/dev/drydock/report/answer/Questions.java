@@ -5,27 +5,23 @@ import dev.drydock.record.LiveComparison;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.comparison.RankingAnswer;
 import dev.drydock.report.live.LiveAnswer;
 import dev.drydock.report.matrix.LivenessAnswer;
-import dev.drydock.report.sweep.LoadCurves;
-import dev.drydock.report.sweep.SweepMeasures;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.SearchWords;
-import dev.drydock.report.wording.ShownMeasures;
 import dev.drydock.verdict.Bound;
 import dev.drydock.verdict.Delay;
 import dev.drydock.verdict.Finding;
 import dev.drydock.verdict.Finding.Kind;
-import dev.drydock.verdict.LeftOut;
+import dev.drydock.verdict.LoadCurves;
+import dev.drydock.verdict.MeasureOrder;
 import dev.drydock.verdict.Peak;
 import dev.drydock.verdict.Question;
 import dev.drydock.verdict.Ranking;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -35,8 +31,6 @@ import java.util.stream.Stream;
  * its expectations, or else the most informative measures.
  */
 final class Questions {
-    /** Measures of an answer about a single variant, unless the scenario names them. */
-    private static final int USUAL_MEASURES = 2;
 
     private Questions() {}
 
@@ -64,7 +58,7 @@ final class Questions {
             return new Question(
                     run,
                     results,
-                    measures(run),
+                    MeasureOrder.stated(run),
                     true,
                     contenders,
                     RankingAnswer.bestOfSeveral(run).map(List::of).orElse(contenders));
@@ -81,7 +75,7 @@ final class Questions {
                     run,
                     results,
                     live
-                            ? measures(run)
+                            ? MeasureOrder.stated(run)
                             : Variants.measure(run, Measures.OUTAGE).stream().toList(),
                     false,
                     all,
@@ -92,36 +86,19 @@ final class Questions {
             List<VariantRecord> best =
                     Peak.highest(load.get().peaks()).stream().map(Peak::variant).toList();
             results.add(Finding.of(Kind.PEAK, Measures.THROUGHPUT, best));
-            values(run, measures(run)).stream()
+            values(run, MeasureOrder.stated(run)).stream()
                     .filter(each -> each.kind() != Kind.VALUE)
                     .forEach(results::add);
             // A peak comes with its bottleneck, and so needs no other cause.
             return new Question(
                     run, results, List.of(results.getFirst().summary().measure()), true, all, List.of());
         }
-        List<Measure> measures = isChosen(run) ? measures(run) : mostTelling(run);
+        List<Measure> measures = isChosen(run) ? MeasureOrder.stated(run) : MeasureOrder.mostTelling(run);
         return new Question(run, values(run, measures), measures, isChosen(run), all, all);
     }
 
-    /** Returns the losses of a single variant if they are many, or else the first of the usual measures, those that are 0 last. */
-    private static List<Measure> mostTelling(RunRecord run) {
-        Optional<Measure> lost = LeftOut.lost(run.variants().getFirst())
-                .filter(out -> run.variants().size() == 1 && out.share() > LeftOut.MANY)
-                .map(out -> out.summary().measure());
-        // The outage of a group says more, and its cause has the losses.
-        return Stream.concat(
-                        lost.filter(any -> Variants.isOfServices(run)).stream(),
-                        measures(run).stream()
-                                .sorted(Comparator.comparing(measure -> Variants.summary(
-                                                run.variants().getFirst(), measure.name())
-                                        .filter(each -> each.max() > 0)
-                                        .isEmpty())))
-                .limit(lost.isPresent() && ShownMeasures.usersHadOutage(run) ? 2 : 1)
-                .toList();
-    }
-
     private static boolean isChosen(RunRecord run) {
-        return !run.answer().isEmpty() || !ShownMeasures.expected(run).isEmpty();
+        return !run.answer().isEmpty() || !MeasureOrder.asked(run).isEmpty();
     }
 
     private static List<Finding> values(RunRecord run, List<Measure> measures) {
@@ -149,20 +126,5 @@ final class Questions {
                 .allMatch(variant ->
                         Variants.verdict(variant, Checks.LINEARIZABLE).isPresent());
         return keyless.isEmpty() && ofGuests && hasHistory ? List.of(Checks.LINEARIZABLE) : keyless;
-    }
-
-    static List<Measure> measures(RunRecord run) {
-        if (run.comparing() != null) {
-            return Variants.measure(run, run.comparing().measure()).stream().toList();
-        } else if (!run.answer().isEmpty()) {
-            return ShownMeasures.named(run);
-        }
-        List<Measure> expected = ShownMeasures.expected(run);
-        // Such a latency may be mostly Drydock's own delay.
-        boolean ofApparatus = run.variants().stream().anyMatch(Delay::includesOwn);
-        return SweepMeasures.answers(run).stream()
-                .limit(run.variants().size() > 1 || expected.size() == 1 ? 1 : USUAL_MEASURES)
-                .filter(measure -> !ofApparatus || !measure.is(Traits.Kind.LATENCY) || expected.contains(measure))
-                .toList();
     }
 }

@@ -22,7 +22,6 @@ import dev.drydock.report.page.PageFrame;
 import dev.drydock.report.player.PlayerCommand;
 import dev.drydock.report.player.PlayerControls;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.ShownMeasures;
 import dev.drydock.verdict.Variants;
 import j2html.tags.DomContent;
 import java.util.List;
@@ -125,7 +124,7 @@ public final class CourseSection {
     /** The way from the visible stretch to the player, as far as the run has one. */
     private static DomContent steps(RunRecord run) {
         if (PlayerCommand.of(run).isPresent()) {
-            return PlayerControls.ofStretch(Variants.isOfServices(run) && !ShownMeasures.beginsWithQueue(run));
+            return PlayerControls.ofStretch(Variants.isOfServices(run) && !Variants.beginWithQueue(run));
         }
         return iff(
                 LIVE.matcher(run.command()).lookingAt(),

@@ -15,12 +15,13 @@ import dev.drydock.report.figure.LineChart.Plot;
 import dev.drydock.report.figure.Look;
 import dev.drydock.report.figure.PaperFigure;
 import dev.drydock.report.figure.Scale;
+import dev.drydock.report.sweep.AxisLabels;
 import dev.drydock.report.sweep.Marks;
-import dev.drydock.report.sweep.SweepMeasures;
-import dev.drydock.report.sweep.SweptAxis;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Titles;
+import dev.drydock.verdict.MeasureOrder;
 import dev.drydock.verdict.Ranking;
+import dev.drydock.verdict.SweptAxis;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -104,10 +105,13 @@ public final class LatencyFigure {
                 .flatMap(variant -> variant.latencies().keySet().stream())
                 .distinct()
                 .toList();
-        Stream<String> asked = SweepMeasures.headlines(Variants.begun(run)).stream()
+        Stream<String> asked = MeasureOrder.acrossVariants(Variants.begun(run)).stream()
                 .filter(measure -> measure.is(Traits.Kind.LATENCY))
                 .map(Measure::name);
-        return Stream.concat(Stream.concat(run.answer().stream(), asked).map(LatencyFigure::kind), kinds.stream())
+        return Stream.concat(
+                        Stream.concat(MeasureOrder.names(run, MeasureOrder.Reason.NAMED), asked)
+                                .map(LatencyFigure::kind),
+                        kinds.stream())
                 .filter(kind -> run.variants().stream()
                                 .filter(new LatencyCurves(marks, kind)::isIn)
                                 .count()
@@ -141,7 +145,7 @@ public final class LatencyFigure {
                         .filter(curves::isIn)
                         .forEach(variant -> lines.addAll(curves.overPercentile(
                                 variant,
-                                axis.named(labels, variant),
+                                new AxisLabels(axis).named(labels, variant),
                                 Look.of(axis.values().indexOf(axis.at(variant))))));
             }
             return Optional.of(curves(name, Titles.ofTime(kind), "", plots));
@@ -161,7 +165,8 @@ public final class LatencyFigure {
                                                 percentile.points()));
             }
         }
-        return Optional.of(percentiles(name, Titles.ofTime(kind), marks.caption(true), axis.scale(labels), plots));
+        return Optional.of(
+                percentiles(name, Titles.ofTime(kind), marks.caption(true), new AxisLabels(axis).scale(labels), plots));
     }
 
     /** Shows few variants as curves, more as rows with their percentiles, and still more as percentiles over their numbers. */

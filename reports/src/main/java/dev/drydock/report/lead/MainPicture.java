@@ -18,12 +18,12 @@ import dev.drydock.report.curves.LatencyFigure;
 import dev.drydock.report.figure.PaperFigure;
 import dev.drydock.report.live.LiveFigure;
 import dev.drydock.report.page.PageFrame;
-import dev.drydock.report.sweep.LoadCurves;
 import dev.drydock.report.sweep.SweepFigures;
-import dev.drydock.report.sweep.SweepMeasures;
-import dev.drydock.report.sweep.SweptAxis;
 import dev.drydock.report.wording.Places;
 import dev.drydock.report.wording.PortableRun;
+import dev.drydock.verdict.LoadCurves;
+import dev.drydock.verdict.MeasureOrder;
+import dev.drydock.verdict.SweptAxis;
 import dev.drydock.verdict.Variants;
 import j2html.tags.DomContent;
 import java.util.Optional;
@@ -54,7 +54,7 @@ public final class MainPicture {
         RunRecord run = Places.in(PortableRun.of(recorded));
         // A bound that an edit breaks must not change the subject.
         Optional<Measure> measure = before.flatMap(
-                        any -> Answer.stated(Variants.begun(run)).stream().findFirst())
+                        any -> MeasureOrder.stated(Variants.begun(run)).stream().findFirst())
                 .or(() -> Answer.subject(run));
         return chosen(run, measure)
                 .map(now -> before.flatMap(old -> chosen(Places.in(PortableRun.of(old)), measure))
@@ -89,7 +89,7 @@ public final class MainPicture {
         }
         int variants = whole.variants().size();
         Optional<Measure> measure =
-                asked.or(() -> SweepMeasures.answers(run).stream().findFirst());
+                asked.or(() -> MeasureOrder.answers(run).stream().findFirst());
         Optional<MeanBars> bars = measure.map(some -> new MeanBars(run, some));
         return bars.filter(any -> run.comparing() != null
                         && (Contest.of(run).size() == 1 || SweptAxis.main(whole).isEmpty()))

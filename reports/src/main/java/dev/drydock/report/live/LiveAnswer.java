@@ -8,7 +8,7 @@ import dev.drydock.record.LiveComparison.Compared;
 import dev.drydock.record.LiveComparison.Status;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.ShownMeasures;
+import dev.drydock.verdict.LiveMeasure;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
@@ -24,29 +24,21 @@ public final class LiveAnswer {
      * the ranking of variants. Empty if the runs have no measure in common.
      */
     public static Optional<String> of(RunRecord live, LiveComparison comparison) {
-        List<KeyMeasure> keys = KeyMeasure.of(live, comparison);
-        String where =
-                Circumstance.SYSTEM.of(live).map(system -> " with " + system).orElse(" live");
-        return Stream.concat(
-                        keys.stream(),
-                        ShownMeasures.answers(live).stream()
-                                .flatMap(measure -> KeyMeasure.of(measure, comparison).stream()))
-                .filter(LiveAnswer::hasIntervals)
-                .findFirst()
-                .map(first -> "The " + sentence(first, where)
-                        + (first.status() == Status.OUTSIDE ? "" : but(keys))
-                        + ranking(comparison));
+        return LiveMeasure.answering(live, comparison).map(first -> of(live, comparison, first));
     }
 
-    /** A ratio without an interval would look more certain than it is. */
-    private static boolean hasIntervals(KeyMeasure key) {
-        return key.variants().stream().allMatch(each -> each.apart() != null);
+    /** Returns the answer that begins with this measure. */
+    public static String of(RunRecord live, LiveComparison comparison, LiveMeasure first) {
+        String where =
+                Circumstance.SYSTEM.of(live).map(system -> " with " + system).orElse(" live");
+        return "The " + sentence(first, where)
+                + (first.status() == Status.OUTSIDE ? "" : but(LiveMeasure.of(live, comparison))) + ranking(comparison);
     }
 
     /** Agreement in one measure must not hide that another is far off: no errors, but no answers either. */
-    private static String but(List<KeyMeasure> keys) {
+    private static String but(List<LiveMeasure> keys) {
         return keys.stream()
-                .flatMap(key -> hasIntervals(key)
+                .flatMap(key -> key.hasIntervals()
                         ? Stream.of(key)
                                 .filter(each -> each.status() == Status.OUTSIDE)
                                 .map(each -> sentence(each, " live"))
@@ -57,7 +49,7 @@ public final class LiveAnswer {
     }
 
     /** States the values of a measure that is 0 in just one of the runs, and so has no ratio. */
-    private static Stream<String> zeroInOne(KeyMeasure key) {
+    private static Stream<String> zeroInOne(LiveMeasure key) {
         return key.variants().stream()
                 .filter(each ->
                         (each.measured().value() == 0) != (each.simulated().value() == 0))
@@ -67,7 +59,7 @@ public final class LiveAnswer {
                         + " in the simulation" + (key.variants().size() > 1 ? ", for one variant." : "."));
     }
 
-    private static String sentence(KeyMeasure key, String where) {
+    private static String sentence(LiveMeasure key, String where) {
         List<Compared> all = key.variants();
         String phrase = key.phrase();
         if (all.size() == 1) {

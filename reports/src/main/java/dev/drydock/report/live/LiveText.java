@@ -15,6 +15,7 @@ import dev.drydock.report.block.Listing;
 import dev.drydock.report.block.Screen;
 import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.text.TextStyle;
+import dev.drydock.verdict.LiveMeasure;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -48,7 +49,7 @@ public record LiveText(RunRecord live, LiveComparison comparison) {
 
     /** Adds the measures that the scenario is about, and names others that are outside their tolerance. */
     public void addKeyMeasures(Screen screen) {
-        List<KeyMeasure> keys = KeyMeasure.of(live, comparison);
+        List<LiveMeasure> keys = LiveMeasure.of(live, comparison);
         List<Compared> shown =
                 keys.stream().flatMap(key -> key.variants().stream()).toList();
         if (!keys.isEmpty()) {
@@ -86,7 +87,7 @@ public record LiveText(RunRecord live, LiveComparison comparison) {
     }
 
     /** Lists the variants from the lowest simulated value of a measure to the highest. */
-    private Block order(KeyMeasure key) {
+    private Block order(LiveMeasure key) {
         List<Compared> all = key.variants();
         return LiveTables.table(
                 LiveWords.title(all.getFirst()),

@@ -11,6 +11,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.wording.Quantities;
+import dev.drydock.verdict.LiveMeasure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -145,7 +146,7 @@ final class LiveWords {
     }
 
     /** Names the measures beyond the key ones that are outside their tolerance, so that none is dropped in silence. */
-    static String others(LiveComparison comparison, List<KeyMeasure> keys) {
+    static String others(LiveComparison comparison, List<LiveMeasure> keys) {
         List<String> shown = keys.stream().map(key -> key.measure().name()).toList();
         List<Compared> others =
                 all(comparison).filter(each -> !shown.contains(each.name())).toList();

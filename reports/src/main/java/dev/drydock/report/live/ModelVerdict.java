@@ -7,6 +7,7 @@ import dev.drydock.record.LiveComparison.Status;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.wording.Words;
+import dev.drydock.verdict.LiveMeasure;
 import dev.drydock.verdict.RunVerdict;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ import java.util.Optional;
 record ModelVerdict(Verdict.Status status, String text, Optional<String> command) {
 
     static ModelVerdict of(RunRecord live, LiveComparison comparison) {
-        List<KeyMeasure> keys = KeyMeasure.of(live, comparison);
+        List<LiveMeasure> keys = LiveMeasure.of(live, comparison);
         if (Circumstance.BUSY.of(live).isPresent()) {
             return undecided("This run does not judge the simulation, because the machine was too busy.");
         } else if (comparison.variants().stream()
@@ -88,11 +89,11 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
                 .toList());
     }
 
-    private static Optional<String> phrases(List<KeyMeasure> keys, Status status) {
+    private static Optional<String> phrases(List<LiveMeasure> keys, Status status) {
         return Optional.of(named(keys, status)).filter(some -> !some.isEmpty()).map(some -> Words.listed(some, "and"));
     }
 
-    private static List<String> named(List<KeyMeasure> keys, Status status) {
+    private static List<String> named(List<LiveMeasure> keys, Status status) {
         return keys.stream()
                 .filter(key -> key.status() == status)
                 .map(key -> "the " + key.phrase())

@@ -6,6 +6,7 @@ import dev.drydock.record.LiveComparison.Compared;
 import dev.drydock.record.LiveComparison.OfVariant;
 import dev.drydock.record.LiveComparison.Status;
 import dev.drydock.record.RunRecord;
+import dev.drydock.verdict.LiveMeasure;
 import dev.drydock.verdict.Variants;
 import java.util.List;
 
@@ -30,7 +31,7 @@ record MoreTrials(int live, int simulated, boolean enough) {
     private static final double ROOM = 0.45;
 
     /** Estimates it from the intervals, whose squared width is proportional to 1/live + 1/simulated trials. */
-    static MoreTrials toDecide(List<KeyMeasure> measures, LiveComparison comparison) {
+    static MoreTrials toDecide(List<LiveMeasure> measures, LiveComparison comparison) {
         OfVariant first = comparison.variants().getFirst();
         double narrower = measures.stream()
                 .flatMap(measure -> measure.variants().stream())

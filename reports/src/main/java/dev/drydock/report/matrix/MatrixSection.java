@@ -9,6 +9,7 @@ import dev.drydock.record.Verdict;
 import dev.drydock.report.block.Cells;
 import dev.drydock.report.sweep.TableMeasures;
 import dev.drydock.report.wording.Means;
+import dev.drydock.verdict.MeasureOrder;
 import dev.drydock.verdict.Recovery;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +54,7 @@ public final class MatrixSection {
                             .map(cell -> Cells.judged(cell.status(), Cell.of(cell.text())))
                             .orElse(Cell.of("–"))));
         }
-        TableMeasures measures = TableMeasures.inMatrices(run);
+        TableMeasures measures = TableMeasures.of(run, MeasureOrder.inMatrices(run));
         for (Measure measure : measures.shown()) {
             blocks.add(new Block.Heading(measure.title()));
             blocks.add(table(

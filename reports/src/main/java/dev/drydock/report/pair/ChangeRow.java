@@ -5,9 +5,8 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
-import dev.drydock.report.answer.Answer;
-import dev.drydock.report.wording.ShownMeasures;
 import dev.drydock.verdict.Bound;
+import dev.drydock.verdict.MeasureOrder;
 import dev.drydock.verdict.Ranking;
 import dev.drydock.verdict.Variants;
 import dev.drydock.verdict.pair.MeasurePair;
@@ -40,7 +39,7 @@ record ChangeRow(String variant, MeasurePair.Judged measure, Role role, boolean 
     /** Returns the rows that are worth showing, the most important first. */
     static List<ChangeRow> of(RunRecord now, List<VariantPair.Judged> variants, List<Change> edits) {
         List<String> main = Stream.concat(
-                        Answer.stated(now).stream(), ShownMeasures.headlines(Variants.begun(now)).stream())
+                        MeasureOrder.stated(now).stream(), MeasureOrder.headlines(Variants.begun(now)).stream())
                 .map(Measure::name)
                 .toList();
         List<String> labels = VariantNames.labels(now);

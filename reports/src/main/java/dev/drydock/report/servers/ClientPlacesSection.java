@@ -11,7 +11,6 @@ import static j2html.TagCreator.section;
 import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
 import dev.drydock.record.Column;
-import dev.drydock.record.Comparing;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
@@ -23,15 +22,14 @@ import dev.drydock.record.VariantRecord;
 import dev.drydock.report.block.BlockHtml;
 import dev.drydock.report.block.PageSection;
 import dev.drydock.report.wording.Means;
-import dev.drydock.report.wording.ShownMeasures;
 import dev.drydock.verdict.Harmless;
+import dev.drydock.verdict.MeasureOrder;
 import dev.drydock.verdict.Variants;
 import j2html.TagCreator;
 import j2html.tags.DomContent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The latency of a group's operations by the place of their clients, with the share that it leaves out. */
 public final class ClientPlacesSection implements PageSection {
@@ -79,10 +77,8 @@ public final class ClientPlacesSection implements PageSection {
 
     /** Returns the name of the latency that a run is about, without a place. */
     static String shown(RunRecord run) {
-        return Stream.concat(
-                        Stream.ofNullable(run.comparing()).map(Comparing::measure),
-                        Stream.concat(ShownMeasures.named(run).stream(), ShownMeasures.expected(run).stream())
-                                .map(Measure::name))
+        return MeasureOrder.asked(run).stream()
+                .map(Measure::name)
                 .map(PlaceMeasures::plainName)
                 .filter(name -> PlaceMeasures.plainNames().contains(name) && !name.startsWith("lost."))
                 .findFirst()

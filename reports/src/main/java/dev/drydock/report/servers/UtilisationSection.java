@@ -10,9 +10,10 @@ import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.block.PageSection;
-import dev.drydock.report.sweep.LoadCurves;
+import dev.drydock.report.sweep.AxisLabels;
 import dev.drydock.report.sweep.PeakSection;
 import dev.drydock.report.wording.Titles;
+import dev.drydock.verdict.LoadCurves;
 import dev.drydock.verdict.Peak;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
@@ -114,8 +115,9 @@ public final class UtilisationSection implements PageSection {
         List<VariantRecord> variants = load.map(
                         curves -> curves.peaks().stream().map(Peak::limited).toList())
                 .orElse(run.variants());
-        List<String> names = load.map(
-                        curves -> variants.stream().map(curves.axis()::lineName).toList())
+        List<String> names = load.map(curves -> variants.stream()
+                        .map(new AxisLabels(curves.axis())::lineName)
+                        .toList())
                 .orElseGet(() -> VariantNames.labels(run));
         List<List<Cell>> rows = IntStream.range(0, Math.min(MAX_ROWS, variants.size()))
                 .mapToObj(i -> row(names.get(i), used, resource -> byRole(variants.get(i), resource)))
@@ -129,7 +131,7 @@ public final class UtilisationSection implements PageSection {
                         + ":"),
                 new Block.Table(
                         columns(
-                                load.map(curves -> curves.axis().lineHeading(run))
+                                load.map(curves -> new AxisLabels(curves.axis()).lineHeading(run))
                                         .orElse("variant"),
                                 used),
                         rows));

@@ -3,6 +3,7 @@ package dev.drydock.report.sweep;
 import dev.drydock.record.Amount;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.figure.LineChart;
+import dev.drydock.verdict.SweptAxis;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -9,9 +9,12 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.SectionProvider;
 import dev.drydock.report.block.Cells;
 import dev.drydock.report.block.Tables;
+import dev.drydock.report.wording.BottleneckWords;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.RunOutcome;
+import dev.drydock.verdict.LoadCurves;
 import dev.drydock.verdict.Peak;
+import dev.drydock.verdict.SweptAxis;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -47,7 +50,7 @@ public final class PeakSection implements SectionProvider {
         SweptAxis axis = curves.axis();
         Measure latency = curves.latency();
         List<Column> columns = List.of(
-                Column.text(axis.lineHeading(run)),
+                Column.text(new AxisLabels(axis).lineHeading(run)),
                 Column.number("throughput"),
                 Column.number("latency"),
                 Column.number("at " + axis.name()).ifItFits(),
@@ -56,11 +59,11 @@ public final class PeakSection implements SectionProvider {
                 .sorted(Comparator.comparingDouble(
                         peak -> -peak.throughput().mean().value()))
                 .map(peak -> List.of(
-                        Cell.of(axis.lineName(peak.variant())),
+                        Cell.of(new AxisLabels(axis).lineName(peak.variant())),
                         throughput(peak),
                         Cells.rounded(peak.variant(), latency.name()),
                         Cell.of(axis.rest().isEmpty() ? "" : axis.written(peak.variant())),
-                        Cell.of(LoadCurves.bottleneck(peak).orElse("–"))))
+                        Cell.of(BottleneckWords.ofCurve(peak).orElse("–"))))
                 .toList();
         List<Block> blocks = new ArrayList<>(List.of(Tables.withoutEmptyColumns(columns, rows)));
         blocks.add(new Block.Note(RunOutcome.capital(latency.phrase()) + ", at the lightest load within "

@@ -18,12 +18,16 @@ import dev.drydock.report.figure.Look;
 import dev.drydock.report.figure.PaperFigure;
 import dev.drydock.report.figure.Scale;
 import dev.drydock.report.figure.Value;
+import dev.drydock.report.wording.BottleneckWords;
 import dev.drydock.report.wording.RunOutcome;
 import dev.drydock.report.wording.SearchWords;
 import dev.drydock.report.wording.Titles;
 import dev.drydock.report.wording.VariantWords;
 import dev.drydock.report.wording.WrittenBound;
 import dev.drydock.verdict.Bound;
+import dev.drydock.verdict.LoadCurves;
+import dev.drydock.verdict.MeasureOrder;
+import dev.drydock.verdict.SweptAxis;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -92,7 +96,7 @@ public final class SweepFigures {
 
     /** Returns the figures of the main measures; none if no number is swept. */
     public List<PaperFigure> inFiles() {
-        return (views.isEmpty() ? List.<Measure>of() : SweepMeasures.inFiles(Variants.begun(run)))
+        return (views.isEmpty() ? List.<Measure>of() : MeasureOrder.inFiles(Variants.begun(run)))
                 .stream()
                         .flatMap(measure -> of(measure).stream().limit(MOST_FILES))
                         .map(Figure::paper)
@@ -165,8 +169,9 @@ public final class SweepFigures {
                 measure,
                 variant -> Optional.of(Value.exact(axis.at(variant))),
                 curve -> boundaries(axis, curve));
-        return chart(axis.scale(labels), measure, List.of(lines))
-                .map(chart -> new Shown(chart, words(axis.options(labels)), details(axis, panel, measure, lines)));
+        return chart(new AxisLabels(axis).scale(labels), measure, List.of(lines))
+                .map(chart -> new Shown(
+                        chart, words(new AxisLabels(axis).options(labels)), details(axis, panel, measure, lines)));
     }
 
     private static String words(FigureOptions.Axis axis) {
@@ -201,7 +206,7 @@ public final class SweepFigures {
         Scale x = Scale.measured(labels.axis(rate), rate.unit(), rates);
         boolean limits = load(axis).stream()
                 .flatMap(curves -> curves.peaks().stream())
-                .anyMatch(peak -> LoadCurves.bottleneck(peak).isPresent());
+                .anyMatch(peak -> BottleneckWords.ofCurve(peak).isPresent());
         return chart(x, latency, plots)
                 .map(chart -> new Shown(
                         chart,
@@ -228,7 +233,7 @@ public final class SweepFigures {
                     ? own
                     : labels.of(SweptAxis.only(variants.getFirst().settings(), axis.rest()));
             curves.put(
-                    LoadCurves.bottleneck(load.orElseThrow().peak(variants.getFirst()))
+                    BottleneckWords.ofCurve(load.orElseThrow().peak(variants.getFirst()))
                             .map(limit -> name.isEmpty() ? "Bottleneck: " + limit : name + " (" + limit + ")")
                             .orElse(name),
                     variants);
@@ -326,7 +331,8 @@ public final class SweepFigures {
                         measure -> heatMap(x, y, cells, measure)
                                 .map(map -> new Shown(
                                         map,
-                                        words(x.options(labels)) + " and " + words(y.options(labels)),
+                                        words(new AxisLabels(x).options(labels)) + " and "
+                                                + words(new AxisLabels(y).options(labels)),
                                         caption(label, x, y) + marks.caption(false)))));
             }
         }
@@ -347,14 +353,15 @@ public final class SweepFigures {
     }
 
     private HeatMap.Side side(SweptAxis axis) {
-        return new HeatMap.Side(axis.options(labels), axis.unit(), axis.values());
+        return new HeatMap.Side(new AxisLabels(axis).options(labels), new AxisLabels(axis).unit(), axis.values());
     }
 
     /** Names the settings that all of a figure shares, and the keys that change with its axes. */
     private String caption(String shared, SweptAxis... shown) {
         StringBuilder caption = new StringBuilder(shared.isEmpty() ? "" : shared + ". ");
         for (SweptAxis axis : shown) {
-            caption.append(axis.together(run)
+            caption.append(new AxisLabels(axis)
+                    .together(run)
                     .map(words -> RunOutcome.capital(words) + ". ")
                     .orElse(""));
         }

@@ -19,6 +19,8 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.report.figure.PaperFigure;
 import dev.drydock.report.text.JsonMap;
 import dev.drydock.report.text.JsonText;
+import dev.drydock.verdict.MeasureOrder;
+import dev.drydock.verdict.SweptAxis;
 import dev.drydock.verdict.Variants;
 import j2html.tags.DomContent;
 import java.util.ArrayList;
@@ -53,7 +55,7 @@ public final class SweepSection {
         SweepSection section = new SweepSection();
         long characters = 0;
         for (Measure measure : Stream.of(
-                        SweepMeasures.inFiles(run), SweepMeasures.headlines(run), Variants.measures(run))
+                        MeasureOrder.inFiles(run), MeasureOrder.acrossVariants(run), Variants.measures(run))
                 .flatMap(List::stream)
                 .distinct()
                 .toList()) {

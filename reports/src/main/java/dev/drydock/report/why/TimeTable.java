@@ -8,7 +8,7 @@ import dev.drydock.record.Measure.Unit;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TimeSpent;
 import dev.drydock.report.wording.CauseWords;
-import dev.drydock.report.wording.ShownMeasures;
+import dev.drydock.verdict.MeasureOrder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -68,7 +68,7 @@ final class TimeTable {
     }
 
     private static TimeSpent.Band band(RunRecord run, Times times) {
-        return Stream.concat(ShownMeasures.named(run).stream(), ShownMeasures.expected(run).stream())
+        return MeasureOrder.of(run, MeasureOrder.Reason.NAMED, MeasureOrder.Reason.EXPECTED).stream()
                 .findFirst()
                 .flatMap(asked -> run.variants().stream()
                         .flatMap(variant -> times.in(variant).stream())

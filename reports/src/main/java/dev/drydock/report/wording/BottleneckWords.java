@@ -2,6 +2,8 @@ package dev.drydock.report.wording;
 
 import dev.drydock.record.NodeResource;
 import dev.drydock.verdict.Bottleneck;
+import dev.drydock.verdict.Peak;
+import java.util.Optional;
 
 /** Names what limits a group. */
 public final class BottleneckWords {
@@ -35,5 +37,10 @@ public final class BottleneckWords {
             case Bottleneck.SEVERAL -> "several nodes' " + resource + "s";
             default -> who + "'s " + resource;
         };
+    }
+
+    /** Names what limits a curve; empty if the run has not recorded that. */
+    public static Optional<String> ofCurve(Peak peak) {
+        return Bottleneck.of(peak.limited()).map(BottleneckWords::label);
     }
 }

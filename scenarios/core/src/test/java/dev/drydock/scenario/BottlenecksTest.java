@@ -9,9 +9,9 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.report.answer.Answer;
 import dev.drydock.report.why.WhySection;
 import dev.drydock.report.wording.BottleneckWords;
-import dev.drydock.report.wording.ShownMeasures;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.verdict.Bottleneck;
+import dev.drydock.verdict.MeasureOrder;
 import dev.drydock.verdict.Variants;
 import java.util.List;
 import java.util.stream.Stream;
@@ -237,7 +237,7 @@ class BottlenecksTest {
                 "sweep: { nodes.raft.batchDelay: [0ms, 10ms] }");
 
         assertThat(why(run)).contains("mean time of the operations");
-        assertThat(ShownMeasures.headlines(run))
+        assertThat(MeasureOrder.headlines(run))
                 .extracting(Measure::name)
                 .contains("throughput")
                 .doesNotContain("firstLeader", "elections");

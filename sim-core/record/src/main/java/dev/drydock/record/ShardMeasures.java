@@ -157,7 +157,7 @@ public final class ShardMeasures {
                                 "Largest share of the keys whose shards had no leader with a quorum at the same time.")
                         .phrased("largest share of keys without a leader")
                         .with(traits -> traits.ifZero("every key always had a leader"))
-                        .ranked(284),
+                        .with(traits -> traits.rank(284).kind(Traits.Kind.OCCASIONAL)),
                 Measure.share(
                                 NO_MAJORITY_MEAN,
                                 "Shards without a majority, mean",
@@ -169,7 +169,7 @@ public final class ShardMeasures {
                                 "Largest share of the shards that had no running and connected majority at the same time.")
                         .phrased("largest share of shards without a majority")
                         .with(traits -> traits.ifZero("every shard kept its majority"))
-                        .ranked(285),
+                        .with(traits -> traits.rank(285).kind(Traits.Kind.OCCASIONAL)),
                 Measure.share(HOTTEST, "Hottest shard", "Share of the operations that went to the shard with the most.")
                         .phrased("share of the hottest shard")
                         .stated("the hottest shard got %s of the operations"),
@@ -183,7 +183,7 @@ public final class ShardMeasures {
                                 "Transfers of leaders",
                                 "Number of transfers that the leader policy asked for and that succeeded.")
                         .phrased("number of transfers")
-                        .ranked(286)));
+                        .with(traits -> traits.rank(286).kind(Traits.Kind.OCCASIONAL))));
         return Measure.group("Shards", all.toArray(new Measure[0]));
     }
 

@@ -56,7 +56,9 @@ public record Traits(
         /** The share of requests or operations that failed or were never answered. */
         LOSS,
         /** A total for one type of message: 0 in trials that never sent it. */
-        MESSAGES
+        MESSAGES,
+        /** It counts what many runs never have, and is no key figure of those. */
+        OCCASIONAL
     }
 
     /** Returns the traits of a measure that has nothing but a title. */

@@ -55,6 +55,10 @@ public final class Harmless {
                                 && isCalm(run)));
     }
 
+    static boolean hasFaults(RunRecord run) {
+        return run.variants().stream().anyMatch(Harmless::hasFaults);
+    }
+
     private static boolean hasFaults(VariantRecord variant) {
         return variant.trials().stream().anyMatch(trial -> !trial.faults().isEmpty());
     }

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -69,6 +70,21 @@ public final class Variants {
                         == 1);
     }
 
+    /** Returns the values of a measure in the variants that have it. */
+    public static Stream<MeasureSummary> summaries(RunRecord run, String measure) {
+        return run.variants().stream().flatMap(variant -> summary(variant, measure).stream());
+    }
+
+    /** Returns true if some variant has a measure. */
+    public static boolean have(RunRecord run, String measure) {
+        return summaries(run, measure).findAny().isPresent();
+    }
+
+    /** Returns true if a measure is above 0 in some trial. */
+    public static boolean everPositive(RunRecord run, String measure) {
+        return summaries(run, measure).anyMatch(summary -> summary.max() > 0);
+    }
+
     public static Optional<MeasureSummary> summary(VariantRecord variant, String measure) {
         return variant.summary().stream()
                 .filter(summary -> summary.measure().name().equals(measure))
@@ -102,9 +118,7 @@ public final class Variants {
 
     /** Returns the measure of this name; empty if no variant has it. */
     public static Optional<Measure> measure(RunRecord run, String name) {
-        return measures(run).stream()
-                .filter(measure -> measure.name().equals(name))
-                .findFirst();
+        return summaries(run, name).map(MeasureSummary::measure).findFirst();
     }
 
     /** Measures of all variants, in order of first appearance. */
@@ -141,13 +155,22 @@ public final class Variants {
 
     /** Returns true if the run has requests to services, and not only operations on a group. */
     public static boolean isOfServices(RunRecord run) {
-        return run.variants().stream()
-                .anyMatch(variant -> summary(variant, Measures.ARRIVALS).isPresent());
+        return have(run, Measures.ARRIVALS);
+    }
+
+    /** Returns true if the traffic goes straight to a broker. */
+    public static boolean beginWithQueue(RunRecord run) {
+        return have(run, QueueMeasures.LENGTH_MAX);
     }
 
     /** Returns true if the service that gets the traffic waits for the group, so that its users are the clients that count. */
     public static boolean waitsForGroup(VariantRecord variant) {
-        return summary(variant, Measures.OUTAGE_REQUESTS).isPresent();
+        return waitsForGroup(name -> summary(variant, name).isPresent());
+    }
+
+    /** Likewise, given which measures a variant has: only such a service watches its outages. */
+    public static boolean waitsForGroup(Predicate<String> measured) {
+        return measured.test(Measures.OUTAGE_REQUESTS);
     }
 
     /** Returns true for the operations of a group that is behind the service of the users, and so comes after it. */
@@ -157,8 +180,7 @@ public final class Variants {
 
     /** Returns what the run's clients send: {@code request}, {@code message} or {@code operation}. */
     public static String noun(RunRecord run) {
-        return run.variants().stream()
-                .flatMap(variant -> summary(variant, Measures.ARRIVALS).stream())
+        return summaries(run, Measures.ARRIVALS)
                 .map(summary -> summary.measure().noun())
                 .findFirst()
                 .orElse("operation");
@@ -183,10 +205,7 @@ public final class Variants {
 
     /** Returns true if the measures of other queues include what this one says; see {@link QueueMeasures#isCountedElsewhere}. */
     public static boolean isCountedElsewhere(RunRecord run, Measure measure) {
-        return QueueMeasures.isCountedElsewhere(
-                measure,
-                name -> run.variants().stream()
-                        .anyMatch(variant -> summary(variant, name).isPresent()));
+        return QueueMeasures.isCountedElsewhere(measure, name -> have(run, name));
     }
 
     /** Number of finished trials over all variants. */

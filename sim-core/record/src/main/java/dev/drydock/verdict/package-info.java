@@ -6,6 +6,8 @@
  * and {@code Stars} choose the winner, after each variant's {@code Drawback}; the test of a difference is
  * {@code stats.MeanDifference}. {@code Bottleneck} finds what limits a group, and {@code Peak} how much it can carry.
  *
+ * <p>{@code MeasureOrder} chooses the measures that matter. {@code SweptAxis} and {@code LoadCurves} find a sweep's curves.
+ *
  * <p>{@code Blame} and {@code Delay} choose the causes that explain losses and latency. {@code CauseRules} and
  * {@code CaveatRules} return findings, and {@code Selection} chooses those that an answer gives.
  */

@@ -25,10 +25,10 @@ import dev.drydock.report.pair.PairAnswer;
 import dev.drydock.report.pair.PairJson;
 import dev.drydock.report.pair.PairSections;
 import dev.drydock.report.text.TextStyle;
-import dev.drydock.report.wording.ShownMeasures;
 import dev.drydock.scenario.pair.ScenarioPair;
 import dev.drydock.scenario.pair.TrialsCsv;
 import dev.drydock.scenario.run.DrydockVersion;
+import dev.drydock.verdict.MeasureOrder;
 import dev.drydock.verdict.Variants;
 import dev.drydock.verdict.pair.RunPair;
 import dev.drydock.verdict.pair.SettingsMatch;
@@ -72,7 +72,7 @@ public final class PairedRuns {
         this.keyMeasures = !measures.isEmpty()
                 ? measures
                 : Stream.of(a.record(), b.record())
-                        .flatMap(run -> ShownMeasures.headlines(Variants.begun(run)).stream())
+                        .flatMap(run -> MeasureOrder.headlines(Variants.begun(run)).stream())
                         .map(Measure::name)
                         .toList();
     }

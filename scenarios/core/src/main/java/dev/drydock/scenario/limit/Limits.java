@@ -6,13 +6,13 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.ModelLimit;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
-import dev.drydock.report.answer.Answer;
 import dev.drydock.report.wording.SettingWords;
 import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.WorkloadNames;
 import dev.drydock.scenario.library.GrpcProvider;
+import dev.drydock.verdict.MeasureOrder;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -71,7 +71,7 @@ public final class Limits {
 
     /** A run of containers without load, such as that of {@code drydock rollout}, is about its updates. */
     private static List<Measure> stated(RunRecord run) {
-        List<Measure> stated = Answer.stated(run);
+        List<Measure> stated = MeasureOrder.stated(run);
         return stated.isEmpty()
                 ? Variants.measures(run).stream()
                         .filter(measure -> measure.plainName().equals(Measures.ROLLOUT))

@@ -5,11 +5,11 @@ import dev.drydock.record.BlockStore;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureCatalogue;
 import dev.drydock.record.MeasureSummary;
-import dev.drydock.record.Measures;
 import dev.drydock.record.Traits;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.stats.Resolution;
 import dev.drydock.stats.Summaries;
+import dev.drydock.verdict.Variants;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -141,7 +141,7 @@ final class SampleTally {
 
     /** Summaries of all measures that any trial has, in the order of tables; those of a called group follow its callers'. */
     List<MeasureSummary> summaries() {
-        boolean called = samples.containsKey(Measures.OUTAGE_REQUESTS);
+        boolean called = Variants.waitsForGroup(samples::containsKey);
         return catalogue
                 .sorted(samples.values().stream().map(all -> all.measure).toList())
                 .stream()

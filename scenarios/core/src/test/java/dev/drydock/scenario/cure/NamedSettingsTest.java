@@ -16,6 +16,7 @@ import dev.drydock.testing.FixedSeeds;
 import dev.drydock.verdict.Blame;
 import dev.drydock.verdict.Delay;
 import dev.drydock.verdict.Finding;
+import dev.drydock.verdict.MeasureOrder;
 import dev.drydock.verdict.Variants;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -72,7 +73,7 @@ class NamedSettingsTest {
         }
         Finding finding = named.get();
         Finding.Explanation why = finding.explanation().orElseThrow();
-        List<Measure> asked = Answer.stated(run);
+        List<Measure> asked = MeasureOrder.stated(run);
         Measure measure = why instanceof Delay delay
                 ? delay.measure()
                 : asked.stream().filter(why::explains).findFirst().orElse(asked.getFirst());

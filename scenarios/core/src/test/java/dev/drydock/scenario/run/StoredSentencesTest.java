@@ -14,10 +14,10 @@ import dev.drydock.report.player.PlayerCommand;
 import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.Places;
 import dev.drydock.report.wording.Setup;
-import dev.drydock.report.wording.ShownMeasures;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.verdict.Finding;
+import dev.drydock.verdict.MeasureOrder;
 import dev.drydock.verdict.Moment;
 import dev.drydock.verdict.Recovery;
 import dev.drydock.verdict.RunVerdict;
@@ -136,7 +136,7 @@ class StoredSentencesTest {
         selection.rest().forEach(finding -> all.add(values("rest", finding)));
         Failure.of(run)
                 .forEach(failure -> all.add(List.of(original(failure.what()), failure.failed(), failure.moment())));
-        all.add(ShownMeasures.headlines(run).stream().map(Measure::name).toList());
+        all.add(MeasureOrder.headlines(run).stream().map(Measure::name).toList());
         all.add(List.of(Setup.of(run).subject(), Setup.of(run).network(), Places.of(run), PlayerCommand.of(run)));
         all.add(MARKED.matcher(HtmlReport.render(run))
                 .results()

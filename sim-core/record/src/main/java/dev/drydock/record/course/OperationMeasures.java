@@ -52,7 +52,7 @@ public final class OperationMeasures {
                                 "Unknown outcomes",
                                 "Number of operations that were given up and may have taken effect.")
                         .phrased("number of unknown outcomes")
-                        .ranked(50),
+                        .with(traits -> traits.rank(50).kind(Traits.Kind.OCCASIONAL)),
                 lostMeasure("all", "operations").ranked(40).tolerating(0.02),
                 lostMeasure("read", "reads"),
                 lostMeasure("write", "writes"),

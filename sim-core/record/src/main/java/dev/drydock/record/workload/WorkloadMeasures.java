@@ -2,6 +2,7 @@ package dev.drydock.record.workload;
 
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
+import dev.drydock.record.Traits;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -58,7 +59,7 @@ public final class WorkloadMeasures {
                         "Of libraries and programs: number of messages between servers, up to the end of the quiet"
                                 + " ending, per operation that began, final reads included.")
                 .phrased("number of messages between servers per operation")
-                .ranked(235)
+                .with(traits -> traits.rank(235).kind(Traits.Kind.OCCASIONAL))
                 .answering(44));
         all.add(stable("p50", "Median", "median").ranked(220).answering(42));
         all.add(stable("p95", "95th percentile of the", "95th percentile of the"));
@@ -75,7 +76,7 @@ public final class WorkloadMeasures {
                         "Of broadcast, g-set and kafka: number of values that were acknowledged or read, also during"
                                 + " the warm-up, and that some final read lacks (in kafka: all final polls).")
                 .phrased("number of lost values")
-                .ranked(215));
+                .with(traits -> traits.rank(215).kind(Traits.Kind.OCCASIONAL)));
         return Measure.group("Workloads", all.toArray(Measure[]::new));
     }
 

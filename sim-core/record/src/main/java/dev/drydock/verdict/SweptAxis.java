@@ -1,17 +1,9 @@
-package dev.drydock.report.sweep;
+package dev.drydock.verdict;
 
-import dev.drydock.protocol.text.CountText;
-import dev.drydock.record.FigureOptions;
-import dev.drydock.record.Measure;
 import dev.drydock.record.NumericKey;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
-import dev.drydock.report.figure.Labels;
-import dev.drydock.report.figure.Scale;
-import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.Words;
-import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -21,7 +13,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -124,7 +115,7 @@ public record SweptAxis(
     }
 
     /** Groups variants or lines by their values of some keys, in order of first appearance. */
-    static <T> Map<SortedMap<String, String>, List<T>> grouped(
+    public static <T> Map<SortedMap<String, String>, List<T>> grouped(
             List<T> all, Function<T, Map<String, String>> settings, List<String> keys) {
         Map<SortedMap<String, String>, List<T>> groups = new LinkedHashMap<>();
         for (T each : all) {
@@ -134,51 +125,20 @@ public record SweptAxis(
         return groups;
     }
 
-    static SortedMap<String, String> only(Map<String, String> settings, List<String> keys) {
+    /** Returns the settings of these keys. */
+    public static SortedMap<String, String> only(Map<String, String> settings, List<String> keys) {
         SortedMap<String, String> some = new TreeMap<>();
         keys.stream().filter(settings::containsKey).forEach(key -> some.put(key, settings.get(key)));
         return some;
     }
 
-    /** Returns its label and what else is set for it. */
-    FigureOptions.Axis options(Labels labels) {
-        return labels.ofKey(key.key(), key.inner());
-    }
-
-    /** Returns it as the axis of a chart. */
-    public Scale scale(Labels labels) {
-        return Scale.swept(options(labels), unit(), values);
-    }
-
-    /** Returns what a legend calls a variant's number, such as {@code Traffic load: 50 %}. */
-    public String named(Labels labels, VariantRecord variant) {
-        return key.inner().isEmpty()
-                ? labels.of(Map.of(key.key(), written(variant)))
-                : options(labels).label().orElseThrow() + ": " + Labels.plain(written(variant));
-    }
-
-    /** Returns the heading of a column with the names of lines, such as {@code count, protocol}. */
-    public String lineHeading(RunRecord run) {
-        return rest.isEmpty()
-                ? name
-                : rest.stream().map(other -> VariantNames.shortKey(run, other)).collect(Collectors.joining(", "));
-    }
-
-    /** Returns the name of a variant's line in that column, such as {@code 3, raft}; its number if there is only one line. */
-    public String lineName(VariantRecord variant) {
-        return rest.isEmpty()
-                ? written(variant)
-                : rest.stream()
-                        .map(other -> VariantNames.shown(variant.settings().getOrDefault(other, "–")))
-                        .collect(Collectors.joining(", "));
-    }
-
-    boolean isCurved() {
+    /** Returns true if it has enough values for a curve. */
+    public boolean isCurved() {
         return values.size() >= CURVED;
     }
 
     /** Returns true if the key, or one that changes with it, sets how much the clients ask for. */
-    boolean isLoad() {
+    public boolean isLoad() {
         return Stream.concat(Stream.of(key.key()), along.stream()).anyMatch(Variants::isLoad);
     }
 
@@ -190,37 +150,5 @@ public record SweptAxis(
     /** Returns that number as it was written, such as {@code 50%}. */
     public String written(VariantRecord variant) {
         return key.written().get(variant.settings().get(key.key()));
-    }
-
-    /** Returns the unit in which a figure shows the values. */
-    Quantities.Scale unit() {
-        double least = values.stream().map(Math::abs).filter(size -> size > 0).reduce(Double.MAX_VALUE, Math::min);
-        double middle = Math.sqrt(least * Math.max(-values.getFirst(), values.getLast()));
-        String written = String.join(" ", key.written().values());
-        return switch (key.kind()) {
-            case BYTES_PER_SECOND ->
-                written.contains("b/s") ? new Quantities.Scale(125e3, " Mb/s") : new Quantities.Scale(1e6, " MB/s");
-            case SHARE ->
-                written.contains("ppm")
-                        ? new Quantities.Scale(1e-6, " ppm")
-                        : Quantities.scale(middle, Measure.Unit.SHARE);
-            case BYTES ->
-                written.matches(".*\\d ?[KMGT]B.*")
-                        ? new Quantities.Scale(middle < 1e6 ? 1e3 : 1e6, middle < 1e6 ? " KB" : " MB")
-                        : Quantities.scale(middle, Measure.Unit.BYTES);
-            case NANOSECONDS -> Quantities.scale(middle, Measure.Unit.NANOSECONDS);
-            case PER_SECOND -> Quantities.scale(middle, Measure.Unit.PER_SECOND);
-            case COUNT -> Quantities.scale(middle, Measure.Unit.COUNT);
-        };
-    }
-
-    /** Returns a clause that names the keys which change with this one; empty if there are none. */
-    public Optional<String> together(RunRecord run) {
-        List<String> names =
-                along.stream().map(other -> VariantNames.shortKey(run, other)).toList();
-        return names.isEmpty()
-                ? Optional.empty()
-                : Optional.of("along with " + name + ", " + Words.listed(names, "and") + " "
-                        + CountText.form(names.size(), "changes", "change") + " too");
     }
 }

@@ -1,16 +1,10 @@
-package dev.drydock.report.sweep;
+package dev.drydock.verdict;
 
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantRecord;
-import dev.drydock.report.wording.BottleneckWords;
-import dev.drydock.report.wording.ShownMeasures;
-import dev.drydock.verdict.Bottleneck;
-import dev.drydock.verdict.Overload;
-import dev.drydock.verdict.Peak;
-import dev.drydock.verdict.Variants;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -49,26 +43,20 @@ public record LoadCurves(SweptAxis axis, List<Peak> peaks, Measure latency) {
     }
 
     private static Optional<Measure> latency(RunRecord run) {
-        return Stream.concat(asked(run), Variants.measure(run, "all.mean").stream())
+        return Stream.concat(MeasureOrder.asked(run).stream(), Variants.measure(run, "all.mean").stream())
                 .filter(measure -> measure.is(Traits.Kind.LATENCY))
                 .findFirst();
-    }
-
-    private static Stream<Measure> asked(RunRecord run) {
-        return Stream.of(
-                        SweepMeasures.compared(run),
-                        ShownMeasures.named(run).stream(),
-                        ShownMeasures.expected(run).stream())
-                .flatMap(each -> each);
     }
 
     /** Returns the curves if they are what a run is about: it asks for the throughput, or for nothing and has no faults. */
     public static Optional<LoadCurves> inQuestion(RunRecord run) {
         return of(run).filter(any -> run.comparing() == null
-                && Stream.concat(run.answer().stream(), asked(run).map(Measure::name))
+                && Stream.concat(
+                                MeasureOrder.names(run, MeasureOrder.Reason.NAMED),
+                                MeasureOrder.asked(run).stream().map(Measure::name))
                         .findFirst()
                         .map(Measures.THROUGHPUT::equals)
-                        .orElseGet(() -> !SweepMeasures.hasFaults(run)
+                        .orElseGet(() -> !Harmless.hasFaults(run)
                                 && Variants.keylessChecks(run).isEmpty()));
     }
 
@@ -78,10 +66,5 @@ public record LoadCurves(SweptAxis axis, List<Peak> peaks, Measure latency) {
                 .filter(peak -> peak.curve().contains(variant))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    /** Names what limits a curve; empty if the run has not recorded that. */
-    static Optional<String> bottleneck(Peak peak) {
-        return Bottleneck.of(peak.limited()).map(BottleneckWords::label);
     }
 }

@@ -1,4 +1,4 @@
-package dev.drydock.report.live;
+package dev.drydock.verdict;
 
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveComparison.Compared;
@@ -6,7 +6,6 @@ import dev.drydock.record.LiveComparison.Status;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
-import dev.drydock.report.wording.ShownMeasures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param variants its comparison in each variant, in their order
  */
-record KeyMeasure(Measure measure, List<Compared> variants) {
+public record LiveMeasure(Measure measure, List<Compared> variants) {
     /** What every user of a service or a group notices: whether it answers, and how fast. */
     private static final List<String> USUAL = List.of(
             Measures.OUTAGE_REQUESTS,
@@ -41,12 +40,12 @@ record KeyMeasure(Measure measure, List<Compared> variants) {
     private static final List<String> OWNED = List.of("sojourn.p50", "sojourn.p99", Measures.CPU, Measures.THROTTLED);
 
     /**
-     * Returns the measures that the scenario names in its expectations, those of discovery, the usual ones, then those of
+     * Returns the measures that the run asks about, those of discovery, the usual ones, then those of
      * further services and of containers.
      */
-    static List<KeyMeasure> of(RunRecord live, LiveComparison comparison) {
+    public static List<LiveMeasure> of(RunRecord live, LiveComparison comparison) {
         return Stream.of(
-                        ShownMeasures.expected(live).stream(),
+                        MeasureOrder.asked(live).stream(),
                         occurring(DISCOVERY.stream(), comparison),
                         USUAL.stream().flatMap(name -> Measures.named(name).stream()),
                         occurring(owned(comparison), comparison))
@@ -54,6 +53,20 @@ record KeyMeasure(Measure measure, List<Compared> variants) {
                 .distinct()
                 .flatMap(measure -> of(measure, comparison).stream())
                 .toList();
+    }
+
+    /** Returns the one that answers a live run; empty if no measure that matters has an interval in both runs. */
+    public static Optional<LiveMeasure> answering(RunRecord live, LiveComparison comparison) {
+        return Stream.concat(
+                        of(live, comparison).stream(),
+                        MeasureOrder.answers(live).stream().flatMap(measure -> of(measure, comparison).stream()))
+                .filter(LiveMeasure::hasIntervals)
+                .findFirst();
+    }
+
+    /** Returns false if a ratio has no interval, and so would look more certain than it is. */
+    public boolean hasIntervals() {
+        return variants.stream().allMatch(each -> each.apart() != null);
     }
 
     private static Stream<String> owned(LiveComparison comparison) {
@@ -74,16 +87,16 @@ record KeyMeasure(Measure measure, List<Compared> variants) {
     }
 
     /** Returns a measure; empty unless every variant has it in both runs. */
-    static Optional<KeyMeasure> of(Measure measure, LiveComparison comparison) {
+    private static Optional<LiveMeasure> of(Measure measure, LiveComparison comparison) {
         List<Compared> all = new ArrayList<>();
         comparison.variants().forEach(variant -> variant.named(measure.name()).ifPresent(all::add));
         return all.isEmpty() || all.size() < comparison.variants().size()
                 ? Optional.empty()
-                : Optional.of(new KeyMeasure(measure, all));
+                : Optional.of(new LiveMeasure(measure, all));
     }
 
     /** Returns the worst status of any variant. */
-    Status status() {
+    public Status status() {
         return Stream.of(Status.OUTSIDE, Status.UNDECIDED)
                 .filter(status -> variants.stream().anyMatch(each -> each.status() == status))
                 .findFirst()
@@ -91,7 +104,7 @@ record KeyMeasure(Measure measure, List<Compared> variants) {
     }
 
     /** Returns its name within a sentence, to follow an article. */
-    String phrase() {
+    public String phrase() {
         return measure.phrase();
     }
 }
