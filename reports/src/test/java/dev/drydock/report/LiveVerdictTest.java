@@ -105,6 +105,15 @@ class LiveVerdictTest {
     }
 
     @Test
+    void aLargeOrSmallRatioHasTwoDigitsAndNoExponent() {
+        Map.of(383.0, "380", 1234.0, "1,200", 9.97, "10", 3.0, "3.0", 0.0341, "0.034")
+                .forEach((ratio, text) -> assertThat(
+                                LiveAnswer.of(RUN, single(compared("write.p99", ratio, 0, Status.OUTSIDE)))
+                                        .orElseThrow())
+                        .contains(", " + text + " times the "));
+    }
+
+    @Test
     void agreementInOneMeasureDoesNotHideThatNothingWasAnswered() {
         LiveComparison dead = single(CLOSE, compared(Measures.THROUGHPUT, 0, 0, Status.OUTSIDE));
 

@@ -92,7 +92,7 @@ public final class LiveAnswer {
     private static String apart(Compared compared) {
         double value = compared.apart().value();
         if (isFar(compared)) {
-            return String.format(Locale.ROOT, "%.2g times", value);
+            return Quantities.ratio(value) + " times";
         }
         double difference = 100 * (compared.basis() == Basis.RATIO ? value - 1 : value);
         String size = String.format(Locale.ROOT, "%.1f", Math.abs(difference));

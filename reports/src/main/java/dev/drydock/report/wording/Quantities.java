@@ -136,6 +136,13 @@ public final class Quantities {
         return number(share * 100, share * 100 == Math.rint(share * 100) ? 0 : 1) + " %";
     }
 
+    /** Formats a ratio with two significant digits, such as {@code 0.034}, {@code 2.5} or {@code 1,200}. */
+    public static String ratio(double ratio) {
+        double step = ratio > 0 ? FastMath.pow(10, magnitude(ratio) - 1) : 1;
+        double rounded = Math.round(ratio / step) * step;
+        return number(rounded, ratio > 0 ? Math.max(0, 1 - magnitude(rounded)) : 0);
+    }
+
     /** Returns the unit in which a value is shown. */
     public static Scale scale(double value, Unit unit) {
         double size = Math.abs(value);

@@ -6,8 +6,6 @@ import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.decision.DecisionRule;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.scenario.text.Visible;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.Locale;
 
 /** Wording of differences between two builds. */
@@ -46,7 +44,8 @@ final class BenchWords {
             return byFactor(word, change.value())
                     + (change.pairs().size() == 1
                             ? ""
-                            : open + rounded(Math.min(one, other)) + " to " + rounded(Math.max(one, other)) + ")");
+                            : open + Quantities.ratio(Math.min(one, other)) + " to "
+                                    + Quantities.ratio(Math.max(one, other)) + ")");
         }
         return word + " by " + size(change) + open + interval(change) + ")";
     }
@@ -58,18 +57,12 @@ final class BenchWords {
 
     /** Describes a large change, such as {@code slower by a factor of 950}. */
     static String byFactor(String word, double change) {
-        return word + " by a factor of " + rounded(Math.max(1 + change, 1 / (1 + change)));
+        return word + " by a factor of " + Quantities.ratio(Math.max(1 + change, 1 / (1 + change)));
     }
 
     /** Returns an end of an interval as a factor in the direction of the change. */
     private static double factor(double end, Change change) {
         return change.value() > 0 ? 1 + end : 1 / (1 + end);
-    }
-
-    /** Rounds a factor to two digits. */
-    private static String rounded(double factor) {
-        return String.format(
-                Locale.ROOT, factor < MANY_TIMES ? "%.1f" : "%,.0f", new BigDecimal(factor).round(new MathContext(2)));
     }
 
     /** Describes an estimate before a decision, such as {@code 3 % slower (-3 to 11 %)}. */
