@@ -15,6 +15,7 @@ import dev.drydock.sim.service.spec.ServiceSpec;
 import dev.drydock.sim.service.spec.ServicesSpec;
 import dev.drydock.sim.service.spec.Signals;
 import dev.drydock.sim.service.spec.TrafficSpec;
+import dev.drydock.sim.service.traffic.RequestDraws;
 import dev.drydock.sim.workload.ArrivalSpec;
 import java.util.List;
 import java.util.Optional;
@@ -94,14 +95,7 @@ record Farm(
         boolean known = arrivals instanceof ArrivalSpec.Poisson
                 || (arrivals instanceof ArrivalSpec.Mmpp mmpp
                         && mmpp.perSecond().size() == 2);
-        if (!known) {
-            return Optional.empty();
-        }
-        double capacity = service.servers().capacity() / service.work().mean() * 1e9;
-        double asked = arrivals.meanPerSecond().orElseThrow();
-        return Optional.of(traffic.load()
-                .map(load -> arrivals.times(load * capacity / asked))
-                .orElse(arrivals));
+        return known ? Optional.of(RequestDraws.arrivals(service, traffic)) : Optional.empty();
     }
 
     /** Arrival rate at all servers together, per nanosecond. */
@@ -124,9 +118,9 @@ record Farm(
         return 1 / meanService();
     }
 
-    /** The offered load of each core. */
+    /** The offered load of each core, rounded so that 100 % is never just below 1. */
     double load() {
-        return arrivals() * meanService() / servers / cores;
+        return Math.rint(1e12 * arrivals() * meanService() / servers / cores) / 1e12;
     }
 
     boolean isExponential() {

@@ -45,6 +45,14 @@ class TheoryTest {
                 .isCloseTo(meanMillis, within(0.01));
     }
 
+    @Test
+    void aFullLoadHasNoSteadyStateHoweverItIsRounded() {
+        for (int cores = 1; cores <= 10; cores++) {
+            String parts = "work: { exponential: 3ms }, servers: { cores: " + cores + " }, load: 100%";
+            assertThat(known(scenario(parts))).as(parts).isEmpty();
+        }
+    }
+
     private static Optional<KnownQueue> known(String text) {
         var services = variants(text).get(0).scenario().trial(PROTOCOLS).services();
         return KnownQueue.of(services.orElseThrow());

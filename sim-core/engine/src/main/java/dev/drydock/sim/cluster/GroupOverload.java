@@ -3,7 +3,6 @@ package dev.drydock.sim.cluster;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.Measures;
 import dev.drydock.record.course.LoadCourse;
-import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.workload.ArrivalSpec;
 import dev.drydock.sim.workload.Saturation;
 import java.util.List;
@@ -106,17 +105,12 @@ record GroupOverload(ClusterSpec spec, Store<?, ?> store, List<FaultBand> faults
 
     /** Returns true if the requests, their replies and applying the writes alone use up the processor of one node. */
     private boolean saturatesOneNode(ArrivalSpec arrivals) {
-        double perNano = arrivals.meanPerSecond().orElse(0.0) / 1e9;
-        List<Distribution> parts = Stream.of(spec.cpu().perRequest(), spec.cpu().perSend())
+        double load = arrivals.meanPerSecond().orElse(0.0) / 1e9 * OperationCost.least(store);
+        return Stream.of(
+                        spec.cpu().perRequest(),
+                        spec.cpu().perSend(),
+                        spec.cpu().perApply())
                 .flatMap(Optional::stream)
-                .toList();
-        double cores = Math.min(1, spec.cpu().sharedMillicores().orElse(1000) / 1000.0);
-        double applying = (1 - spec.workload().orElseThrow().operations().read())
-                * spec.cpu().perApply().map(Distribution::mean).orElse(0.0);
-        double load = perNano
-                * (applying + parts.stream().mapToDouble(Distribution::mean).sum())
-                / cores;
-        return Stream.concat(parts.stream(), spec.cpu().perApply().stream())
                 .anyMatch(work -> Saturation.isCertain(arrivals, work, load));
     }
 }

@@ -44,6 +44,14 @@ final class OperationCost {
         return cost.most;
     }
 
+    /** Returns a lower bound for a node that answers every operation: the request, its reply, and applying a write. */
+    static double least(Store<?, ?> store) {
+        OperationCost cost = new OperationCost(store);
+        double writes = 1 - store.spec.workload().orElseThrow().operations().read();
+        double cores = Math.min(1, store.spec.cpu().sharedMillicores().orElse(1000) / 1000.0);
+        return (cost.perRequest + writes * cost.perApply) / cores;
+    }
+
     private void addGroup(int shard, double share) {
         Cluster<?, ?> group = store.groups.get(shard);
         RequestCounts counts = group.destination.counts;

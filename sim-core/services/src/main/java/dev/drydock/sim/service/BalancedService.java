@@ -254,16 +254,13 @@ final class BalancedService extends Service implements ServerPool.Users {
             balancers.diagnosis().countUnanswered();
         }
         measured = true;
-        double work = measures.get(prefix + Measures.ARRIVALS)
-                * spec.legs()
-                * spec.work().mean()
-                / 1e9;
         double utilisation = measures.get(prefix + Measures.UTILISATION);
         double busiest = utilisation * measures.getOrDefault(prefix + Measures.IMBALANCE, 0.0);
         for (ServerLoad load : pool == null ? List.<ServerLoad>of() : loads()) {
             busiest = Math.max(busiest, load.utilisation());
         }
-        double offered = work / spec.servers().capacity();
+        double arrivals = measures.get(prefix + Measures.ARRIVALS);
+        double offered = spec.loadAt(arrivals);
         double handshakes = measures.getOrDefault(prefix + ConnectionStats.Event.OPENED.measure, 0.0)
                 * spec.balancer()
                         .connections()
@@ -294,7 +291,7 @@ final class BalancedService extends Service implements ServerPool.Users {
                         balancers.diagnosis().countKey(),
                         pool == null ? Optional.empty() : pool.reset(),
                         spec.calls().holdsCore() && (pool == null ? 2 * offered < utilisation : threadsMostlyWait()),
-                        handshakes > work,
+                        handshakes > spec.workAt(arrivals),
                         servers.cpuSupply()));
     }
 

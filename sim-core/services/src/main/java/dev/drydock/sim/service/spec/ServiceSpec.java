@@ -269,7 +269,17 @@ public record ServiceSpec(
     public Optional<Double> offeredLoad() {
         return traffic.flatMap(TrafficSpec::perSecond)
                 .filter(rate -> servers.capacity() > 0)
-                .map(rate -> rate * legs() * work.mean() / 1e9 / servers.capacity());
+                .map(this::loadAt);
+    }
+
+    /** Returns the work of this many requests per second as a share of the servers' capacity. */
+    public double loadAt(double perSecond) {
+        return workAt(perSecond) / servers.capacity();
+    }
+
+    /** Returns how many cores of speed 1 this many requests per second keep busy. */
+    public double workAt(double perSecond) {
+        return perSecond * legs() * work.mean() / 1e9;
     }
 
     /** Returns the number of servers that a request asks. */
