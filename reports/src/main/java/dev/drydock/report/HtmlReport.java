@@ -22,7 +22,6 @@ import dev.drydock.report.lead.MainPicture;
 import dev.drydock.report.live.LiveData;
 import dev.drydock.report.live.LiveResults;
 import dev.drydock.report.live.LiveSection;
-import dev.drydock.report.matrix.Matrix;
 import dev.drydock.report.matrix.MatrixSection;
 import dev.drydock.report.page.ChartLibrary;
 import dev.drydock.report.page.PageFrame;
@@ -36,6 +35,7 @@ import dev.drydock.report.wording.PortableRun;
 import dev.drydock.report.wording.VariantWords;
 import dev.drydock.verdict.LoadCurves;
 import dev.drydock.verdict.RunVerdict;
+import dev.drydock.verdict.SweepMatrix;
 import dev.drydock.verdict.SweptAxis;
 import dev.drydock.verdict.Variants;
 import j2html.tags.DomContent;
@@ -199,7 +199,7 @@ public final class HtmlReport {
         } else if (isCurved) {
             return CURVES;
         }
-        return Matrix.of(run).isPresent() ? MATRIX : run.variants().size() > 1 ? KEY_FIGURES : COURSE;
+        return SweepMatrix.of(run).isPresent() ? MATRIX : run.variants().size() > 1 ? KEY_FIGURES : COURSE;
     }
 
     /** States below a saved figure what was run. */

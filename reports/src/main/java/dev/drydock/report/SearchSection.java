@@ -16,6 +16,7 @@ import dev.drydock.report.block.Cells;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.SearchWords;
+import dev.drydock.verdict.MeasureOrder;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,7 +95,7 @@ record SearchSection(boolean ofPoints) implements SectionProvider {
     }
 
     private static Block points(SearchWords words, Series series) {
-        List<Measure> measures = words.measures();
+        List<Measure> measures = MeasureOrder.searched(words.run());
         List<Column> columns = new ArrayList<>(List.of(Column.numberOf(
                 VariantNames.shortKey(words.run(), words.run().search().key()))));
         measures.forEach(measure -> columns.add(Column.numberOf(measure.name())));
@@ -119,7 +120,7 @@ record SearchSection(boolean ofPoints) implements SectionProvider {
     private static List<Block> notes(SearchWords words) {
         RunRecord run = words.run();
         List<String> notes = new ArrayList<>();
-        if (!words.measures().isEmpty()) {
+        if (!MeasureOrder.searched(words.run()).isEmpty()) {
             notes.add("Means with " + Quantities.percent(run.search().confidence())
                     + " confidence intervals. Met and broken are decided by wider ones, which allow for the repeated looks,"
                     + " after at most " + Quantities.count((long) run.search().maxTrials()) + " trials.");
@@ -131,7 +132,7 @@ record SearchSection(boolean ofPoints) implements SectionProvider {
         notes.addAll(Means.notes(
                 run,
                 run.variants().stream()
-                        .flatMap(variant -> words.measures().stream()
+                        .flatMap(variant -> MeasureOrder.searched(words.run()).stream()
                                 .flatMap(measure -> Variants.summary(variant, measure.name()).stream()))
                         .toList()));
         return notes.stream().<Block>map(Block.Note::new).toList();

@@ -7,6 +7,7 @@ import dev.drydock.report.wording.EndingWords;
 import dev.drydock.verdict.Finding;
 import dev.drydock.verdict.Finding.Kind;
 import dev.drydock.verdict.Question;
+import dev.drydock.verdict.Questions;
 import dev.drydock.verdict.Selection;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
@@ -44,8 +45,7 @@ public record Answer(String text, List<String> notices, List<String> rest) {
 
     /** Returns the measure that the answer is mainly about; empty if it is only about checks, or no trial has finished. */
     public static Optional<Measure> subject(RunRecord whole) {
-        return Questions.of(Variants.begun(whole), Optional.empty()).measures().stream()
-                .findFirst();
+        return question(whole).measures().stream().findFirst();
     }
 
     /**
@@ -57,7 +57,7 @@ public record Answer(String text, List<String> notices, List<String> rest) {
         RunRecord run = Variants.begun(whole);
         Question question = Questions.of(run, beside);
         Selection chosen = Selection.of(question);
-        FindingWords words = new FindingWords(question, chosen, beside);
+        FindingWords words = new FindingWords(question, chosen);
 
         StringBuilder text = new StringBuilder();
         List<String> notices = new ArrayList<>();

@@ -61,9 +61,9 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
         String opening = cause.fate() == Fate.HAPPENED
                 ? ""
                 : what(blame)
-                        + (finding.weight() >= NEARLY_ALL
+                        + (blame.partOfLosses() >= NEARLY_ALL
                                 ? (endsTheResult() ? ", because " : " because ")
-                                : finding.weight() > 0.5 ? ", mostly because " : ", most often because ");
+                                : blame.partOfLosses() > 0.5 ? ", mostly because " : ", most often because ");
         Optional<String> held = HeldAutoscaler.beside(cause, blame.variant()).map(this::obstacle);
         Optional<String> relief = blame.relief()
                 .map(other -> against(blame.variant(), other.variant()) + CauseWords.title(cause) + " fall from "

@@ -1,23 +1,17 @@
 package dev.drydock.report.answer;
 
 import dev.drydock.protocol.text.CountText;
-import dev.drydock.record.Bottleneck;
-import dev.drydock.record.Checks;
 import dev.drydock.record.Expectation;
-import dev.drydock.record.LiveComparison;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.Traits;
-import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.DiskLoss;
 import dev.drydock.report.comparison.RankingAnswer;
 import dev.drydock.report.live.LiveAnswer;
 import dev.drydock.report.matrix.LivenessAnswer;
-import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.HotMachineWords;
 import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.LimitNotes;
@@ -26,14 +20,12 @@ import dev.drydock.report.wording.MeasuredWords;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.SettingWords;
 import dev.drydock.report.wording.Words;
-import dev.drydock.verdict.Bottlenecks;
 import dev.drydock.verdict.Finding;
-import dev.drydock.verdict.ForgetfulDisks;
+import dev.drydock.verdict.Finding.Explanation;
 import dev.drydock.verdict.HotMachine;
 import dev.drydock.verdict.LeaderlessKeys;
 import dev.drydock.verdict.LeftOut;
 import dev.drydock.verdict.LoadCurves;
-import dev.drydock.verdict.Overload;
 import dev.drydock.verdict.PooledPercentile;
 import dev.drydock.verdict.Question;
 import dev.drydock.verdict.Selection;
@@ -44,7 +36,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Puts each kind of finding into words. */
-record FindingWords(Question question, Selection chosen, Optional<LiveComparison> beside) {
+record FindingWords(Question question, Selection chosen) {
     /** The words and signs in a name such as {@code with protocol = raft}. */
     private static final int SHORT_NAME = 4;
 
@@ -56,36 +48,29 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
             case FAILURE -> FailureAnswer.of(run, isFirst(finding));
             case BOUNDARY -> new SearchAnswer(run).sentences();
             case RANKING -> List.of(RankingAnswer.of(run));
-            case LIVE -> List.of(LiveAnswer.of(run, beside.orElseThrow()).orElseThrow());
-            case LIVENESS -> List.of(LivenessAnswer.of(run).orElseThrow());
+            case LIVE -> List.of(LiveAnswer.of(run, finding.found(Explanation.Live.class)));
+            case LIVENESS -> List.of(LivenessAnswer.of(run));
             case VALUE -> value(finding);
-            case PEAK -> List.of(new PeakAnswer(run, LoadCurves.of(run).orElseThrow()).of(finding));
-            case CHECKS ->
-                said(
-                        finding,
-                        CheckAnswer.of(
-                                run, Questions.checks(run), chosen.results().size() == 1));
+            case PEAK -> List.of(new PeakAnswer(run, finding.found(LoadCurves.class)).of(finding));
+            case CHECKS -> {
+                List<String> names =
+                        finding.found(Explanation.StatedChecks.class).names();
+                yield said(finding, CheckAnswer.of(run, names, chosen.results().size() == 1));
+            }
             case CAUSE -> cause(finding).sentences();
             case BOTTLENECK -> bottleneck(finding);
             case GROUP_LIMIT -> BottleneckAnswer.of(run, finding.variants(), namesKeys());
-            case HOT_MACHINE ->
-                said(
-                        finding,
-                        new HotMachineWords(
-                                        HotMachine.of(run, finding.variant(), subject)
-                                                .orElseThrow(),
-                                        !subject.isEmpty()
-                                                && run.variants().size() == 1
-                                                && question.measures().size() == 1)
-                                .clause());
-            case LEADERLESS_KEYS ->
-                said(
-                        finding,
-                        leaderless(LeaderlessKeys.of(run, finding.variant()).orElseThrow(), subject));
+            case HOT_MACHINE -> {
+                boolean alone =
+                        run.variants().size() == 1 && question.measures().size() == 1;
+                HotMachine hot = finding.found(HotMachine.class);
+                yield said(finding, new HotMachineWords(hot, alone && !subject.isEmpty()).clause());
+            }
+            case LEADERLESS_KEYS -> said(finding, leaderless(finding.found(LeaderlessKeys.class), subject));
             case DISK_LOSS ->
                 said(
                         finding,
-                        diskLoss(ForgetfulDisks.excused(finding.variant()).orElseThrow())
+                        diskLoss(finding.found(Explanation.LostWrites.class))
                                 + " before the failure, which is therefore no evidence of a bug in the protocol");
             case NO_STEADY_STATE ->
                 List.of(
@@ -96,9 +81,11 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
                                                 .orElseGet(() -> where(finding))
                                         + "there is no steady state"));
             case LEFT_OUT, OTHER_LOSSES -> losses(finding);
-            case WAIT_IN_BALANCER ->
-                said(finding, "the mean wait in the balancer was " + Quantities.time(finding.weight()));
-            case NO_VALUE -> said(finding, noValue(run));
+            case WAIT_IN_BALANCER -> {
+                double nanos = finding.found(Explanation.Time.class).nanos();
+                yield said(finding, "the mean wait in the balancer was " + Quantities.time(nanos));
+            }
+            case NO_VALUE -> said(finding, noValue(finding.found(Explanation.Unmeasured.class)));
             case NOT_CHECKED ->
                 List.of("Not checked: "
                         + Words.few(finding.variants().stream()
@@ -108,28 +95,23 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
                                 .distinct()
                                 .toList())
                         + ".");
-            case SHORT_TRIALS ->
-                said(
-                        finding,
-                        "the trials are too short to tell: add --set duration=" + Math.round(finding.weight() / 1e9)
-                                + "s");
+            case SHORT_TRIALS -> {
+                long seconds = Math.round(finding.found(Explanation.Time.class).nanos() / 1e9);
+                yield said(finding, "the trials are too short to tell: add --set duration=" + seconds + "s");
+            }
             case WEAK_PASS ->
                 List.of((run.variants().size() == 1
                                 ? ""
                                 : "With " + new SettingWords(run).of(List.of(finding.variant())) + ": ")
                         + verdict(finding).caveat().orElseThrow() + ".");
-            case STALE_READS ->
-                said(
-                        finding,
-                        finding.weight() == 0
-                                ? "reads need not be linearizable, although none was stale"
-                                : "reads are not linearizable"
-                                        + (finding.variants().size() > 1
-                                                        || question.measures()
-                                                                .contains(finding.summary()
-                                                                        .measure())
-                                                ? ""
-                                                : ": " + measured(finding)));
+            case STALE_READS -> {
+                MeasureSummary stale = finding.summary();
+                boolean brief =
+                        finding.variants().size() > 1 || question.measures().contains(stale.measure());
+                yield stale.max() == 0
+                        ? said(finding, "reads need not be linearizable, although none was stale")
+                        : said(finding, "reads are not linearizable" + (brief ? "" : ": " + measured(finding)));
+            }
             case NOT_REPEATABLE ->
                 said(finding, "a trial that ran twice had different events, so a seed may not repeat this result");
             case REPEATABLE -> List.of(Words.sentence(verdict(finding).detail()));
@@ -154,18 +136,13 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
                 said(
                         finding,
                         "some " + finding.summary().measure().noun() + "s outlasted the outage: " + measured(finding));
-            case MEMBER_BEHIND ->
-                said(finding, behind(ForgetfulDisks.behind(finding.variant()).orElseThrow()));
-            case UNTESTED_LIES ->
-                said(
-                        finding,
-                        "no lying disk lost a write"
-                                + (finding.variant().trials().stream()
-                                                .anyMatch(trial ->
-                                                        trial.timeline().isEmpty())
-                                        ? " in the trials with a timeline"
-                                        : "")
-                                + "; to test one, crash its node while it lies");
+            case MEMBER_BEHIND -> said(finding, behind(finding.found(Explanation.LostWrites.class)));
+            case UNTESTED_LIES -> {
+                boolean some = finding.variant().trials().stream()
+                        .anyMatch(trial -> trial.timeline().isEmpty());
+                String in = some ? " in the trials with a timeline" : "";
+                yield said(finding, "no lying disk lost a write" + in + "; to test one, crash its node while it lies");
+            }
             case OTHER_BACKLOG ->
                 said(finding, "the backlog of " + (subject.isEmpty() ? "the group" : subject) + " kept growing");
             case LEADER_ELSEWHERE, SIDE_EFFECT -> said(finding, measured(finding));
@@ -190,7 +167,7 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
 
     private Optional<Measure> measure(Finding result) {
         return switch (result.kind()) {
-            case VALUE -> Variants.measure(question.run(), result.subject());
+            case VALUE -> Optional.of(result.found(Explanation.Value.class).measure());
             case FAILURE ->
                 FailureAnswer.value(result.subject(), result.variant())
                         .filter(any -> isFirst(result))
@@ -214,7 +191,10 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
 
     /** Returns false after a failed bound, where a key would read as advice that has not been tried. */
     private boolean namesKeys() {
-        return Failure.of(question.run()).stream().allMatch(Failure::isOfCheck);
+        return chosen.results().stream()
+                .filter(result -> result.kind() == Finding.Kind.FAILURE)
+                .flatMap(result -> result.found(Explanation.Failures.class).all().stream())
+                .allMatch(broken -> broken.check().isPresent());
     }
 
     /** Returns true if the words of a finding take the place of the full stop before them. */
@@ -278,7 +258,7 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
 
     private Statement statement(Finding value) {
         RunRecord run = question.run();
-        Measure measure = measure(value).orElseThrow();
+        Measure measure = value.found(Explanation.Value.class).measure();
         return run.variants().size() > 1
                 ? CurveAnswer.of(run, measure).orElseGet(() -> new SweepAnswer(run, measure).statement())
                 : new Statement(
@@ -291,25 +271,17 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
     }
 
     private List<String> value(Finding finding) {
-        RunRecord run = question.run();
-        Measure measure = measure(finding).orElseThrow();
+        Explanation.Value value = finding.found(Explanation.Value.class);
         Statement values = statement(finding);
-        boolean partial = measure.is(Traits.Kind.LATENCY)
-                && run.variants().stream()
-                        .anyMatch(variant -> LeftOut.of(measure, variant).isPresent());
-        String first = Words.sentence((partial ? "counting successes only, " : "") + values.clause());
+        String first = Words.sentence((value.successesOnly() ? "counting successes only, " : "") + values.clause());
         return values.details().isEmpty()
                 ? List.of(first)
-                : List.of(first, measure.title() + ": " + String.join("; ", values.details()) + ".");
+                : List.of(first, value.measure().title() + ": " + String.join("; ", values.details()) + ".");
     }
 
     private List<String> bottleneck(Finding finding) {
-        String load = Bottlenecks.of(finding.variant()).stream()
-                .filter(each ->
-                        each.tier().equals(finding.subject()) && !each.load().isEmpty())
-                .map(Bottleneck::load)
-                .findFirst()
-                .orElse(finding.subject() + " cannot keep up");
+        String recorded = finding.found(Explanation.TierLoad.class).clause();
+        String load = recorded.isEmpty() ? finding.subject() + " cannot keep up" : recorded;
         return said(finding, (where(finding).isEmpty() ? "overloaded: " : "") + load);
     }
 
@@ -335,22 +307,21 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
         return "the warm-up of " + Quantities.plainTime(question.run().warmupNanos()) + ", which is not measured";
     }
 
-    private static String diskLoss(TrialRecord trial) {
-        DiskLoss loss = DiskLoss.first(trial).orElseThrow();
+    private static String diskLoss(Explanation.LostWrites lost) {
+        DiskLoss loss = lost.loss();
         return String.format(
-                Locale.ROOT, "in trial %d, %s (at %.1f s)", trial.number(), loss.what(), loss.nanos() / 1e9);
+                Locale.ROOT, "in trial %d, %s (at %.1f s)", lost.trial().number(), loss.what(), loss.nanos() / 1e9);
     }
 
-    private static String behind(TrialRecord trial) {
-        return diskLoss(trial) + ", and a member ended "
-                + Quantities.count(trial.measures().get(Measures.FOLLOWER_LAG_AT_END)) + " entries behind";
+    private static String behind(Explanation.LostWrites lost) {
+        return diskLoss(lost) + ", and a member ended "
+                + Quantities.count(lost.trial().measures().get(Measures.FOLLOWER_LAG_AT_END)) + " entries behind";
     }
 
     /** Longer trials are no remedy beside faults or changes of containers, because they would dilute what those do. */
     private static String percentile(Finding finding) {
         Measure measure = finding.summary().measure();
-        PooledPercentile pooled =
-                PooledPercentile.of(measure, finding.variant()).orElseThrow();
+        PooledPercentile pooled = finding.found(PooledPercentile.class);
         int trials = pooled.summary().samples().size();
         boolean disturbed = finding.variant().trials().stream()
                 .anyMatch(
@@ -376,20 +347,8 @@ record FindingWords(Question question, Selection chosen, Optional<LiveComparison
                 + (keys.faults().size() == 1 ? "the fault " + keys.faults().getFirst() : "the faults");
     }
 
-    /** Names the measures without a value, and a group's latencies if a service's was asked for. */
-    private static String noValue(RunRecord run) {
-        List<String> missing = run.answer().stream()
-                .filter(name -> !Checks.EXPECTABLE.contains(name)
-                        && Variants.measure(run, name).isEmpty())
-                .toList();
-        List<String> alike = Variants.measures(run).stream()
-                .filter(measure -> measure.is(Traits.Kind.LATENCY))
-                .map(Measure::name)
-                .filter(name -> missing.contains(Measures.SOJOURN + name.substring(Math.max(0, name.indexOf('.')))))
-                .toList();
-        return "no trial has a value for " + Words.listed(missing, "or")
-                + (alike.isEmpty() || !run.variants().stream().allMatch(Overload::isOfGroup)
-                        ? ""
-                        : "; for a group, ask for " + Words.listed(alike, "or"));
+    private static String noValue(Explanation.Unmeasured found) {
+        return "no trial has a value for " + Words.listed(found.names(), "or")
+                + (found.ofGroup().isEmpty() ? "" : "; for a group, ask for " + Words.listed(found.ofGroup(), "or"));
     }
 }

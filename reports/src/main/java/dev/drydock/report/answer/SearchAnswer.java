@@ -17,13 +17,13 @@ import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.Bottlenecks;
 import dev.drydock.verdict.Bound;
 import dev.drydock.verdict.LeftOut;
+import dev.drydock.verdict.MeasureOrder;
 import dev.drydock.verdict.Overload;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -42,32 +42,13 @@ final class SearchAnswer {
         this.words = new SearchWords(run);
     }
 
-    /** Returns the points next to a boundary that meet the conditions; without a boundary, all that do. */
-    List<VariantRecord> lastMet() {
-        return points(Boundary::meets, Side.MEETS);
-    }
-
-    /** Likewise, those that break them. */
-    List<VariantRecord> firstBroken() {
-        return points(Boundary::breaks, Side.BREAKS);
-    }
-
-    private List<VariantRecord> points(Function<Boundary, SearchRecord.Value> end, Side side) {
-        return search.series().stream()
-                .flatMap(series -> series.boundaries().isEmpty()
-                        ? series.points().stream().filter(point -> point.side() == side)
-                        : series.boundaries().stream().map(each -> point(series, end.apply(each))))
-                .map(words::variant)
-                .toList();
-    }
-
     /** Returns the boundaries, and then the points at which a time would never end. */
     List<String> sentences() {
         String idle = search.series().stream().allMatch(this::isUnmoved)
                 ? " The setting has no effect: all its values gave the same trials."
                 : "";
         List<String> sentences = new ArrayList<>(List.of(results() + "." + idle));
-        for (Measure measure : words.measures()) {
+        for (Measure measure : MeasureOrder.searched(run)) {
             List<VariantRecord> endless = run.variants().stream()
                     .filter(variant -> Bottlenecks.isEndless(measure, variant))
                     .toList();
@@ -155,7 +136,7 @@ final class SearchAnswer {
     private String whyNotChecked(Series series) {
         return series.points().stream()
                 .filter(point -> point.side() == Side.NOT_CHECKED)
-                .filter(point -> words.measures().stream()
+                .filter(point -> MeasureOrder.searched(run).stream()
                         .flatMap(measure -> Variants.summary(words.variant(point), measure.name()).stream())
                         .noneMatch(MeasureSummary::hasLowerBounds))
                 .findFirst()
@@ -165,7 +146,7 @@ final class SearchAnswer {
 
     private String boundary(Series series, int index, String key) {
         Boundary boundary = series.boundaries().get(index);
-        Point broken = point(series, boundary.breaks());
+        Point broken = series.point(boundary.breaks());
         return range(boundary, key)
                 + guard(broken)
                         .or(() -> beyondBounds(broken)
@@ -176,13 +157,6 @@ final class SearchAnswer {
                                 .findFirst())
                         .map(cause -> ", limited by " + cause)
                         .orElse("");
-    }
-
-    private static Point point(Series series, SearchRecord.Value value) {
-        return series.points().stream()
-                .filter(point -> point.value().equals(value))
-                .findFirst()
-                .orElseThrow();
     }
 
     /** Returns the measures whose means break a bound at a point, in any service that it covers. */
@@ -207,7 +181,7 @@ final class SearchAnswer {
         }
         return Overload.isAnywhere(variant)
                 ? Optional.of("a growing backlog")
-                : words.measures().stream()
+                : MeasureOrder.searched(run).stream()
                         .filter(measure -> LeftOut.of(measure, variant).isPresent())
                         .findFirst()
                         .map(measure -> "lost " + measure.noun() + "s");

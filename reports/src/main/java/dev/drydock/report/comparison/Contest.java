@@ -12,9 +12,7 @@ import dev.drydock.stats.Comparison.Pair;
 import dev.drydock.verdict.Ranking;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
@@ -96,22 +94,9 @@ public record Contest(
      * have no trial; empty if nothing is compared.
      */
     public static List<Contest> of(RunRecord run) {
-        Comparing terms = run.comparing();
-        if (terms == null) {
-            return List.of();
-        }
-        Map<SortedMap<String, String>, List<Integer>> byRest = new LinkedHashMap<>();
-        for (int i = 0; i < run.variants().size(); i++) {
-            if (run.variants().get(i).trialsDone() == 0) {
-                continue;
-            }
-            SortedMap<String, String> rest =
-                    Ranking.sharedSettings(terms, run.variants().get(i));
-            byRest.computeIfAbsent(rest, key -> new ArrayList<>()).add(i);
-        }
-        List<Contest> contests = new ArrayList<>();
-        byRest.forEach((rest, variants) -> contests.add(of(run, rest, variants)));
-        return contests;
+        return Ranking.contenders(run).entrySet().stream()
+                .map(each -> of(run, each.getKey(), each.getValue()))
+                .toList();
     }
 
     private static Contest of(RunRecord run, SortedMap<String, String> rest, List<Integer> variants) {

@@ -56,33 +56,8 @@ public final class RankingAnswer {
     public static List<Contest> bestFirst(List<Contest> all) {
         return all.stream()
                 .filter(contest -> contest.comparison().isPresent())
-                .sorted(Comparator.comparingDouble(contest -> contest.ranking()
-                        .leader()
-                        .map(leader -> leader.mean().value()
-                                * (contest.comparison().orElseThrow().measure().better() == Measure.Better.HIGHER
-                                        ? -1
-                                        : 1))
-                        .orElse(Double.POSITIVE_INFINITY)))
+                .sorted(Comparator.comparingDouble(contest -> contest.ranking().leaderCost()))
                 .toList();
-    }
-
-    /**
-     * Returns the best variant of several rankings; empty if there is only one ranking, if it beats no other variant, or
-     * if losses or a drawback need explaining.
-     */
-    public static Optional<VariantRecord> bestOfSeveral(RunRecord run) {
-        List<Contest> ranked = bestFirst(Contest.of(run));
-        boolean plain = ranked.stream()
-                .flatMap(contest -> contest.rows().stream())
-                .allMatch(row -> row.drawback() == Contest.Drawback.NONE && row.lost() == 0);
-        return ranked.size() > 1
-                        && plain
-                        && ranked.getFirst().rows().stream().anyMatch(row -> row.competes() && !row.isBesideBest())
-                ? ranked.getFirst().rows().stream()
-                        .filter(Row::competes)
-                        .findFirst()
-                        .map(row -> ranked.getFirst().records().get(row.at()))
-                : Optional.empty();
     }
 
     /** Names the best of a comparison in a few words, such as {@code jsq}, {@code jsq or random} or {@code no clear best}. */

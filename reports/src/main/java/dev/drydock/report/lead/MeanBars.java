@@ -13,8 +13,8 @@ import dev.drydock.report.figure.LineChart.Plot;
 import dev.drydock.report.figure.Look;
 import dev.drydock.report.figure.Scale;
 import dev.drydock.report.figure.Value;
-import dev.drydock.report.matrix.Matrix;
 import dev.drydock.report.sweep.Marks;
+import dev.drydock.verdict.SweepMatrix;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +64,8 @@ final class MeanBars {
 
     /** Returns the variants in their own order, and in groups if two settings are swept; empty if none has the measure. */
     Optional<Panels> inOrder() {
-        Optional<Matrix> matrix = Matrix.of(run).filter(some -> some.rows().size() <= MOST_ROWS);
+        Optional<SweepMatrix> matrix =
+                SweepMatrix.of(run).filter(some -> some.rows().size() <= MOST_ROWS);
         return panels(" by variant", List.of(matrix.map(this::grouped).orElseGet(this::listed)));
     }
 
@@ -78,7 +79,7 @@ final class MeanBars {
         return new Plot("", Scale.rows(names), List.of(bars(points)));
     }
 
-    private Plot grouped(Matrix matrix) {
+    private Plot grouped(SweepMatrix matrix) {
         int columns = matrix.columns().size();
         boolean fits = matrix.rows().size() * (columns + 1) <= MOST_BARS;
         List<Line> lines = new ArrayList<>();

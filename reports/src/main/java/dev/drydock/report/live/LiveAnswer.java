@@ -8,6 +8,7 @@ import dev.drydock.record.LiveComparison.Compared;
 import dev.drydock.record.LiveComparison.Status;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.wording.Quantities;
+import dev.drydock.verdict.Finding;
 import dev.drydock.verdict.LiveMeasure;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -24,15 +25,16 @@ public final class LiveAnswer {
      * the ranking of variants. Empty if the runs have no measure in common.
      */
     public static Optional<String> of(RunRecord live, LiveComparison comparison) {
-        return LiveMeasure.answering(live, comparison).map(first -> of(live, comparison, first));
+        return LiveMeasure.answering(live, comparison).map(found -> of(live, found));
     }
 
-    /** Returns the answer that begins with this measure. */
-    public static String of(RunRecord live, LiveComparison comparison, LiveMeasure first) {
+    /** Returns the answer for a measure that has been chosen. */
+    public static String of(RunRecord live, Finding.Explanation.Live found) {
         String where =
                 Circumstance.SYSTEM.of(live).map(system -> " with " + system).orElse(" live");
-        return "The " + sentence(first, where)
-                + (first.status() == Status.OUTSIDE ? "" : but(LiveMeasure.of(live, comparison))) + ranking(comparison);
+        return "The " + sentence(found.first(), where)
+                + (found.first().status() == Status.OUTSIDE ? "" : but(LiveMeasure.of(live, found.comparison())))
+                + ranking(found.comparison());
     }
 
     /** Agreement in one measure must not hide that another is far off: no errors, but no answers either. */
@@ -53,7 +55,7 @@ public final class LiveAnswer {
         return key.variants().stream()
                 .filter(each ->
                         (each.measured().value() == 0) != (each.simulated().value() == 0))
-                .map(each -> key.phrase() + " was "
+                .map(each -> key.measure().phrase() + " was "
                         + Quantities.format(each.measured().value(), each.unit())
                         + " live and " + Quantities.format(each.simulated().value(), each.unit())
                         + " in the simulation" + (key.variants().size() > 1 ? ", for one variant." : "."));
@@ -61,7 +63,7 @@ public final class LiveAnswer {
 
     private static String sentence(LiveMeasure key, String where) {
         List<Compared> all = key.variants();
-        String phrase = key.phrase();
+        String phrase = key.measure().phrase();
         if (all.size() == 1) {
             Compared only = all.getFirst();
             String measured =

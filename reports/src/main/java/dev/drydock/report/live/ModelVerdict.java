@@ -96,7 +96,7 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
     private static List<String> named(List<LiveMeasure> keys, Status status) {
         return keys.stream()
                 .filter(key -> key.status() == status)
-                .map(key -> "the " + key.phrase())
+                .map(key -> "the " + key.measure().phrase())
                 .toList();
     }
 }

@@ -1,23 +1,16 @@
 package dev.drydock.report.matrix;
 
-import dev.drydock.record.Checks;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.wording.SettingWords;
-import dev.drydock.verdict.Recovery;
 import java.util.List;
-import java.util.Optional;
 
 /** Answers in how many cases a group recovers, for matrices of permanent faults. */
 public final class LivenessAnswer {
     private LivenessAnswer() {}
 
-    /** Counts the variants that recover; empty if the run does not ask for that. */
-    public static Optional<String> of(RunRecord run) {
-        boolean asked = run.answer().isEmpty() || run.answer().equals(List.of(Checks.PROGRESS));
-        if (!asked || Matrix.of(run).isEmpty() || !Recovery.appliesTo(run)) {
-            return Optional.empty();
-        }
+    /** Counts the variants that recover. */
+    public static String of(RunRecord run) {
         int all = run.variants().size();
         List<VariantRecord> recovered = run.variants().stream()
                 .filter(variant -> Liveness.of(run, variant).recovers())
@@ -25,13 +18,12 @@ public final class LivenessAnswer {
         String group = run.variants().stream().anyMatch(Liveness::isOneOfMany)
                 ? "Judged by one trial of each case, the group"
                 : "The group";
-        return Optional.of(
-                recovered.size() == all
-                        ? group + " recovers in all " + all + " cases."
-                        : group + " recovers in " + recovered.size() + " of " + all + " cases"
-                                + new SettingWords(run)
-                                        .sufficient(recovered)
-                                        .map(settings -> "; it always does with " + settings + ".")
-                                        .orElse("."));
+        return recovered.size() == all
+                ? group + " recovers in all " + all + " cases."
+                : group + " recovers in " + recovered.size() + " of " + all + " cases"
+                        + new SettingWords(run)
+                                .sufficient(recovered)
+                                .map(settings -> "; it always does with " + settings + ".")
+                                .orElse(".");
     }
 }

@@ -11,6 +11,7 @@ import dev.drydock.report.sweep.TableMeasures;
 import dev.drydock.report.wording.Means;
 import dev.drydock.verdict.MeasureOrder;
 import dev.drydock.verdict.Recovery;
+import dev.drydock.verdict.SweepMatrix;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,16 +20,16 @@ import java.util.function.IntFunction;
 /** Tables of a run that sweeps two settings, for terminal and page. */
 public final class MatrixSection {
     private final RunRecord run;
-    private final Matrix matrix;
+    private final SweepMatrix matrix;
 
-    private MatrixSection(RunRecord run, Matrix matrix) {
+    private MatrixSection(RunRecord run, SweepMatrix matrix) {
         this.run = run;
         this.matrix = matrix;
     }
 
     /** Returns the section of a run; empty if it is no matrix. */
     public static Optional<MatrixSection> of(RunRecord run) {
-        return Matrix.of(run).map(matrix -> new MatrixSection(run, matrix));
+        return SweepMatrix.of(run).map(matrix -> new MatrixSection(run, matrix));
     }
 
     public String title() {

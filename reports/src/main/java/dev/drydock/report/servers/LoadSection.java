@@ -8,9 +8,9 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.SectionProvider;
 import dev.drydock.record.VariantNames;
-import dev.drydock.report.matrix.Matrix;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.RunOutcome;
+import dev.drydock.verdict.SweepMatrix;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -72,7 +72,7 @@ public final class LoadSection implements SectionProvider {
         });
         List<Block> blocks = new ArrayList<>(List.of(new Block.More(drawn)));
         // A ranking or a matrix fills the terminal already.
-        boolean isCrowded = run.comparing() != null || Matrix.of(run).isPresent();
+        boolean isCrowded = run.comparing() != null || SweepMatrix.of(run).isPresent();
         blocks.addAll(isCrowded ? List.of(new Block.More(shares)) : shares);
         return blocks;
     }

@@ -74,10 +74,7 @@ public final class ServicesSection implements SectionProvider {
         Optional<String> entry = setup.entry();
         List<Tier> tiers = setup.services().stream()
                 .map(name -> new Tier(name, entry.equals(Optional.of(name)) ? "" : name + "."))
-                .filter(tier -> run.variants().stream()
-                        .anyMatch(variant -> Variants.summary(variant, tier.prefix() + Measures.ARRIVALS)
-                                .filter(arrivals -> arrivals.max() > 0)
-                                .isPresent()))
+                .filter(tier -> Variants.everPositive(run, tier.prefix() + Measures.ARRIVALS))
                 .toList();
         if (tiers.size() < 2) {
             return List.of();

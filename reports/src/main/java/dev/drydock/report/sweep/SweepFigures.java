@@ -342,8 +342,7 @@ public final class SweepFigures {
     private Optional<HeatMap> heatMap(SweptAxis x, SweptAxis y, List<VariantRecord> cells, Measure measure) {
         List<Value> values =
                 cells.stream().map(cell -> marks.value(cell, measure)).toList();
-        List<Estimate> means = run.variants().stream()
-                .flatMap(variant -> Variants.summary(variant, measure.name()).stream())
+        List<Estimate> means = Variants.summaries(run, measure.name())
                 .map(summary -> Value.exact(summary.mean().value()))
                 .toList();
         Scale colour = Scale.measured(labels.axis(measure), measure.unit(), means);

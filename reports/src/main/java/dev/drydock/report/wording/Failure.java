@@ -3,7 +3,6 @@ package dev.drydock.report.wording;
 import dev.drydock.record.Anomaly;
 import dev.drydock.record.Checks;
 import dev.drydock.record.Circumstance;
-import dev.drydock.record.Expectation;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TrialCommand;
 import dev.drydock.record.TrialRecord;
@@ -12,8 +11,8 @@ import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.Violation;
 import dev.drydock.record.course.Completeness;
+import dev.drydock.verdict.BrokenCondition;
 import dev.drydock.verdict.Moment;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -39,60 +38,35 @@ public record Failure(
         int trials,
         Optional<TrialRecord> first,
         String command) {
-    /** Lists all failures of a run: violations of checks first, of each variant. An expected check is listed once. */
+    /** Lists all failures of a run, the gravest first. */
     public static List<Failure> of(RunRecord run) {
         List<String> labels = VariantNames.labels(run);
-        List<Failure> checks = new ArrayList<>();
-        List<Failure> expectations = new ArrayList<>();
-        for (int i = 0; i < labels.size(); i++) {
-            VariantRecord variant = run.variants().get(i);
-            String label = labels.size() == 1 ? "" : labels.get(i);
-            for (Verdict verdict : variant.verdicts()) {
-                if (verdict.status() == Verdict.Status.BROKEN) {
-                    checks.add(check(run, i, label, verdict));
-                }
-            }
-            for (Expectation expectation : variant.expectations()) {
-                if (expectation.status() == Verdict.Status.BROKEN && !isListed(variant, expectation)) {
-                    expectations.add(new Failure(
-                            i,
-                            label,
-                            expectation.text(),
-                            expectation.detail(),
-                            0,
-                            variant.trialsDone(),
-                            Optional.empty(),
-                            ""));
-                }
-            }
-        }
-        // A wrong result matters more than a broken rule inside, and both more than a slow one.
-        checks.sort((one, other) -> Boolean.compare(other.isOfAnswers(), one.isOfAnswers()));
-        checks.addAll(expectations);
-        return checks;
+        return BrokenCondition.of(run).stream()
+                .map(each -> of(run, labels.size() == 1 ? "" : labels.get(each.variant()), each))
+                .toList();
     }
 
-    private static boolean isListed(VariantRecord variant, Expectation expectation) {
-        return variant.verdicts().stream()
-                .filter(verdict -> verdict.status() == Verdict.Status.BROKEN)
-                .map(Verdict::name)
-                .anyMatch(name -> Checks.covers(expectation.text(), name));
-    }
-
-    private static Failure check(RunRecord run, int index, String label, Verdict verdict) {
+    private static Failure of(RunRecord run, String label, BrokenCondition condition) {
+        int index = condition.variant();
         VariantRecord variant = run.variants().get(index);
         List<TrialRecord> broken = variant.trials().stream()
-                .filter(trial -> result(trial, verdict.name()).isPresent())
+                .filter(trial -> condition.check().isPresent()
+                        && result(trial, condition.what()).isPresent())
                 .toList();
         Optional<TrialRecord> first = broken.stream().findFirst();
         return new Failure(
                 index,
                 label,
-                verdict.name(),
-                first.flatMap(trial -> result(trial, verdict.name()))
+                condition.what(),
+                first.flatMap(trial -> result(trial, condition.what()))
                         .map(Verdict::detail)
-                        .orElse(verdict.detail()),
-                Math.max(verdict.violation().trials(), broken.size()),
+                        .orElse(condition.detail()),
+                Math.max(
+                        condition
+                                .check()
+                                .map(check -> check.violation().trials())
+                                .orElse(0),
+                        broken.size()),
                 variant.trialsDone(),
                 first,
                 first.filter(any -> Circumstance.UNREPEATABLE.of(run).isEmpty())

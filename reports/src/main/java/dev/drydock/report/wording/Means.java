@@ -57,9 +57,7 @@ public final class Means {
     public static boolean needsSaying(RunRecord run, Measure measure) {
         return isExtreme(measure)
                 && !measure.name().endsWith(".mean")
-                && run.variants().stream()
-                        .flatMap(variant -> Variants.summary(variant, measure.name()).stream())
-                        .anyMatch(summary -> summary.min() < summary.max());
+                && Variants.summaries(run, measure.name()).anyMatch(summary -> summary.min() < summary.max());
     }
 
     /** Returns words such as {@code 215 ms over all trials together}. */
@@ -155,8 +153,7 @@ public final class Means {
         return notes(
                 run,
                 measures.stream()
-                        .flatMap(measure -> run.variants().stream()
-                                .flatMap(variant -> Variants.summary(variant, measure.name()).stream()))
+                        .flatMap(measure -> Variants.summaries(run, measure.name()))
                         .toList());
     }
 

@@ -1,6 +1,5 @@
 package dev.drydock.report.wording;
 
-import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.SearchRecord.Boundary;
 import dev.drydock.record.SearchRecord.Point;
@@ -9,7 +8,6 @@ import dev.drydock.record.SearchRecord.Side;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.verdict.Bound;
-import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -34,13 +32,6 @@ public record SearchWords(RunRecord run) {
 
     public VariantRecord variant(Point point) {
         return run.variants().get(point.variant() - 1);
-    }
-
-    /** Returns the bounded measures that any point has. */
-    public List<Measure> measures() {
-        return Variants.measures(run).stream()
-                .filter(measure -> run.search().measures().contains(measure.name()))
-                .toList();
     }
 
     /** Returns true if a condition is a check or an equality, which a single trial can break. */

@@ -10,6 +10,7 @@ import dev.drydock.report.SampleRuns;
 import dev.drydock.report.TextReport;
 import dev.drydock.report.block.BlockText;
 import dev.drydock.report.text.TextStyle;
+import dev.drydock.verdict.SweepMatrix;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +29,8 @@ class MatrixTest {
                 Map.of("nodes.group.protocol", "epaxos", "faults", "chain"),
                 Map.of("nodes.group.protocol", "epaxos", "faults", "bridge"));
 
-        assertThat(Matrix.of(run))
-                .contains(new Matrix(
+        assertThat(SweepMatrix.of(run))
+                .contains(new SweepMatrix(
                         "faults",
                         "protocol",
                         List.of("ring", "chain", "bridge"),
@@ -39,11 +40,12 @@ class MatrixTest {
 
     @Test
     void anythingElseIsNoMatrix() {
-        assertThat(Matrix.of(run(Map.of()))).isEmpty();
-        assertThat(Matrix.of(run(Map.of("a", "1"), Map.of("a", "2")))).isEmpty();
-        assertThat(Matrix.of(run(Map.of("a", "1", "b", "1"), Map.of("a", "2", "b", "1"))))
+        assertThat(SweepMatrix.of(run(Map.of()))).isEmpty();
+        assertThat(SweepMatrix.of(run(Map.of("a", "1"), Map.of("a", "2")))).isEmpty();
+        assertThat(SweepMatrix.of(run(Map.of("a", "1", "b", "1"), Map.of("a", "2", "b", "1"))))
                 .isEmpty();
-        assertThat(Matrix.of(run(Map.of("a", "1", "b", "1"), Map.of("a", "2", "b", "1"), Map.of("a", "2", "b", "2"))))
+        assertThat(SweepMatrix.of(
+                        run(Map.of("a", "1", "b", "1"), Map.of("a", "2", "b", "1"), Map.of("a", "2", "b", "2"))))
                 .isEmpty();
     }
 

@@ -7,6 +7,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.scenario.ExpectParser;
+import dev.drydock.verdict.Variants;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
@@ -75,9 +76,7 @@ public final class ScenarioResult {
                         .anyMatch(summary -> summary.measure().name().equals(measure))
                 ? measure
                 : ExpectParser.measure(measure).name();
-        return variant.summary().stream()
-                .filter(summary -> summary.measure().name().equals(name))
-                .findFirst()
+        return Variants.summary(variant, name)
                 .orElseThrow(() -> new IllegalArgumentException("no trial of this scenario has a value for " + measure
                         + "; there are values for "
                         + variant.summary().stream()

@@ -53,6 +53,14 @@ public record SearchRecord(
             boundaries = List.copyOf(boundaries);
             points = List.copyOf(points);
         }
+
+        /** Returns the point at a value that was tried. */
+        public Point point(Value value) {
+            return points.stream()
+                    .filter(point -> point.value().equals(value))
+                    .findFirst()
+                    .orElseThrow();
+        }
     }
 
     /** What a series comes to. */

@@ -12,6 +12,7 @@ import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.cause.CauseTrait;
 import dev.drydock.record.course.QueueMeasures;
+import dev.drydock.verdict.Finding.Explanation;
 import dev.drydock.verdict.Finding.Kind;
 import java.util.List;
 import java.util.Optional;
@@ -72,19 +73,15 @@ record CauseRules(Question question) {
                 .flatMap(name -> HotMachine.hottest(question.explained(), name).stream())
                 .flatMap(most -> Stream.of(ShardMeasures.Quantity.LOAD, ShardMeasures.Quantity.LEADERS)
                         .map(ShardMeasures.Quantity::imbalance)
-                        .filter(subject -> HotMachine.of(question.run(), most, subject)
-                                .filter(hot -> hot.reason() == HotMachine.Reason.MOVING)
-                                .isPresent())
-                        .map(subject -> Finding.of(Kind.HOT_MACHINE, subject, List.of(most))))
+                        .flatMap(subject -> hotMachine(most, subject, hot -> hot.reason() == HotMachine.Reason.MOVING)))
                 .limit(1);
     }
 
     private Stream<Finding> leaderlessKeys(Measure measure) {
         return HotMachine.hottest(question.explained(), measure.name())
-                .filter(worst -> LeaderlessKeys.of(question.run(), worst)
-                        .filter(keys -> keys.explains(measure.name()))
-                        .isPresent())
-                .map(worst -> Finding.of(Kind.LEADERLESS_KEYS, measure.name(), List.of(worst)))
+                .flatMap(worst -> LeaderlessKeys.of(question.run(), worst)
+                        .filter(keys -> keys.accountsFor(measure.name()))
+                        .map(Finding.of(Kind.LEADERLESS_KEYS, measure.name(), List.of(worst))::with))
                 .stream();
     }
 
@@ -113,13 +110,13 @@ record CauseRules(Question question) {
                                                             blame.cause().cause()))
                                                     .isPresent()));
         }
-        return variant
-                .filter(some -> asked || !hasStorm(some))
-                .filter(some -> HotMachine.of(question.run(), some, subject)
-                        .filter(hot -> asked || (hot.isSaturated() && hot.explainsWaits()))
-                        .isPresent())
-                .map(some -> Finding.of(Kind.HOT_MACHINE, subject, List.of(some)))
-                .stream();
+        return variant.filter(some -> asked || !hasStorm(some)).stream()
+                .flatMap(some -> hotMachine(some, subject, hot -> asked || (hot.isSaturated() && hot.explainsWaits())));
+    }
+
+    private Stream<Finding> hotMachine(VariantRecord variant, String subject, Predicate<HotMachine> matters) {
+        return HotMachine.of(question.run(), variant, subject).filter(matters).stream()
+                .map(Finding.of(Kind.HOT_MACHINE, subject, List.of(variant))::with);
     }
 
     /** The limit of a group explains its throughput, and whatever its overload raises. */
@@ -247,10 +244,11 @@ record CauseRules(Question question) {
                         .filter(each ->
                                 !each.load().isEmpty() || each.affected().size() > 1)
                         .map(each -> Finding.of(
-                                Kind.BOTTLENECK,
-                                each.tier(),
-                                variant,
-                                each.load().isEmpty() ? 0 : 1 / (1 + each.excess()))));
+                                        Kind.BOTTLENECK,
+                                        each.tier(),
+                                        variant,
+                                        each.load().isEmpty() ? 0 : 1 / (1 + each.excess()))
+                                .with(new Explanation.TierLoad(each.load()))));
     }
 
     private Finding finding(Blame blame) {
@@ -273,7 +271,7 @@ record CauseRules(Question question) {
                         .anyMatch(time -> time.parts().equals(delay.time().parts())));
     }
 
-    private Finding finding(Cause cause, double share, Finding.Explanation explanation, Predicate<VariantRecord> has) {
+    private Finding finding(Cause cause, double share, Explanation explanation, Predicate<VariantRecord> has) {
         return new Finding(
                 Kind.CAUSE,
                 cause.name(),

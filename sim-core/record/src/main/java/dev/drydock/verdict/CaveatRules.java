@@ -15,6 +15,7 @@ import dev.drydock.record.cause.CauseTrait;
 import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.QueueMeasures;
 import dev.drydock.record.course.Staleness;
+import dev.drydock.verdict.Finding.Explanation;
 import dev.drydock.verdict.Finding.Kind;
 import java.util.Comparator;
 import java.util.List;
@@ -148,7 +149,8 @@ record CaveatRules(Question question, VariantRecord variant) {
                                 .map(part -> part.meanNanos().orElse(0))
                                 .reduce(0.0, Double::sum))
                         .filter(nanos -> nanos > Margin.SHARE * wait.mean().value()))
-                .map(nanos -> Finding.of(Kind.WAIT_IN_BALANCER, "", variant, nanos));
+                .map(nanos ->
+                        Finding.of(Kind.WAIT_IN_BALANCER, "", variant, nanos).with(new Explanation.Time(nanos)));
     }
 
     private Stream<MeasureSummary> stated() {
@@ -189,7 +191,8 @@ record CaveatRules(Question question, VariantRecord variant) {
                         .map(summary ->
                                 DURATION_MARGIN * (question.run().durationOf(variant) + bound.value() - summary.min()))
                         .stream())
-                .map(nanos -> Finding.of(Kind.SHORT_TRIALS, "", variant, Math.ceil(nanos / 1e10) * 1e10));
+                .map(nanos -> Math.ceil(nanos / 1e10) * 1e10)
+                .map(nanos -> Finding.of(Kind.SHORT_TRIALS, "", variant, nanos).with(new Explanation.Time(nanos)));
         return open.isEmpty() ? longer : Stream.concat(Stream.of(found(Kind.NOT_CHECKED, "")), longer);
     }
 
@@ -227,10 +230,11 @@ record CaveatRules(Question question, VariantRecord variant) {
                 .flatMap(measure -> PooledPercentile.of(measure, variant)
                         .filter(PooledPercentile::matters)
                         .map(pooled -> Finding.of(
-                                overturned.contains(measure) ? Kind.BIASED_BOUND : Kind.BIASED_PERCENTILE,
-                                measure.name(),
-                                variant,
-                                pooled.ratio()))
+                                        overturned.contains(measure) ? Kind.BIASED_BOUND : Kind.BIASED_PERCENTILE,
+                                        measure.name(),
+                                        variant,
+                                        pooled.ratio())
+                                .with(pooled))
                         .stream());
     }
 

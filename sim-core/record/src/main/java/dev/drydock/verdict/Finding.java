@@ -1,8 +1,11 @@
 package dev.drydock.verdict;
 
+import dev.drydock.record.LiveComparison;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.record.course.DiskLoss;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,8 +16,8 @@ import java.util.Optional;
  * @param subject the name of the measure, cause, check, service or limit that it is about; empty if the kind says all
  * @param key of the scenario, that it belongs to; may be empty
  * @param variants those in which it was found
- * @param weight orders findings of one kind, such as the share of requests that were lost
- * @param explanation the numbers behind a {@link Kind#CAUSE}
+ * @param weight only orders findings of one kind
+ * @param explanation what its rule found, unless the subject and the variants say all
  */
 public record Finding(
         Kind kind,
@@ -64,15 +67,15 @@ public record Finding(
         UNLIKE_MEASURED(Role.OVERTURNS),
         /** Requests that clients lost, and that the result does not count. */
         LEFT_OUT(Role.OVERTURNS),
-        /** A wait at servers does not count that in a balancer, whose mean is the weight. */
+        /** A wait at servers does not count that in a balancer. */
         WAIT_IN_BALANCER(Role.OVERTURNS),
         NO_VALUE(Role.OVERTURNS),
         NOT_CHECKED(Role.OVERTURNS),
-        /** A time had neither ended nor passed its bound; the weight is the duration that would decide. */
+        /** A time had neither ended nor passed its bound; it comes with the duration that would decide. */
         SHORT_TRIALS(Role.OVERTURNS),
         /** A check held, but on weak evidence. */
         WEAK_PASS(Role.OVERTURNS),
-        /** Reads were not checked for linearizability; the weight is 1 if some were stale, and otherwise 0. */
+        /** Reads were not checked for linearizability. */
         STALE_READS(Role.OVERTURNS),
         /** Disks lied, but lost no write. */
         UNTESTED_LIES(Role.OVERTURNS),
@@ -81,7 +84,7 @@ public record Finding(
         FAULT_BEGAN_IN_WARMUP(Role.OVERTURNS),
         /** A bound on a percentile comes out differently over all trials together. */
         BIASED_BOUND(Role.OVERTURNS),
-        /** Unordered links may decide a comparison; the subject is the key, the weight the share of rejected messages. */
+        /** Unordered links may decide a comparison; the subject is the key. */
         REORDERING(Role.OVERTURNS),
         /** The limit of a protocol that is only an example. */
         EXAMPLE(Role.OVERTURNS),
@@ -114,10 +117,40 @@ public record Finding(
         }
     }
 
-    /** Why requests were lost or repeated, or where their time went. */
-    public sealed interface Explanation permits Blame, Delay {
+    /** What a rule found, so that wording need not apply the rule again. */
+    public sealed interface Explanation
+            permits Blame, Delay, HotMachine, LeaderlessKeys, LoadCurves, PooledPercentile, Explanation.Plain {
         /** Returns true if it accounts for the value of this measure itself. */
-        boolean explains(Measure measure);
+        default boolean explains(Measure measure) {
+            return false;
+        }
+
+        /** One that is no more than a few values. */
+        sealed interface Plain extends Explanation {}
+
+        /** All that a run broke, the gravest first. */
+        record Failures(List<BrokenCondition> all) implements Plain {}
+
+        /** A live run beside its simulation, and the measure that answers it. */
+        record Live(LiveComparison comparison, LiveMeasure first) implements Plain {}
+
+        /** A stated measure, and whether it is a latency that leaves out lost requests. */
+        record Value(Measure measure, boolean successesOnly) implements Plain {}
+
+        /** The checks that an answer states. */
+        record StatedChecks(List<String> names) implements Plain {}
+
+        /** Named measures without a value, and a group's latencies if a service's was asked for. */
+        record Unmeasured(List<String> names, List<String> ofGroup) implements Plain {}
+
+        /** The load and capacity of a tier as its trial recorded them; empty if only its backlog showed the overload. */
+        record TierLoad(String clause) implements Plain {}
+
+        /** The first confirmed writes that a disk lost in a trial. */
+        record LostWrites(TrialRecord trial, DiskLoss loss) implements Plain {}
+
+        /** A mean wait, or a duration. */
+        record Time(double nanos) implements Plain {}
     }
 
     /** Returns a finding that has no weight of its own. */
@@ -127,6 +160,15 @@ public record Finding(
 
     static Finding of(Kind kind, String subject, VariantRecord variant, double weight) {
         return new Finding(kind, subject, "", List.of(variant), weight, Optional.empty());
+    }
+
+    Finding with(Explanation found) {
+        return new Finding(kind, subject, key, variants, weight, Optional.of(found));
+    }
+
+    /** Returns its explanation, whose type follows from its kind. */
+    public <T extends Explanation> T found(Class<T> type) {
+        return type.cast(explanation.orElseThrow());
     }
 
     /** Returns the first of its variants. */

@@ -6,6 +6,7 @@ import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.course.DiskLoss;
+import dev.drydock.verdict.Finding.Explanation;
 import dev.drydock.verdict.Finding.Kind;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
  * Finds what came of disks that forget. If a check broke only after a disk had lost confirmed writes, the protocol is not
  * blamed for it; if none broke, the group is not given credit that it has not earned.
  */
-public final class ForgetfulDisks {
+final class ForgetfulDisks {
     /** A healthy follower can be this many entries behind. */
     private static final int USUAL_LAG = 10;
 
@@ -25,15 +26,20 @@ public final class ForgetfulDisks {
         boolean untested = variant.trials().stream().anyMatch(DiskLoss::lies)
                 && variant.trials().stream().allMatch(trial -> broken(trial).isEmpty() && !DiskLoss.mayHaveLied(trial));
         return Stream.of(
-                        excused(variant).map(trial -> Kind.DISK_LOSS),
-                        behind(variant).map(trial -> Kind.MEMBER_BEHIND),
-                        Optional.of(Kind.UNTESTED_LIES).filter(any -> untested))
-                .flatMap(Optional::stream)
-                .map(kind -> Finding.of(kind, "", variant, 1));
+                        excused(variant).flatMap(trial -> finding(Kind.DISK_LOSS, variant, trial)),
+                        behind(variant).flatMap(trial -> finding(Kind.MEMBER_BEHIND, variant, trial)),
+                        Optional.of(Finding.of(Kind.UNTESTED_LIES, "", variant, 1))
+                                .filter(any -> untested))
+                .flatMap(Optional::stream);
+    }
+
+    private static Optional<Finding> finding(Kind kind, VariantRecord variant, TrialRecord trial) {
+        return DiskLoss.first(trial)
+                .map(loss -> Finding.of(kind, "", variant, 1).with(new Explanation.LostWrites(trial, loss)));
     }
 
     /** Returns the first trial that broke a check, if a loss came before every check that it broke. */
-    public static Optional<TrialRecord> excused(VariantRecord variant) {
+    private static Optional<TrialRecord> excused(VariantRecord variant) {
         return variant.trials().stream()
                 .filter(trial -> !broken(trial).isEmpty())
                 .findFirst()
@@ -46,7 +52,7 @@ public final class ForgetfulDisks {
     }
 
     /** Returns the first trial at whose end a member had not recovered from a loss. */
-    public static Optional<TrialRecord> behind(VariantRecord variant) {
+    private static Optional<TrialRecord> behind(VariantRecord variant) {
         return variant.trials().stream()
                 .filter(trial -> broken(trial).isEmpty()
                         && endsAtLargestLag(trial)

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * @param trials those with that reason
  * @param judged the number of trials that were stored with their course
  */
-public record HotMachine(Reason reason, List<InTrial> trials, int judged) {
+public record HotMachine(Reason reason, List<InTrial> trials, int judged) implements Finding.Explanation {
 
     static final double FULL = 0.9;
 

@@ -18,11 +18,11 @@ import java.util.Set;
  * @param faults those during which they were, in any trial
  * @param noMajority true if their shards had no majority for most of that time; false if they always had one
  */
-public record LeaderlessKeys(List<String> faults, boolean noMajority) {
+public record LeaderlessKeys(List<String> faults, boolean noMajority) implements Finding.Explanation {
     private static final double MOSTLY = 2.0 / 3;
 
     /** Returns true for the measures that this explains. */
-    boolean explains(String measure) {
+    boolean accountsFor(String measure) {
         return List.of(ShardMeasures.LEADERLESS_MEAN, ShardMeasures.LEADERLESS_MAX)
                         .contains(measure)
                 || (noMajority && isOfMajority(measure));

@@ -56,12 +56,13 @@ public record LiveMeasure(Measure measure, List<Compared> variants) {
     }
 
     /** Returns the one that answers a live run; empty if no measure that matters has an interval in both runs. */
-    public static Optional<LiveMeasure> answering(RunRecord live, LiveComparison comparison) {
+    public static Optional<Finding.Explanation.Live> answering(RunRecord live, LiveComparison comparison) {
         return Stream.concat(
                         of(live, comparison).stream(),
                         MeasureOrder.answers(live).stream().flatMap(measure -> of(measure, comparison).stream()))
                 .filter(LiveMeasure::hasIntervals)
-                .findFirst();
+                .findFirst()
+                .map(first -> new Finding.Explanation.Live(comparison, first));
     }
 
     /** Returns false if a ratio has no interval, and so would look more certain than it is. */
@@ -101,10 +102,5 @@ public record LiveMeasure(Measure measure, List<Compared> variants) {
                 .filter(status -> variants.stream().anyMatch(each -> each.status() == status))
                 .findFirst()
                 .orElse(Status.INSIDE);
-    }
-
-    /** Returns its name within a sentence, to follow an article. */
-    public String phrase() {
-        return measure.phrase();
     }
 }

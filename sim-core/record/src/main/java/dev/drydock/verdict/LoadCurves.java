@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param peaks one for each line of the axis, in their order
  * @param latency the one that is shown against the throughput
  */
-public record LoadCurves(SweptAxis axis, List<Peak> peaks, Measure latency) {
+public record LoadCurves(SweptAxis axis, List<Peak> peaks, Measure latency) implements Finding.Explanation {
     /** Returns the curves of a run; empty for any other kind of run, or if a variant has no result. */
     public static Optional<LoadCurves> of(RunRecord run) {
         if (run.search() != null

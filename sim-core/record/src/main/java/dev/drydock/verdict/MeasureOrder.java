@@ -8,7 +8,6 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.Traits;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.course.QueueMeasures;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -94,6 +93,13 @@ public final class MeasureOrder {
         return of(run, Reason.COMPARED, Reason.NAMED, Reason.EXPECTED);
     }
 
+    /** Returns the bounded measures that any point of a search has. */
+    public static List<Measure> searched(RunRecord run) {
+        return Variants.measures(run).stream()
+                .filter(measure -> run.search().measures().contains(measure.name()))
+                .toList();
+    }
+
     /** Returns those that can answer the scenario's question, the best first. */
     public static List<Measure> answers(RunRecord run) {
         List<Measure> answers = of(run, Reason.NAMED, Reason.EXPECTED, Reason.USUAL);
@@ -168,7 +174,7 @@ public final class MeasureOrder {
     }
 
     /** Returns the losses of a single variant if they are many, or else the first that is stated, those that are 0 last. */
-    public static List<Measure> mostTelling(RunRecord run) {
+    static List<Measure> mostTelling(RunRecord run) {
         Optional<Measure> lost = LeftOut.lost(run.variants().getFirst())
                 .filter(out -> run.variants().size() == 1 && out.share() > LeftOut.MANY)
                 .map(out -> out.summary().measure());
@@ -260,11 +266,8 @@ public final class MeasureOrder {
     }
 
     @SafeVarargs
+    @SuppressWarnings("varargs") // The array is only read.
     private static List<Measure> joined(Stream<Measure>... parts) {
-        List<Measure> all = new ArrayList<>();
-        for (Stream<Measure> part : parts) {
-            part.forEach(all::add);
-        }
-        return all.stream().distinct().toList();
+        return Stream.of(parts).flatMap(each -> each).distinct().toList();
     }
 }

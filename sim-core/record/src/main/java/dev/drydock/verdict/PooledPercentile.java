@@ -20,7 +20,8 @@ import org.HdrHistogram.Histogram;
  * @param requests of all trials
  * @param varies false if it is hardly above the median, so that the number of requests does not matter
  */
-public record PooledPercentile(MeasureSummary summary, double nanos, long requests, boolean varies) {
+public record PooledPercentile(MeasureSummary summary, double nanos, long requests, boolean varies)
+        implements Finding.Explanation {
 
     private static final Histogram SCALE = new Histogram(3);
     /** Two times differ materially from this ratio on. */

@@ -4,6 +4,7 @@ import dev.drydock.record.Comparing;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.Measure.Better;
 import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.stats.Comparison;
@@ -12,7 +13,9 @@ import dev.drydock.stats.Comparison.Pair;
 import dev.drydock.stats.Comparison.Standing;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -86,6 +89,59 @@ public final class Ranking {
         SortedMap<String, String> shared = new TreeMap<>(variant.settings());
         shared.keySet().removeAll(terms.keys());
         return shared;
+    }
+
+    /** Returns the positions of the variants that have a trial, by the settings that those of one ranking share. */
+    public static Map<SortedMap<String, String>, List<Integer>> contenders(RunRecord run) {
+        Map<SortedMap<String, String>, List<Integer>> byShared = new LinkedHashMap<>();
+        for (int i = 0; run.comparing() != null && i < run.variants().size(); i++) {
+            if (run.variants().get(i).trialsDone() > 0) {
+                byShared.computeIfAbsent(
+                                sharedSettings(run.comparing(), run.variants().get(i)), any -> new ArrayList<>())
+                        .add(i);
+            }
+        }
+        return byShared;
+    }
+
+    private static Stream<Ranking> of(RunRecord run) {
+        return contenders(run).values().stream()
+                .map(at -> at.stream().map(run.variants()::get).toList())
+                .flatMap(some -> Comparison.of(some, run.comparing().measure(), Variants.confidence(run))
+                        .map(comparison -> new Ranking(comparison, some, run.comparing()))
+                        .stream());
+    }
+
+    static Stream<VariantRecord> winners(RunRecord run) {
+        return of(run).flatMap(each -> each.winner().map(place -> each.variants.get(place.variant())).stream());
+    }
+
+    /**
+     * Returns the best variant of several rankings; empty if there is only one ranking, if it beats no other variant, or
+     * if losses or a drawback need explaining.
+     */
+    static Optional<VariantRecord> bestOfSeveral(RunRecord run) {
+        List<Ranking> all =
+                of(run).sorted(Comparator.comparingDouble(Ranking::leaderCost)).toList();
+        boolean plain = all.stream()
+                .flatMap(each -> each.places.stream())
+                .allMatch(place -> place.drawback() == Drawback.NONE && place.lost() == 0);
+        return all.size() > 1 && plain ? all.getFirst().leaderAheadOfAny() : Optional.empty();
+    }
+
+    private Optional<VariantRecord> leaderAheadOfAny() {
+        return leader().map(Place::variant)
+                .filter(leader -> places.stream()
+                        .filter(Place::competes)
+                        .flatMap(place -> comparison.pair(place.variant(), leader).stream())
+                        .anyMatch(pair -> pair.finding() != Finding.CANNOT_TELL))
+                .map(variants::get);
+    }
+
+    /** Returns the leader's value with such a sign that lower is better; infinite without a leader. */
+    public double leaderCost() {
+        int sign = comparison.measure().better() == Better.HIGHER ? -1 : 1;
+        return leader().map(place -> sign * place.mean().value()).orElse(Double.POSITIVE_INFINITY);
     }
 
     /** Returns true if a variant runs along without being ranked. */

@@ -84,12 +84,8 @@ public record Selection(List<Finding> results, Optional<Finding> cause, List<Fin
     /** Returns the heaviest, with all variants in which it is that heavy; of results and causes, the first. */
     private static Finding heaviest(List<Finding> alike) {
         Finding first = alike.getFirst();
-        if (alike.size() == 1
-                || first.kind() == Kind.CAUSE
-                || first.kind() == Kind.GROUP_LIMIT
-                || first.kind() == Kind.HOT_MACHINE
-                || first.kind() == Kind.LEADERLESS_KEYS
-                || first.kind().role() == Role.RESULT) {
+        Role role = first.kind().role();
+        if (alike.size() == 1 || role == Role.RESULT || (role == Role.CAUSE && first.kind() != Kind.BOTTLENECK)) {
             return first;
         }
         Finding most = alike.stream().reduce(first, (one, other) -> other.weight() > one.weight() ? other : one);
@@ -115,7 +111,8 @@ public record Selection(List<Finding> results, Optional<Finding> cause, List<Fin
         return cause.explanation().orElse(null) instanceof Blame blame
                 && blame.losses()
                         .filter(lost -> includes(lost.summary().measure().name(), other.subject())
-                                && lost.share() >= ALIKE * other.weight())
+                                && lost.share()
+                                        >= ALIKE * other.summary().mean().value())
                         .isPresent();
     }
 

@@ -7,7 +7,6 @@ import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.ModelLimit;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
-import dev.drydock.stats.Comparison;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
@@ -50,7 +49,10 @@ public final class Stars {
                 .filter(best -> rivals.stream()
                         .allMatch(other -> other.equals(best) || new Contrast(measure, best, other).differs(1)))
                 .filter(best -> standsApart(run, best, measure))
-                .filter(best -> terms == null || !terms.measure().equals(measure.name()) || winsItsRanking(run, best))
+                // A table must not have a star that the ranking above it withholds.
+                .filter(best ->
+                        !MeasureOrder.of(run, MeasureOrder.Reason.COMPARED).contains(measure)
+                                || Ranking.winners(run).anyMatch(best::equals))
                 .mapToInt(run.variants()::indexOf)
                 .findFirst();
     }
@@ -81,18 +83,5 @@ public final class Stars {
                 .flatMap(variant -> Variants.summary(variant, measure.name()).stream())
                 .map(MeasureSummary::mean)
                 .allMatch(theirs -> ours.high() < theirs.low() || ours.low() > theirs.high());
-    }
-
-    /** A table must not have a star that the ranking above it withholds. */
-    private static boolean winsItsRanking(RunRecord run, VariantRecord best) {
-        Comparing terms = run.comparing();
-        List<VariantRecord> compared = run.variants().stream()
-                .filter(variant -> variant.trialsDone() > 0
-                        && Ranking.sharedSettings(terms, variant).equals(Ranking.sharedSettings(terms, best)))
-                .toList();
-        return Comparison.of(compared, terms.measure(), Variants.confidence(run))
-                .flatMap(comparison -> new Ranking(comparison, compared, terms).winner())
-                .filter(winner -> compared.get(winner.variant()).equals(best))
-                .isPresent();
     }
 }

@@ -49,7 +49,8 @@ record UsualMeasures(RunRecord run) {
             case WorkloadMeasures.SERVER_MESSAGES -> Variants.keylessChecks(run).contains(Checks.CONVERGED);
             case Measures.OUTAGE -> !Harmless.isCalm(run);
             case Measures.OUTAGE_REQUESTS -> usersHadOutage();
-            case Measures.LEADERLESS_LONGEST -> lostALeader() || (run.variants().size() == 1 && !everPositive(measure));
+            case Measures.LEADERLESS_LONGEST ->
+                lostALeader() || (run.variants().size() == 1 && !Variants.everPositive(run, measure.name()));
             default -> true;
         });
         return Stream.of(ofBusiestQueue(), ofOneOperation().skip(1), ranked).flatMap(each -> each);
@@ -57,7 +58,7 @@ record UsualMeasures(RunRecord run) {
 
     /** Returns false if a measure is always 0, or only describes an election before time 0. */
     boolean comparesVariants(Measure measure) {
-        return everPositive(measure)
+        return Variants.everPositive(run, measure.name())
                 && (!OF_ELECTIONS.contains(measure.name())
                         || lostALeader()
                         || run.variants().stream()
@@ -71,8 +72,8 @@ record UsualMeasures(RunRecord run) {
     private Stream<Measure> ranked(ToIntFunction<Traits> rank) {
         return Variants.measures(run).stream()
                 .filter(measure -> measure.owner().isEmpty() && rank.applyAsInt(measure.traits()) > 0)
-                .filter(measure ->
-                        everPositive(measure) || !(measure.is(Traits.Kind.LOSS) || measure.is(Traits.Kind.OCCASIONAL)))
+                .filter(measure -> Variants.everPositive(run, measure.name())
+                        || !(measure.is(Traits.Kind.LOSS) || measure.is(Traits.Kind.OCCASIONAL)))
                 .filter(this::addsToOthers)
                 .sorted(Comparator.comparingInt(measure -> rank.applyAsInt(measure.traits())));
     }
@@ -89,7 +90,7 @@ record UsualMeasures(RunRecord run) {
                         .isEmpty();
             case Measures.SYNCS_PER_OPERATION, Measures.RECOVERY ->
                 Variants.keylessChecks(run).isEmpty();
-            case Measures.OVERLOADED -> everPositive(measure);
+            case Measures.OVERLOADED -> Variants.everPositive(run, measure.name());
             default -> true;
         };
     }
@@ -106,18 +107,17 @@ record UsualMeasures(RunRecord run) {
     /** Returns the median and the tail of the latency, if a workload has neither reads nor writes. */
     private Stream<Measure> ofOneOperation() {
         List<String> checks = Variants.keylessChecks(run);
-        return Variants.measures(run).stream()
+        return Stream.of("all.p50", "all.p99")
                 .filter(any -> checks.contains(Checks.ECHOED) || checks.contains(Checks.UNIQUE))
-                .filter(measure ->
-                        measure.name().equals("all.p50") || measure.name().equals("all.p99"));
+                .flatMap(name -> Variants.measure(run, name).stream());
     }
 
     /** Returns these measures of the queues that do not come first, unless they are always 0. */
     private Stream<Measure> ofLaterQueues(List<String> plainNames) {
         return Variants.measures(run).stream()
                 .filter(measure -> !measure.owner().isEmpty() && plainNames.contains(measure.plainName()))
-                .filter(measure ->
-                        Variants.have(run, measure.sibling(QueueMeasures.LENGTH_MAX)) && everPositive(measure))
+                .filter(measure -> Variants.have(run, measure.sibling(QueueMeasures.LENGTH_MAX))
+                        && Variants.everPositive(run, measure.name()))
                 .filter(measure -> !Variants.isCountedElsewhere(run, measure));
     }
 
@@ -179,9 +179,5 @@ record UsualMeasures(RunRecord run) {
     /** Returns false if the only time without a leader is that before the first. */
     private boolean lostALeader() {
         return Variants.have(run, Measures.LEADERLESS_MEAN);
-    }
-
-    private boolean everPositive(Measure measure) {
-        return Variants.everPositive(run, measure.name());
     }
 }

@@ -107,6 +107,7 @@ class NamedSettingsTest {
                 all.against(delay.part().cause(), delay.time().of().owner());
             case Blame blame ->
                 all.against(blame.cause().cause(), blame.cause().of().owner());
+            default -> throw new AssertionError("only a recorded cause has a key");
         };
         return Move.plan(ofCause.stream()
                         .filter(each -> finding.key().endsWith(each.key().replaceFirst(".*[.]", ""))

@@ -1,9 +1,8 @@
-package dev.drydock.report.matrix;
+package dev.drydock.verdict;
 
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,11 +14,11 @@ import java.util.Optional;
  * @param rows its values, in order of first appearance
  * @param cells the number of each variant, row by row
  */
-public record Matrix(
+public record SweepMatrix(
         String rowKey, String columnKey, List<String> rows, List<String> columns, List<List<Integer>> cells) {
 
     /** Builds the matrix of a run; empty unless it sweeps exactly two settings and has every combination. */
-    public static Optional<Matrix> of(RunRecord run) {
+    public static Optional<SweepMatrix> of(RunRecord run) {
         List<String> keys = VariantNames.keys(run);
         if (keys.size() != 2) {
             return Optional.empty();
@@ -34,17 +33,18 @@ public record Matrix(
         if (columns.size() < 2 || run.variants().size() != rows.size() * columns.size()) {
             return Optional.empty();
         }
-        List<List<Integer>> cells = new ArrayList<>();
-        for (String row : rows) {
-            List<Integer> cellsOfRow = new ArrayList<>();
-            for (String column : columns) {
-                cellsOfRow.add(find(run, rowKey, row, columnKey, column));
-            }
-            cells.add(List.copyOf(cellsOfRow));
-        }
+        List<List<String>> pairs = run.variants().stream()
+                .map(VariantRecord::settings)
+                .map(each -> List.of(each.getOrDefault(rowKey, ""), each.getOrDefault(columnKey, "")))
+                .toList();
+        List<List<Integer>> cells = rows.stream()
+                .map(row -> columns.stream()
+                        .map(column -> pairs.indexOf(List.of(row, column)))
+                        .toList())
+                .toList();
         boolean complete = cells.stream().noneMatch(row -> row.contains(-1));
         return complete
-                ? Optional.of(new Matrix(
+                ? Optional.of(new SweepMatrix(
                         VariantNames.shortKey(run, rowKey),
                         VariantNames.shortKey(run, columnKey),
                         rows.stream().map(VariantNames::shown).toList(),
@@ -58,16 +58,5 @@ public record Matrix(
                 .map(variant -> variant.settings().getOrDefault(key, "–"))
                 .distinct()
                 .toList();
-    }
-
-    private static int find(RunRecord run, String rowKey, String row, String columnKey, String column) {
-        for (int i = 0; i < run.variants().size(); i++) {
-            VariantRecord variant = run.variants().get(i);
-            if (row.equals(variant.settings().get(rowKey))
-                    && column.equals(variant.settings().get(columnKey))) {
-                return i;
-            }
-        }
-        return -1;
     }
 }
