@@ -1,5 +1,6 @@
 package dev.drydock.record;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.UnaryOperator;
@@ -22,6 +23,8 @@ import org.HdrHistogram.Histogram;
  * @param times where the time of successful requests went
  * @param refused the keys whose values the real system would refuse
  */
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false)
 public record VariantRecord(
         SortedMap<String, String> settings,
         String traceHash,
@@ -133,76 +136,29 @@ public record VariantRecord(
 
     /** Returns this variant with other summaries of its measures. */
     public VariantRecord withSummary(List<MeasureSummary> other) {
-        return new VariantRecord(
-                settings,
-                traceHash,
-                trialsDone,
-                other,
-                verdicts,
-                expectations,
-                trials,
-                latencies,
-                known,
-                durationNanos,
-                causes,
-                times,
-                refused);
+        return VariantRecordBuilder.builder(this).summary(other).build();
     }
 
     /** Returns this variant with its checks alone. */
     public VariantRecord withoutExpectations() {
-        return new VariantRecord(
-                settings,
-                traceHash,
-                trialsDone,
-                summary,
-                verdicts,
-                List.of(),
-                trials,
-                latencies,
-                known,
-                durationNanos,
-                causes,
-                times,
-                refused);
+        return VariantRecordBuilder.builder(this).expectations(List.of()).build();
     }
 
     /** Returns this variant with other latencies. */
     public VariantRecord withLatencies(SortedMap<String, Histogram> other) {
-        return new VariantRecord(
-                settings,
-                traceHash,
-                trialsDone,
-                summary,
-                verdicts,
-                expectations,
-                trials,
-                other,
-                known,
-                durationNanos,
-                causes,
-                times,
-                refused);
+        return VariantRecordBuilder.builder(this).latencies(other).build();
     }
 
     /** Returns this variant with other words for the results of its expectations and checks. */
     public VariantRecord reworded(UnaryOperator<String> words) {
-        return new VariantRecord(
-                settings,
-                traceHash,
-                trialsDone,
-                summary,
-                reworded(verdicts, words),
-                expectations.stream().map(each -> each.reworded(words)).toList(),
-                trials.stream()
+        return VariantRecordBuilder.builder(this)
+                .verdicts(reworded(verdicts, words))
+                .expectations(
+                        expectations.stream().map(each -> each.reworded(words)).toList())
+                .trials(trials.stream()
                         .map(trial -> trial.withVerdicts(reworded(trial.verdicts(), words)))
-                        .toList(),
-                latencies,
-                known,
-                durationNanos,
-                causes,
-                times,
-                refused);
+                        .toList())
+                .build();
     }
 
     private static List<Verdict> reworded(List<Verdict> verdicts, UnaryOperator<String> words) {

@@ -8,12 +8,15 @@ import dev.drydock.protocol.Range;
 import dev.drydock.protocol.workload.Topology;
 import dev.drydock.protocol.workload.WorkloadKind;
 import dev.drydock.record.IsolationLevel;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /** The load that clients put on a group of nodes. */
 @About("the clients")
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false)
 public record WorkloadSpec(
         @About(value = "Where the clients are and which nodes they ask.", byDefault = "{}")
         ClientSpec clients,
@@ -217,23 +220,7 @@ public record WorkloadSpec(
 
     /** Returns the same load of another kind. */
     public WorkloadSpec with(WorkloadKind other) {
-        return new WorkloadSpec(
-                clients,
-                arrivals,
-                operations,
-                keys,
-                valueBytes,
-                timeoutNanos,
-                giveUpNanos,
-                resend,
-                quietNanos,
-                Optional.of(other),
-                topology,
-                requests,
-                consistency,
-                activeKeys,
-                writesPerKey,
-                transactionLength);
+        return WorkloadSpecBuilder.builder(this).kind(Optional.of(other)).build();
     }
 
     /** Returns true if clients of this protocol send a request again after a timeout. */
@@ -243,85 +230,23 @@ public record WorkloadSpec(
 
     /** Returns the same load from clients that do or do not resend. */
     public WorkloadSpec withResend(boolean again) {
-        return new WorkloadSpec(
-                clients,
-                arrivals,
-                operations,
-                keys,
-                valueBytes,
-                timeoutNanos,
-                giveUpNanos,
-                Optional.of(again),
-                quietNanos,
-                kind,
-                topology,
-                requests,
-                consistency,
-                activeKeys,
-                writesPerKey,
-                transactionLength);
+        return WorkloadSpecBuilder.builder(this).resend(Optional.of(again)).build();
     }
 
     /** Returns the same load with a quiet ending of this length. */
     public WorkloadSpec withQuiet(long nanos) {
-        return new WorkloadSpec(
-                clients,
-                arrivals,
-                operations,
-                keys,
-                valueBytes,
-                timeoutNanos,
-                giveUpNanos,
-                resend,
-                OptionalLong.of(nanos),
-                kind,
-                topology,
-                requests,
-                consistency,
-                activeKeys,
-                writesPerKey,
-                transactionLength);
+        return WorkloadSpecBuilder.builder(this)
+                .quietNanos(OptionalLong.of(nanos))
+                .build();
     }
 
     /** Returns the same load from other clients. */
     public WorkloadSpec with(ClientSpec others) {
-        return new WorkloadSpec(
-                others,
-                arrivals,
-                operations,
-                keys,
-                valueBytes,
-                timeoutNanos,
-                giveUpNanos,
-                resend,
-                quietNanos,
-                kind,
-                topology,
-                requests,
-                consistency,
-                activeKeys,
-                writesPerKey,
-                transactionLength);
+        return WorkloadSpecBuilder.builder(this).clients(others).build();
     }
 
     /** Returns the same load on other keys. */
     public WorkloadSpec with(KeySpec others) {
-        return new WorkloadSpec(
-                clients,
-                arrivals,
-                operations,
-                others,
-                valueBytes,
-                timeoutNanos,
-                giveUpNanos,
-                resend,
-                quietNanos,
-                kind,
-                topology,
-                requests,
-                consistency,
-                activeKeys,
-                writesPerKey,
-                transactionLength);
+        return WorkloadSpecBuilder.builder(this).keys(others).build();
     }
 }
