@@ -44,7 +44,7 @@ class AttemptWorkTest {
     private static final double MEAN = 10 * MS;
 
     private static ServiceSpec service(Distribution work, CallerOptions caller, PolicySpec<?> policy) {
-        return new ServiceSpec(
+        return ServiceSpec.of(
                         "api",
                         Optional.of(new TrafficSpec(new ArrivalSpec.Poisson(1_000), Optional.empty())),
                         work,

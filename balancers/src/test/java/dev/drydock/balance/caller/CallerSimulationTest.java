@@ -68,7 +68,7 @@ class CallerSimulationTest {
                     admission,
                     Optional.empty());
             TrafficSpec traffic = new TrafficSpec(new ArrivalSpec.Poisson(load * servers * 100), Optional.empty());
-            ServiceSpec service = new ServiceSpec(
+            ServiceSpec service = ServiceSpec.of(
                             "api", Optional.of(traffic), Distribution.exponential(10 * MS), group, balancers)
                     .withCaller(Optional.of(caller));
             return new ServicesSpec(List.of(service), new MeasureSpec(seconds * SECOND, 0, SECOND, false));

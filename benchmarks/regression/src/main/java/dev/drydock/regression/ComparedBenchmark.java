@@ -39,33 +39,6 @@ public record ComparedBenchmark(
         parts = Collections.unmodifiableSortedMap(new TreeMap<>(parts));
     }
 
-    /** Creates a result with one time at most. */
-    public ComparedBenchmark(
-            Benchmark benchmark,
-            BuildVerdict verdict,
-            Optional<Change> time,
-            Optional<Change> otherClock,
-            SortedMap<String, Count> counts,
-            String oldBuild,
-            String newBuild,
-            double seconds,
-            String at,
-            String machine) {
-        this(
-                benchmark,
-                verdict,
-                time,
-                otherClock,
-                counts,
-                oldBuild,
-                newBuild,
-                seconds,
-                at,
-                machine,
-                Optional.empty(),
-                new TreeMap<>());
-    }
-
     /** Returns the changes of the score and of its parts. */
     public Stream<Change> changes() {
         return Stream.concat(time.stream(), parts.values().stream());

@@ -62,21 +62,6 @@ public record ProcessTurn(
         return wallNanos * (double) operations / 1e9;
     }
 
-    /** Creates a turn without a count of page faults. */
-    public ProcessTurn(
-            int side,
-            boolean warmup,
-            long operations,
-            double cpuNanos,
-            double wallNanos,
-            double queuedNanos,
-            double bytes,
-            Map<String, Double> counts,
-            boolean withFixtures,
-            Map<String, Part> parts) {
-        this(side, warmup, operations, cpuNanos, wallNanos, queuedNanos, bytes, counts, withFixtures, parts, 0);
-    }
-
     /** Creates a turn of a benchmark that has only its score, and no fixtures for each invocation. */
     public ProcessTurn(
             int side,
@@ -87,7 +72,7 @@ public record ProcessTurn(
             double queuedNanos,
             double bytes,
             Map<String, Double> counts) {
-        this(side, warmup, operations, cpuNanos, wallNanos, queuedNanos, bytes, counts, false, Map.of());
+        this(side, warmup, operations, cpuNanos, wallNanos, queuedNanos, bytes, counts, false, Map.of(), 0);
     }
 
     /** Creates a turn without the time that its threads waited for a processor. */

@@ -58,6 +58,8 @@ final class DrydockGroup extends Group {
                     folder.resolve(name).toString(),
                     0,
                     ClockPlan.TRUE,
+                    false,
+                    0,
                     false);
             Path plan = folder.resolve(name + ".json");
             Files.write(plan, Plans.write(new ProcessPlan("race", name, token, controls.get(i), WATCHDOG_NANOS, part)));

@@ -119,7 +119,7 @@ final class DrydockServices {
     static TrialRecord run(int servers, double load, int requests, Discipline discipline) {
         double perSecond = 1_000 * load * servers;
         long duration = (long) (1e9 * requests / perSecond);
-        ServiceSpec service = new ServiceSpec(
+        ServiceSpec service = ServiceSpec.of(
                 "api",
                 Optional.of(new TrafficSpec(new ArrivalSpec.Poisson(perSecond), Optional.empty())),
                 Distribution.exponential(1e6),

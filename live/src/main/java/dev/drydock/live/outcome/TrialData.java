@@ -63,39 +63,6 @@ public record TrialData(
         tenants = List.copyOf(tenants);
     }
 
-    /** Creates a trial whose clients began every operation that they were to. */
-    public TrialData(
-            int number,
-            long seed,
-            long beganNanos,
-            Window window,
-            List<String> nodes,
-            List<String> members,
-            List<LiveEvent> events,
-            List<ControllerAction> actions,
-            Optional<List<Attempted>> operations,
-            List<Served> services,
-            List<String> missing,
-            List<CounterReading> counted) {
-        this(
-                number,
-                seed,
-                beganNanos,
-                window,
-                nodes,
-                members,
-                events,
-                actions,
-                operations,
-                services,
-                missing,
-                counted,
-                operations.map(List::size).orElse(0),
-                Optional.empty(),
-                Layout.NONE,
-                List.of());
-    }
-
     /**
      * The clients of a group, and the place of its leader.
      *

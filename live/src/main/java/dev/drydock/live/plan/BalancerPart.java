@@ -66,44 +66,6 @@ public record BalancerPart(
         }
     }
 
-    /** Creates a balancer without a registry. */
-    public BalancerPart(
-            String service,
-            int number,
-            int count,
-            int zone,
-            List<Integer> zones,
-            Address address,
-            String policy,
-            JsonNode options,
-            List<ServerPlace> servers,
-            Optional<CallerOptions> caller,
-            Optional<HealthOptions> health,
-            Optional<BoardPlan> board,
-            ProbePlan probes,
-            HttpLimits limits,
-            long seed) {
-        this(
-                service,
-                number,
-                count,
-                zone,
-                zones,
-                address,
-                policy,
-                options,
-                servers,
-                caller,
-                health,
-                board,
-                probes,
-                limits,
-                seed,
-                Optional.empty(),
-                Priorities.NONE,
-                true);
-    }
-
     /**
      * One server from the perspective of a balancer.
      *

@@ -39,37 +39,6 @@ public record NodePart(
         boolean blockingDisk)
         implements ProcessPart {
 
-    /** Creates a node of a group in which any node may win the first election. */
-    public NodePart(
-            int self,
-            String protocol,
-            JsonNode options,
-            List<Integer> members,
-            SortedMap<Integer, Address> peers,
-            SortedMap<Integer, Address> clients,
-            SortedMap<Integer, LinkPlan> links,
-            Security security,
-            String folder,
-            int initialLog,
-            ClockPlan clock,
-            boolean trace) {
-        this(
-                self,
-                protocol,
-                options,
-                members,
-                peers,
-                clients,
-                links,
-                security,
-                folder,
-                initialLog,
-                clock,
-                trace,
-                0,
-                false);
-    }
-
     /**
      * The error of a node's clock.
      *

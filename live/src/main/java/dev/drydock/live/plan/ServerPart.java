@@ -80,43 +80,6 @@ public record ServerPart(
         }
     }
 
-    /** Creates a server without a registry and without calls. */
-    public ServerPart(
-            String service,
-            int number,
-            Address address,
-            int cores,
-            double speed,
-            Optional<Integer> queue,
-            Discipline discipline,
-            Manner manner,
-            PacePlan pace,
-            Delays work,
-            Optional<AdmissionOptions> admission,
-            long loadWindowNanos,
-            List<Address> balancers,
-            HttpLimits limits,
-            long seed) {
-        this(
-                service,
-                number,
-                address,
-                cores,
-                speed,
-                queue,
-                discipline,
-                manner,
-                pace,
-                work,
-                admission,
-                loadWindowNanos,
-                balancers,
-                limits,
-                seed,
-                Optional.empty(),
-                CallsPlan.NONE);
-    }
-
     /** Returns its name in its service; {@code s1} is the first. */
     public String name() {
         return "s" + (number + 1);

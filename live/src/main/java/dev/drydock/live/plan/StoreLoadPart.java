@@ -63,34 +63,6 @@ public record StoreLoadPart(
         }
     }
 
-    /** Creates the clients of Drydock's own nodes. */
-    public StoreLoadPart(
-            StoreScript script,
-            long untilNanos,
-            int valueBytes,
-            SortedMap<Integer, Address> nodes,
-            List<Integer> members,
-            List<Site> sites,
-            Contact contact,
-            Patience patience,
-            LoadBounds bounds,
-            long firstSession,
-            long seed) {
-        this(
-                script,
-                untilNanos,
-                valueBytes,
-                nodes,
-                members,
-                sites,
-                contact,
-                patience,
-                bounds,
-                firstSession,
-                seed,
-                Optional.empty());
-    }
-
     /**
      * A location of clients.
      *

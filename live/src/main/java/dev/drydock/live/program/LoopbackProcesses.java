@@ -1,8 +1,10 @@
 package dev.drydock.live.program;
 
+import dev.drydock.engine.balance.Priorities;
 import dev.drydock.engine.server.Discipline;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.BalancerPart;
+import dev.drydock.live.plan.CallsPlan;
 import dev.drydock.live.plan.Delays;
 import dev.drydock.live.plan.HttpLimits;
 import dev.drydock.live.plan.LoadBounds;
@@ -90,7 +92,9 @@ final class LoopbackProcesses implements AutoCloseable {
                 1_000 * MILLI,
                 List.of(),
                 HttpLimits.DEFAULT,
-                1);
+                1,
+                Optional.empty(),
+                CallsPlan.NONE);
     }
 
     static BalancerPart balancer(String policy, Delays latency) {
@@ -109,7 +113,10 @@ final class LoopbackProcesses implements AutoCloseable {
                 Optional.empty(),
                 BalancerPart.ProbePlan.FREE,
                 HttpLimits.DEFAULT,
-                1);
+                1,
+                Optional.empty(),
+                Priorities.NONE,
+                true);
     }
 
     /** Returns clients that send this many short requests, one in each millisecond. */

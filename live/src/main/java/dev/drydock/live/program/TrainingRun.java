@@ -73,6 +73,8 @@ public final class TrainingRun {
                 folder.toString(),
                 0,
                 ClockPlan.TRUE,
+                false,
+                0,
                 false);
     }
 }

@@ -2,6 +2,7 @@ package dev.drydock.live.balancer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drydock.engine.balance.Priorities;
 import dev.drydock.live.fleet.local.TestPorts;
 import dev.drydock.live.http.Exchange;
 import dev.drydock.live.http.HeaderText;
@@ -10,6 +11,7 @@ import dev.drydock.live.http.Loop;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.BalancerPart;
 import dev.drydock.live.plan.BalancerPart.ServerPlace;
+import dev.drydock.live.plan.CallsPlan;
 import dev.drydock.live.plan.Delays;
 import dev.drydock.live.plan.HttpLimits;
 import dev.drydock.live.plan.ServerPart;
@@ -121,7 +123,9 @@ class BalancerProcessTest {
                 usual.loadWindowNanos(),
                 List.of(jiq.address()),
                 HttpLimits.DEFAULT,
-                1));
+                1,
+                Optional.empty(),
+                CallsPlan.NONE));
         harbour.awaitCounter(balancer, "idleNotices", 1);
         assertThat(harbour.work(balancer.at(), MILLI).get().statusCode()).isEqualTo(200);
         harbour.awaitCounter(balancer, "idleNotices", 2);
@@ -175,7 +179,10 @@ class BalancerProcessTest {
                 Optional.empty(),
                 usual.probes(),
                 new HttpLimits(100, 2, 1_024, 100, HangGuard.NANOS),
-                1));
+                1,
+                Optional.empty(),
+                Priorities.NONE,
+                true));
         List<CompletableFuture<HttpResponse<String>>> held = new ArrayList<>();
         for (int i = 1; i <= 2; i++) {
             held.add(harbour.work(balancer.at(), VERY_LONG));
@@ -232,7 +239,10 @@ class BalancerProcessTest {
                 Optional.empty(),
                 usual.probes(),
                 usual.limits(),
-                1));
+                1,
+                Optional.empty(),
+                Priorities.NONE,
+                true));
         long before = System.nanoTime();
         assertThat(harbour.work(balancer.at(), MILLI).get().statusCode()).isEqualTo(200);
         assertThat(System.nanoTime() - before).isGreaterThanOrEqualTo(61 * MILLI);

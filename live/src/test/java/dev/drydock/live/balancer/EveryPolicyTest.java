@@ -3,6 +3,7 @@ package dev.drydock.live.balancer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.drydock.engine.balance.Priorities;
 import dev.drydock.live.plan.BalancerPart;
 import dev.drydock.live.plan.BalancerPart.BoardPlan;
 import dev.drydock.live.plan.Plans;
@@ -48,7 +49,10 @@ class EveryPolicyTest {
                 board,
                 usual.probes(),
                 usual.limits(),
-                5);
+                5,
+                Optional.empty(),
+                Priorities.NONE,
+                true);
     }
 
     private static <O extends Record> List<Hears> hears(PolicyProvider<O> provider) {

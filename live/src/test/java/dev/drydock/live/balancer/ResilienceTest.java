@@ -9,6 +9,7 @@ import dev.drydock.balance.caller.RetryOptions;
 import dev.drydock.balance.health.CheckOptions;
 import dev.drydock.balance.health.EjectionOptions;
 import dev.drydock.balance.health.HealthOptions;
+import dev.drydock.engine.balance.Priorities;
 import dev.drydock.live.plan.BalancerPart;
 import dev.drydock.live.plan.ServerPart;
 import dev.drydock.live.service.HangGuard;
@@ -61,7 +62,10 @@ class ResilienceTest {
                 Optional.empty(),
                 usual.probes(),
                 usual.limits(),
-                1));
+                1,
+                Optional.empty(),
+                Priorities.NONE,
+                true));
     }
 
     private static CallerOptions caller(

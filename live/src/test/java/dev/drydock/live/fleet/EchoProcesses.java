@@ -40,6 +40,8 @@ public final class EchoProcesses {
                 fleet.folder(index),
                 0,
                 NodePart.ClockPlan.TRUE,
+                false,
+                0,
                 false);
         ProcessPlan plan =
                 new ProcessPlan(run, "n" + (index + 1), TOKEN, fleet.address(index, Port.CONTROL), watchdogNanos, part);

@@ -123,6 +123,8 @@ class GroupLoadTest {
                 folder.resolve("n" + self).toString(),
                 0,
                 ClockPlan.TRUE,
+                false,
+                0,
                 false);
         AutoCloseable node =
                 process("n" + self, control, part, (context, it) -> NodeProcess.start(context, (NodePart) it));

@@ -12,6 +12,7 @@ import dev.drydock.live.plan.StoreScript;
 import dev.drydock.live.plan.StoreScript.Kind;
 import dev.drydock.live.service.HangGuard;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -78,7 +79,8 @@ final class Runs {
                 patience,
                 new LoadBounds(64, 1_000),
                 0,
-                1);
+                1,
+                Optional.empty());
     }
 
     /** Executes a load to its end. */

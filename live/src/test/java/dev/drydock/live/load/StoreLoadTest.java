@@ -380,7 +380,8 @@ class StoreLoadTest {
                     usual.patience(),
                     new dev.drydock.live.plan.LoadBounds(4, 8),
                     0,
-                    1);
+                    1,
+                    Optional.empty());
             LoadResults results = play(narrow);
 
             assertThat(results.operations())

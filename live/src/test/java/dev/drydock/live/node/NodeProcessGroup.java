@@ -124,7 +124,9 @@ final class NodeProcessGroup implements AutoCloseable {
                 settings.folder().resolve("n" + self).toString(),
                 settings.initialLog(),
                 ClockPlan.TRUE,
-                settings.trace());
+                settings.trace(),
+                0,
+                false);
     }
 
     /** Starts a node. */

@@ -58,6 +58,8 @@ class NodeProcessTest {
                 folder.resolve("data").toString(),
                 0,
                 ClockPlan.TRUE,
+                false,
+                0,
                 false);
         return new ProcessPlan("test", "n1", TOKEN, control, HangGuard.NANOS, part);
     }

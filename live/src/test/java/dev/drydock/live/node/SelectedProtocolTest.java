@@ -30,6 +30,8 @@ class SelectedProtocolTest {
                 "nowhere",
                 initialLog,
                 ClockPlan.TRUE,
+                false,
+                0,
                 false);
     }
 

@@ -159,6 +159,10 @@ class LiveCausesTest {
                         Optional.empty(),
                         List.of(served),
                         List.of(),
+                        List.of(),
+                        0,
+                        Optional.empty(),
+                        TrialData.Layout.NONE,
                         List.of()))
                 .trial()
                 .record();

@@ -230,7 +230,11 @@ class LiveOutcomeTest {
                 Optional.empty(),
                 List.of(api),
                 List.of(),
-                counted);
+                counted,
+                0,
+                Optional.empty(),
+                TrialData.Layout.NONE,
+                List.of());
         TrialOutcome outcome = LiveOutcome.of(data).trial();
         Map<String, Double> measures = outcome.record().measures();
         assertThat(measures)
@@ -262,7 +266,11 @@ class LiveOutcomeTest {
                 Optional.empty(),
                 List.of(api),
                 List.of(),
-                counted);
+                counted,
+                0,
+                Optional.empty(),
+                TrialData.Layout.NONE,
+                List.of());
         assertThat(LiveOutcome.of(paused).trial().record().measures())
                 .containsKey(Measures.ERRORS)
                 .doesNotContainKeys(Measures.UTILISATION, Measures.IMBALANCE, Measures.WASTED_WORK);
@@ -323,7 +331,22 @@ class LiveOutcomeTest {
         happenings.add(new ControllerAction(BEGAN + 400, ControllerAction.What.DOWN, "n1", "killed"));
         List<String> nodes = List.of("n1", "n2", "n3");
         return new TrialData(
-                1, 7, BEGAN, WINDOW, nodes, nodes, events, happenings, operations, List.of(), missing, counted);
+                1,
+                7,
+                BEGAN,
+                WINDOW,
+                nodes,
+                nodes,
+                events,
+                happenings,
+                operations,
+                List.of(),
+                missing,
+                counted,
+                operations.map(List::size).orElse(0),
+                Optional.empty(),
+                TrialData.Layout.NONE,
+                List.of());
     }
 
     private static Attempted ok(long at) {

@@ -89,7 +89,11 @@ class SteadyPeriodTest {
                 Optional.of(operations),
                 List.of(),
                 List.of(),
-                readings);
+                readings,
+                operations.size(),
+                Optional.empty(),
+                TrialData.Layout.NONE,
+                List.of());
         return SteadyPeriod.of(0, data, List.of(), new MachineUse(OptionalDouble.of(0.5), Set.of()), 2);
     }
 }

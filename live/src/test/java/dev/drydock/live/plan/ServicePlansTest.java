@@ -21,6 +21,7 @@ import dev.drydock.balance.health.SlowStart;
 import dev.drydock.balance.limit.AimdLimit;
 import dev.drydock.balance.limit.FixedLimit;
 import dev.drydock.balance.limit.Limit;
+import dev.drydock.engine.balance.Priorities;
 import dev.drydock.engine.server.Discipline;
 import dev.drydock.live.plan.BalancerPart.BoardPlan;
 import dev.drydock.live.plan.BalancerPart.ProbePlan;
@@ -57,7 +58,9 @@ class ServicePlansTest {
                 1_000,
                 List.of(AT),
                 HttpLimits.DEFAULT,
-                3);
+                3,
+                Optional.empty(),
+                CallsPlan.NONE);
     }
 
     private static BalancerPart balancer(CallerOptions caller) {
@@ -81,7 +84,10 @@ class ServicePlansTest {
                 Optional.of(new BoardPlan(2_000_000, true)),
                 new ProbePlan(Optional.of(Delays.of(4)), 0.1, 6),
                 HttpLimits.DEFAULT,
-                4);
+                4,
+                Optional.empty(),
+                Priorities.NONE,
+                true);
     }
 
     private static CallerOptions caller(RetryBudget.Options budget, HedgeOptions.After after, Limit.Options limit) {

@@ -3,6 +3,7 @@ package dev.drydock.live.server;
 import dev.drydock.engine.World;
 import dev.drydock.engine.server.Condition;
 import dev.drydock.live.plan.Address;
+import dev.drydock.live.plan.CallsPlan;
 import dev.drydock.live.plan.Delays;
 import dev.drydock.live.plan.HttpLimits;
 import dev.drydock.live.plan.ServerPart;
@@ -41,7 +42,9 @@ final class LiveQueue implements ServerQueue, JobQueue.Listener {
                 loadWindow,
                 List.of(),
                 HttpLimits.DEFAULT,
-                1);
+                1,
+                Optional.empty(),
+                CallsPlan.NONE);
         station = new JobQueue(
                 world,
                 part,

@@ -8,6 +8,7 @@ import dev.drydock.balance.limit.FixedLimit;
 import dev.drydock.engine.server.Condition;
 import dev.drydock.engine.server.Discipline;
 import dev.drydock.engine.server.Trouble;
+import dev.drydock.live.plan.CallsPlan;
 import dev.drydock.live.plan.HttpLimits;
 import dev.drydock.live.plan.Plans;
 import dev.drydock.live.plan.ServerPart;
@@ -69,7 +70,9 @@ class ServerProcessTest {
                 VERY_LONG,
                 List.of(),
                 HttpLimits.DEFAULT,
-                1);
+                1,
+                Optional.empty(),
+                CallsPlan.NONE);
     }
 
     private static String condition(Trouble... troubles) {

@@ -1,5 +1,6 @@
 package dev.drydock.live.service;
 
+import dev.drydock.engine.balance.Priorities;
 import dev.drydock.engine.server.Discipline;
 import dev.drydock.live.balancer.BalancerProcess;
 import dev.drydock.live.fleet.local.TestPorts;
@@ -7,6 +8,7 @@ import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.BalancerPart;
 import dev.drydock.live.plan.BalancerPart.ProbePlan;
 import dev.drydock.live.plan.BalancerPart.ServerPlace;
+import dev.drydock.live.plan.CallsPlan;
 import dev.drydock.live.plan.Delays;
 import dev.drydock.live.plan.HttpLimits;
 import dev.drydock.live.plan.Plans;
@@ -80,7 +82,9 @@ public final class TestServers {
                 1_000_000_000L,
                 List.of(),
                 HttpLimits.DEFAULT,
-                7 + number);
+                7 + number,
+                Optional.empty(),
+                CallsPlan.NONE);
     }
 
     /** Returns a balancer for these servers. */
@@ -105,7 +109,10 @@ public final class TestServers {
                 Optional.empty(),
                 ProbePlan.FREE,
                 HttpLimits.DEFAULT,
-                11);
+                11,
+                Optional.empty(),
+                Priorities.NONE,
+                true);
     }
 
     public static List<ServerPlace> places(List<ServerPart> servers) {

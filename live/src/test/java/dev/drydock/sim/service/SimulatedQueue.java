@@ -61,7 +61,7 @@ public final class SimulatedQueue implements ServerQueue {
         BalancerSpec balancer = new BalancerSpec(
                         List.of(new PolicySpec<>(new Watching(), new Nothing())), 1, Optional.empty())
                 .withSignals(new Signals(InformationSpec.LIVE, ProbeSpec.FREE, new Signals.IdleReports(1), loadWindow));
-        ServiceSpec spec = new ServiceSpec("api", Optional.empty(), Distribution.constant(1), servers, balancer)
+        ServiceSpec spec = ServiceSpec.of("api", Optional.empty(), Distribution.constant(1), servers, balancer)
                 .withCaller(Optional.of(setup -> new Watcher()));
         service = new BalancedService(
                 simulation, spec.withWorkPer(WorkPer.REQUEST), new Window(0, 1L << 60, 1L << 50), null);

@@ -22,7 +22,7 @@ public record DeployedFiles(Imported.Origin origin, List<Named> files, ImportOpt
                 Imported.Origin.COMPOSE,
                 files,
                 ImportOptions.DEFAULT,
-                new Imported(Imported.Origin.COMPOSE, List.of(), List.of(), List.of(), List.of()));
+                Imported.empty(Imported.Origin.COMPOSE, List.of()));
     }
 
     /** Returns the names of the files, for {@link ScenarioFiles}. */

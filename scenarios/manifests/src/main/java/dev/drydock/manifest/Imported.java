@@ -44,18 +44,13 @@ public record Imported(
         jobTemplates = Collections.unmodifiableSortedMap(new TreeMap<>(jobTemplates));
     }
 
-    /** Creates the content of files without renamed workloads and Jobs. */
-    public Imported(
-            Origin origin,
-            List<WorkloadSpec> workloads,
-            List<MachineSpec> machines,
-            List<Route> routes,
-            List<Finding> findings) {
-        this(
+    /** Returns the result for files from which nothing could be imported. */
+    public static Imported empty(Origin origin, List<Finding> findings) {
+        return new Imported(
                 origin,
-                workloads,
-                machines,
-                routes,
+                List.of(),
+                List.of(),
+                List.of(),
                 findings,
                 new TreeMap<>(),
                 new TreeMap<>(),

@@ -60,7 +60,7 @@ class CommonRandomNumbersTest {
                 11,
                 0,
                 20 * SECOND,
-                new ServiceSpec(
+                ServiceSpec.of(
                         "api",
                         Optional.of(TRAFFIC),
                         Distribution.exponential(10.0 * MILLI),
@@ -107,13 +107,13 @@ class CommonRandomNumbersTest {
 
     private static List<Long> parts(boolean clever) {
         List<Came> inner = new ArrayList<>();
-        ServiceSpec db = new ServiceSpec(
+        ServiceSpec db = ServiceSpec.of(
                 "db",
                 Optional.empty(),
                 Distribution.exponential(10.0 * MILLI),
                 Worlds.servers(5),
                 balancer(telling(clever, inner), 1));
-        ServiceSpec api = new ServiceSpec(
+        ServiceSpec api = ServiceSpec.of(
                         "api",
                         Optional.of(new TrafficSpec(new ArrivalSpec.Constant(50), Optional.empty())),
                         Distribution.exponential(10.0 * MILLI),

@@ -40,7 +40,7 @@ class FanOutTest {
     }
 
     private static ServiceSpec inner(String name, Distribution work, int servers) {
-        return new ServiceSpec(name, Optional.empty(), work, Worlds.servers(servers), ANY);
+        return ServiceSpec.of(name, Optional.empty(), work, Worlds.servers(servers), ANY);
     }
 
     /** queueing.yaml, fan_out: 1 - 0.99^100 = 0.634 of the requests meet a slow leaf. */
@@ -112,7 +112,7 @@ class FanOutTest {
     @Test
     void aRequestFailsWhenTooManyLegsDo() {
         ServersSpec noRoom = new ServersSpec(List.of(ServerSpec.DEFAULTS), Optional.of(0), Discipline.FIFO);
-        ServiceSpec crowded = new ServiceSpec(
+        ServiceSpec crowded = ServiceSpec.of(
                 "api",
                 Optional.of(new TrafficSpec(new ArrivalSpec.Constant(10), Optional.empty())),
                 Distribution.constant(MILLI),
@@ -180,7 +180,7 @@ class FanOutTest {
                 return turn;
             }
         });
-        ServiceSpec db = new ServiceSpec(
+        ServiceSpec db = ServiceSpec.of(
                 "db", Optional.empty(), Distribution.constant(20 * MILLI), Worlds.servers(3), balancer(inTurn, 1));
         return run(
                 1,

@@ -251,7 +251,7 @@ class RosterTest {
                 Optional.empty(),
                 Optional.empty());
         ArrivalSpec arrivals = new ArrivalSpec.Constant((double) SECOND / every);
-        ServiceSpec service = new ServiceSpec(
+        ServiceSpec service = ServiceSpec.of(
                 "api",
                 Optional.of(new TrafficSpec(arrivals, Optional.empty())),
                 Distribution.constant(work),

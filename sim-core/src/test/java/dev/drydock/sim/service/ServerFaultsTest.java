@@ -58,7 +58,7 @@ class ServerFaultsTest {
     }
 
     private static TrialRecord run(ServersSpec servers) {
-        ServiceSpec service = new ServiceSpec(
+        ServiceSpec service = ServiceSpec.of(
                 "api",
                 Optional.of(new TrafficSpec(new ArrivalSpec.Constant(100), Optional.empty())),
                 Distribution.exponential(5e6),

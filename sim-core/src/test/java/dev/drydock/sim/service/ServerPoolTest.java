@@ -82,7 +82,7 @@ class ServerPoolTest {
                 List.of(),
                 Optional.empty(),
                 Optional.of(ContainerServers.of("web")));
-        return new ServiceSpec(
+        return ServiceSpec.of(
                 "api",
                 Optional.of(new TrafficSpec(arrivals, Optional.empty())),
                 work,

@@ -91,7 +91,7 @@ class ServicesTest {
 
     private static TrialRecord run(
             ArrivalSpec arrivals, Distribution work, ServersSpec servers, BalancerSpec balancers, long seconds) {
-        ServiceSpec service = new ServiceSpec(
+        ServiceSpec service = ServiceSpec.of(
                 "api", Optional.of(new TrafficSpec(arrivals, Optional.empty())), work, servers, balancers);
         MeasureSpec measure = new MeasureSpec(seconds * SECOND, seconds * SECOND / 10, seconds * SECOND / 4, false);
         return Trials.run(TrialSpec.of(new ServicesSpec(List.of(service), measure)), 7, 1)
@@ -198,7 +198,7 @@ class ServicesTest {
 
     @Test
     void whoListensHearsEveryAttemptAndChangesNothing() {
-        ServiceSpec service = new ServiceSpec(
+        ServiceSpec service = ServiceSpec.of(
                 "api",
                 Optional.of(new TrafficSpec(new ArrivalSpec.Poisson(90), Optional.empty())),
                 Distribution.exponential(10.0 * MILLISECOND),

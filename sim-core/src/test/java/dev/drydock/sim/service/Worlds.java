@@ -114,7 +114,7 @@ public final class Worlds {
     }
 
     public static ServiceSpec service(ArrivalSpec arrivals, Distribution work, int servers, BalancerSpec balancer) {
-        return new ServiceSpec(
+        return ServiceSpec.of(
                 "api", Optional.of(new TrafficSpec(arrivals, Optional.empty())), work, servers(servers), balancer);
     }
 

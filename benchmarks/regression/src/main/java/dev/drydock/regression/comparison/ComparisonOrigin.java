@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Builds and machine of a comparison.
@@ -30,7 +31,9 @@ public record ComparisonOrigin(String oldBuild, String newBuild, String machine)
                 newBuild,
                 seconds,
                 now(),
-                machine);
+                machine,
+                Optional.empty(),
+                new TreeMap<>());
     }
 
     /** Returns the time as results have it. */

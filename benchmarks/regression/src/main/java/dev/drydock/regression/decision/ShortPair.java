@@ -58,7 +58,8 @@ public record ShortPair(List<ProcessTurn> turns, boolean warm) {
                 Double.NaN,
                 turn.counts(),
                 turn.withFixtures(),
-                turn.parts());
+                turn.parts(),
+                0);
     }
 
     /** Returns true if each build has several turns. */

@@ -46,7 +46,9 @@ class SavedBaselineTest {
                     build,
                     1,
                     "2026-01-01T00:00:00Z",
-                    "a machine"));
+                    "a machine",
+                    Optional.empty(),
+                    new TreeMap<>()));
         }
     }
 

@@ -294,6 +294,8 @@ class BuildComparisonTest {
                 "old",
                 1,
                 "",
-                "");
+                "",
+                Optional.empty(),
+                new TreeMap<>());
     }
 }

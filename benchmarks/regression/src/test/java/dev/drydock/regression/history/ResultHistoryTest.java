@@ -175,7 +175,9 @@ class ResultHistoryTest {
                 newBuild,
                 1,
                 "2026-05-03T10:00:00Z",
-                "")));
+                "",
+                Optional.empty(),
+                new TreeMap<>())));
     }
 
     private Path write() throws IOException {

@@ -43,7 +43,9 @@ class ResultJsonTest {
                 "b.jar",
                 2,
                 "2026-05-03T10:00:00Z",
-                "two cores");
+                "two cores",
+                Optional.empty(),
+                new TreeMap<>());
         assertThat(ResultJson.read(ResultJson.write(counted))).isEqualTo(counted);
     }
 
@@ -85,6 +87,8 @@ class ResultJsonTest {
                 "b81d07e",
                 57.1,
                 "2026-05-03T10:00:00Z",
-                "two cores");
+                "two cores",
+                Optional.empty(),
+                new TreeMap<>());
     }
 }

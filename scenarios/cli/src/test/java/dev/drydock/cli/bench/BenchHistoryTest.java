@@ -173,6 +173,8 @@ public class BenchHistoryTest {
                 "c" + build,
                 57,
                 String.format("2026-05-%02dT10:00:00Z", 1 + build % 28),
-                ""));
+                "",
+                Optional.empty(),
+                new TreeMap<>()));
     }
 }

@@ -50,7 +50,19 @@ class BenchTextTest {
     private static ComparedBenchmark result(
             Benchmark benchmark, BuildVerdict verdict, Optional<Change> time, Optional<Change> other) {
         int pairs = time.map(change -> change.pairs().size()).orElse(2);
-        return new ComparedBenchmark(benchmark, verdict, time, other, NONE, "old", "new", 9.5 * pairs, "", "");
+        return new ComparedBenchmark(
+                benchmark,
+                verdict,
+                time,
+                other,
+                NONE,
+                "old",
+                "new",
+                9.5 * pairs,
+                "",
+                "",
+                Optional.empty(),
+                new TreeMap<>());
     }
 
     private static Compared compared(Benchmark benchmark, Change time) {

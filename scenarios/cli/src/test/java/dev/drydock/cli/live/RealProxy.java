@@ -7,6 +7,7 @@ import dev.drydock.engine.server.Trouble;
 import dev.drydock.live.fleet.Installation;
 import dev.drydock.live.fleet.local.TestPorts;
 import dev.drydock.live.plan.Address;
+import dev.drydock.live.plan.CallsPlan;
 import dev.drydock.live.plan.Delays;
 import dev.drydock.live.plan.Plans;
 import dev.drydock.live.plan.ServerPart;
@@ -20,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -92,7 +94,9 @@ final class RealProxy {
                 usual.loadWindowNanos(),
                 List.of(),
                 usual.limits(),
-                usual.seed());
+                usual.seed(),
+                Optional.empty(),
+                CallsPlan.NONE);
     }
 
     /** Runs the proxy with a file under load, and returns the share of the requests that failed. */

@@ -122,7 +122,7 @@ class LintCommandTest {
                 .contains("web.k\\u001b[31m%s\\u000a<b>: unknown key")
                 .hasLineCount(1);
         LintProblem problem = new LintProblem("rule", Level.ERROR, "file", 1, 1, "web", "a\u001b[2J@|red b|@", "b");
-        Imported nothing = new Imported(Imported.Origin.COMPOSE, List.of(), List.of(), List.of(), List.of());
+        Imported nothing = Imported.empty(Imported.Origin.COMPOSE, List.of());
         assertThat(LintText.of(new LintedFiles(nothing, List.of(problem), List.of()), 100))
                 .contains("web: a\\u001b[2J@|red b|@\n");
     }

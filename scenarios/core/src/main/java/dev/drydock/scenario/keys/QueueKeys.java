@@ -161,7 +161,9 @@ final class QueueKeys {
                 ServiceSpec.usualWorkPer(traffic),
                 "",
                 Optional.of(new QueueSpec(
-                        given.isPresent(), contents, ROUTING.build().apply(map))));
+                        given.isPresent(), contents, ROUTING.build().apply(map))),
+                Optional.empty(),
+                Optional.empty());
     }
 
     private static Optional<TrafficSpec> traffic(MapOf map, QueueSpec.Contents contents) {

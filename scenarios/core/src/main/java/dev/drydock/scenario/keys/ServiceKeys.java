@@ -162,16 +162,19 @@ final class ServiceKeys {
                     "a service with traffic must say at which load it was measured: add measured.rate, such as 40/s");
         }
         return new ServiceSpec(
-                        "service",
-                        traffic,
-                        work(traffic, map.maybe("work")),
-                        servers,
-                        balancer,
-                        map.maybe("fanOut"),
-                        OptionKeys.of(CallsSpec.class).build().apply(map),
-                        map.maybe("caller"),
-                        map.<WorkPer>maybe("workPer").orElse(ServiceSpec.usualWorkPer(traffic)))
-                .withMeasured(measured);
+                "service",
+                traffic,
+                work(traffic, map.maybe("work")),
+                servers,
+                balancer,
+                map.maybe("fanOut"),
+                OptionKeys.of(CallsSpec.class).build().apply(map),
+                map.maybe("caller"),
+                map.<WorkPer>maybe("workPer").orElse(ServiceSpec.usualWorkPer(traffic)),
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                measured);
     }
 
     private static void requireZones(ServersSpec servers, BalancerSpec balancer) {

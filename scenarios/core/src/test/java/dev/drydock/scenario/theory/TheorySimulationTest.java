@@ -80,7 +80,7 @@ class TheorySimulationTest {
             List<ServerSpec> all =
                     Collections.nCopies(servers, new ServerSpec(cores, 1, 1, "", ServerSpec.DEFAULTS.changes()));
             Optional<Integer> room = queue < 0 ? Optional.empty() : Optional.of(queue);
-            ServiceSpec service = new ServiceSpec(
+            ServiceSpec service = ServiceSpec.of(
                     "api",
                     Optional.of(traffic),
                     work,
@@ -175,7 +175,7 @@ class TheorySimulationTest {
     @Test
     void arrivalsOfSwitchingRateWaitAsTheMatrixSays() {
         ArrivalSpec mmpp = new ArrivalSpec.Mmpp(List.of(1400.0, 200.0), List.of(100.0, 100.0));
-        ServiceSpec service = new ServiceSpec(
+        ServiceSpec service = ServiceSpec.of(
                 "api",
                 Optional.of(new TrafficSpec(mmpp, Optional.empty())),
                 Distribution.exponential(UNIT),

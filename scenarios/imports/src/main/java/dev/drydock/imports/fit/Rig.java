@@ -58,7 +58,7 @@ record Rig(Scenario scenario, ServiceSpec service, List<ServiceSpec> others, dou
             int count = calls.stream().mapToInt(CallSpec::count).sum();
             double rate = rates.get(other.name());
             if (count > 1 && rate > 0) {
-                ServiceSpec idle = new ServiceSpec(
+                ServiceSpec idle = ServiceSpec.of(
                         other.name(), Optional.empty(), Distribution.constant(1), other.servers(), other.balancer());
                 callers.add(MeasuredLoad.at(
                         idle.withCalls(new CallsSpec(calls, other.calls().callOrder(), false)), rate));

@@ -4,6 +4,7 @@ import dev.drydock.engine.server.Discipline;
 import dev.drydock.live.conduct.Member;
 import dev.drydock.live.conduct.Tenancy;
 import dev.drydock.live.fleet.ProcessAddress;
+import dev.drydock.live.plan.CallsPlan;
 import dev.drydock.live.plan.CpuAllowance;
 import dev.drydock.live.plan.Delays;
 import dev.drydock.live.plan.HttpLimits;
@@ -165,7 +166,9 @@ final class ContainerMembers {
                     deployment.measure().intervalNanos(),
                     List.of(),
                     HttpLimits.DEFAULT,
-                    0);
+                    0,
+                    Optional.empty(),
+                    CallsPlan.NONE);
             members.add(new Member(
                     name, Member.Kind.NEIGHBOUR, part, at, options.limits().anyProcessors()));
         }

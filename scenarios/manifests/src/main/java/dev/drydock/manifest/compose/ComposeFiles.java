@@ -65,6 +65,6 @@ public final class ComposeFiles {
 
     private static Imported refused(Findings findings) {
         List<Finding> sorted = findings.sorted();
-        return new Imported(Imported.Origin.COMPOSE, List.of(), List.of(), List.of(), sorted);
+        return Imported.empty(Imported.Origin.COMPOSE, sorted);
     }
 }

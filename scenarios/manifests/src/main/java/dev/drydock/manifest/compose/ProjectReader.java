@@ -2,6 +2,7 @@ package dev.drydock.manifest.compose;
 
 import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.Imported.Route;
+import dev.drydock.manifest.KubeFacts;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.scenario.text.ScenarioFiles;
 import dev.drydock.sim.orchestration.WorkloadSpec;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
@@ -67,7 +69,16 @@ final class ProjectReader {
             TargetRules.contents(root);
             new TargetRules(target, chosen).check(workloads);
         });
-        return new Imported(Imported.Origin.COMPOSE, OneTimeServices.ending(workloads), List.of(), routes, List.of());
+        return new Imported(
+                Imported.Origin.COMPOSE,
+                OneTimeServices.ending(workloads),
+                List.of(),
+                routes,
+                List.of(),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                List.of(),
+                KubeFacts.NONE);
     }
 
     /** A file without services is valid if it has networks or volumes; otherwise it is probably not a Compose file. */

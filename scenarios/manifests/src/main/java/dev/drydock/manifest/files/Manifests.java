@@ -67,7 +67,7 @@ public final class Manifests {
             findings.add(error(files.get(0), other.get().command() + " does not accept " + what));
         }
         if (!findings.isEmpty()) {
-            return new Imported(origin, List.of(), List.of(), List.of(), findings);
+            return Imported.empty(origin, findings);
         }
         return origin == Origin.COMPOSE
                 ? ComposeFiles.read(given.compose, options, source)

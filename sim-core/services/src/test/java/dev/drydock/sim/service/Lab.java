@@ -95,7 +95,7 @@ final class Lab {
     static ServiceSpec spec(ServersSpec servers, ArrivalSpec arrivals, double meanWork) {
         BalancerSpec balancer =
                 new BalancerSpec(List.of(new PolicySpec<>(new First(), new Nothing())), 1, Optional.empty());
-        return new ServiceSpec(
+        return ServiceSpec.of(
                 "api",
                 Optional.of(new TrafficSpec(arrivals, Optional.empty())),
                 Distribution.exponential(meanWork),

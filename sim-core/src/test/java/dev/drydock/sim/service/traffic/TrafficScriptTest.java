@@ -47,7 +47,7 @@ class TrafficScriptTest {
     }
 
     private static ServiceSpec service(TrafficSpec traffic, BalancerSpec balancers) {
-        return new ServiceSpec(
+        return ServiceSpec.of(
                 "api", Optional.of(traffic), Distribution.exponential(10.0 * MILLI), Worlds.servers(5), balancers);
     }
 

@@ -79,7 +79,7 @@ final class ModelChannel implements ScriptedChannel, Discovery {
                 ? usual(new RoundRobin.Provider())
                 : new PolicySpec<>(new PickFirst.Provider(), new PickFirst.Options(false));
         ServerSpec server = new ServerSpec(100, 1, 1, "", SpeedChanges.NONE);
-        return new ServiceSpec(
+        return ServiceSpec.of(
                 "api",
                 Optional.empty(),
                 Distribution.constant(1),

@@ -66,7 +66,7 @@ public final class ModelBroker implements QueueWitness {
     }
 
     ModelBroker(BrokerSpec settings, int consumers, long seed, Optional<Distribution> latency) {
-        ServiceSpec spec = new ServiceSpec(
+        ServiceSpec spec = ServiceSpec.of(
                         "orders",
                         Optional.empty(),
                         Distribution.constant(1),

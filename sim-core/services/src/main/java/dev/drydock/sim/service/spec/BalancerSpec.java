@@ -54,48 +54,8 @@ public record BalancerSpec(
         }
     }
 
-    /** Balancers without a limit on the requests at each server. */
-    public BalancerSpec(
-            List<PolicySpec<?>> policies,
-            int count,
-            Optional<Distribution> latency,
-            Optional<HealthFactory> health,
-            Optional<DiscoverySpec> discovery,
-            Signals signals,
-            Assignment assignment,
-            List<String> zones,
-            Optional<Distribution> betweenZones,
-            Optional<ConnectionSpec> connections) {
-        this(
-                policies,
-                count,
-                latency,
-                health,
-                discovery,
-                signals,
-                assignment,
-                zones,
-                betweenZones,
-                connections,
-                MaxconnSpec.NONE);
-    }
-
     /** One that chooses as the orchestrator of the containers does. */
     public static final BalancerSpec ROUTED = new BalancerSpec(List.of(), 1, Optional.empty());
-
-    /** Balancers without connections. */
-    public BalancerSpec(
-            List<PolicySpec<?>> policies,
-            int count,
-            Optional<Distribution> latency,
-            Optional<HealthFactory> health,
-            Optional<DiscoverySpec> discovery,
-            Signals signals,
-            Assignment assignment,
-            List<String> zones,
-            Optional<Distribution> betweenZones) {
-        this(policies, count, latency, health, discovery, signals, assignment, zones, betweenZones, Optional.empty());
-    }
 
     /** Balancers that know all servers and consider them healthy. */
     public BalancerSpec(List<PolicySpec<?>> policies, int count, Optional<Distribution> latency) {
@@ -108,7 +68,9 @@ public record BalancerSpec(
                 Signals.DEFAULTS,
                 Assignment.RANDOM,
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                Optional.empty(),
+                MaxconnSpec.NONE);
     }
 
     /** Returns the policy, or the first of several. */

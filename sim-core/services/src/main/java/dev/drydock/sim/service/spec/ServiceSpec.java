@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param measured latency of the real service
  */
 @RecordBuilder
+@RecordBuilder.Options(emptyDefaultForOptional = true, enableGetters = false, addStaticBuilder = false)
 public record ServiceSpec(
         String name,
         Optional<TrafficSpec> traffic,
@@ -112,49 +113,6 @@ public record ServiceSpec(
         }
     }
 
-    /** A service or queue that says nothing about the real system. */
-    public ServiceSpec(
-            String name,
-            Optional<TrafficSpec> traffic,
-            Distribution work,
-            ServersSpec servers,
-            BalancerSpec balancer,
-            Optional<FanOutSpec> fanOut,
-            CallsSpec calls,
-            Optional<CallerFactory> caller,
-            WorkPer workPer,
-            String streams,
-            Optional<QueueSpec> queue) {
-        this(
-                name,
-                traffic,
-                work,
-                servers,
-                balancer,
-                fanOut,
-                calls,
-                caller,
-                workPer,
-                streams,
-                queue,
-                Optional.empty(),
-                Optional.empty());
-    }
-
-    /** A service whose random streams are identified by its name. */
-    public ServiceSpec(
-            String name,
-            Optional<TrafficSpec> traffic,
-            Distribution work,
-            ServersSpec servers,
-            BalancerSpec balancer,
-            Optional<FanOutSpec> fanOut,
-            CallsSpec calls,
-            Optional<CallerFactory> caller,
-            WorkPer workPer) {
-        this(name, traffic, work, servers, balancer, fanOut, calls, caller, workPer, "", Optional.empty());
-    }
-
     /** Returns the broker that its servers pull from; empty if its policy, or the first of several, chooses servers. */
     public Optional<BrokerSpec> broker() {
         return !balancer.policies().isEmpty() && balancer.policies().getFirst().options() instanceof BrokerSpec broker
@@ -222,19 +180,19 @@ public record ServiceSpec(
         return traffic.map(TrafficSpec::containsWork).orElse(false) ? WorkPer.REQUEST : WorkPer.ATTEMPT;
     }
 
-    /** A service in which a request asks one server and no other services, without a caller. */
-    public ServiceSpec(
+    /** Returns a service in which a request asks one server and no other services, without a caller. */
+    public static ServiceSpec of(
             String name, Optional<TrafficSpec> traffic, Distribution work, ServersSpec servers, BalancerSpec balancer) {
-        this(
-                name,
-                traffic,
-                work,
-                servers,
-                balancer,
-                Optional.empty(),
-                CallsSpec.NONE,
-                Optional.empty(),
-                usualWorkPer(traffic));
+        return ServiceSpecBuilder.builder()
+                .name(name)
+                .traffic(traffic)
+                .work(work)
+                .servers(servers)
+                .balancer(balancer)
+                .calls(CallsSpec.NONE)
+                .workPer(usualWorkPer(traffic))
+                .streams("")
+                .build();
     }
 
     /** Returns true if retries and hedges have their own work. */

@@ -32,7 +32,7 @@ class JourneysTest {
     private static final Window WINDOW = new Window(0, 2 * SECOND, SECOND);
 
     private static ServiceSpec queue(String name, RabbitMqSpec settings) {
-        return new ServiceSpec(
+        return ServiceSpec.of(
                         name,
                         Optional.empty(),
                         Distribution.constant(1),

@@ -41,7 +41,7 @@ public final class MistakenQueue {
 
     /** Returns the broker after the trial. */
     static Broker run(BrokerSpec settings, Function<QueueParts, Broker> brokers) {
-        ServiceSpec spec = new ServiceSpec(
+        ServiceSpec spec = ServiceSpec.of(
                 "orders",
                 Optional.of(new TrafficSpec(new ArrivalSpec.Poisson(300), Optional.empty())),
                 Distribution.constant(SECOND / 100),

@@ -87,7 +87,7 @@ record RetryCycle(boolean rejects) {
     }
 
     private static ServiceSpec queue(String name, RabbitMqSpec settings, QueueSpec queue) {
-        return new ServiceSpec(
+        return ServiceSpec.of(
                         name,
                         Optional.empty(),
                         Distribution.constant(1_000_000),
