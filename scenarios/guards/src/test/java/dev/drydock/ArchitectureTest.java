@@ -344,9 +344,6 @@ class ArchitectureTest {
     static final ArchRule verdictsAreMadeWithEvidenceOrAReason = noClasses()
             .that()
             .doNotBelongToAnyOf(Verdict.class, Expectation.class, Finding.class)
-            .and()
-            // It only reads back what another worker has decided, as Jackson does elsewhere.
-            .doNotHaveFullyQualifiedName("dev.drydock.lab.wire.TrialWire")
             .should()
             .callConstructorWhere(target(owner(type(Verdict.class).or(type(Expectation.class)))))
             .because("nothing holds without evidence: use Verdict.held, broken or notChecked, and Expectation.of");

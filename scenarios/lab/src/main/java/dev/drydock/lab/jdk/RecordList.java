@@ -4,6 +4,7 @@ import dev.drydock.manifest.lint.LintJson;
 import dev.drydock.manifest.place.PlaceJson;
 import dev.drydock.protocol.About;
 import dev.drydock.protocol.Range;
+import dev.drydock.record.CheckedTrial;
 import dev.drydock.record.Json;
 import dev.drydock.report.JsonReport;
 import dev.drydock.scenario.Protocols;
@@ -29,7 +30,7 @@ import java.util.stream.DoubleStream;
 
 /**
  * Writes the file that {@link Records} reads: every record, enum and sealed type that scenario files describe or that
- * the page writes as JSON, and what they consist of.
+ * the page writes as JSON or passes between its workers, and what they consist of.
  *
  * <p>Below the line of a record are those of its components: name, type, and the values of {@link About}, {@link
  * Range} and {@link Json}. The annotations of a type have a line of the same form.
@@ -52,6 +53,7 @@ public final class RecordList {
         list.visit(Scenario.class);
         // What a trial is made of; queueing theory looks for features that it does not cover.
         list.visit(TrialSpec.class);
+        list.visit(CheckedTrial.class);
         List.of(JsonReport.class, LintJson.Problems.class, PlaceJson.Input.class)
                 .forEach(list::visit);
         Protocols all = Protocols.builtIn();

@@ -50,10 +50,6 @@ final class Input {
         return new String(letters);
     }
 
-    <T> T nullable(Supplier<T> reader) {
-        return number() == 0 ? null : reader.get();
-    }
-
     <T> List<T> list(Supplier<T> reader) {
         List<T> values = new ArrayList<>();
         for (int left = integer(); left > 0; left--) {

@@ -44,23 +44,16 @@ final class Output {
         return this;
     }
 
-    <T> Output nullable(T value, Consumer<T> writer) {
-        number(value == null ? 0 : 1);
-        if (value != null) {
-            writer.accept(value);
-        }
-        return this;
-    }
-
     <T> Output list(Collection<T> values, Consumer<T> writer) {
         number(values.size());
         values.forEach(writer);
         return this;
     }
 
-    <T> Output map(Map<String, T> values, Consumer<T> writer) {
+    /** Writes a map, whose keys must be strings. */
+    <T> Output map(Map<?, T> values, Consumer<T> writer) {
         return list(values.entrySet(), each -> {
-            text(each.getKey());
+            text((String) each.getKey());
             writer.accept(each.getValue());
         });
     }

@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Test;
 
 /** Trials are made by reflection, so a component that is added to one of their records is tested too. */
 class TrialWireTest {
-    private static final Set<String> NULLABLE = Set.of("conflict", "evidence", "delay", "violation", "mark", "term");
+    private static final Set<String> NULLABLE =
+            Set.of("anomaly", "conflict", "evidence", "delay", "violation", "mark", "term");
 
     private final Random random = new Random(1);
 
@@ -113,9 +114,6 @@ class TrialWireTest {
                 values[i] = 1L + random.nextInt(1_000_000);
             } else if (type.equals(TimeSpent.class) && name.equals("parts")) {
                 values[i] = List.of(any(TimeSpent.Part.class), any(TimeSpent.Part.class));
-            } else if (name.equals("anomaly")) {
-                // Only libraries and programs have transactions, and the page runs neither.
-                values[i] = null;
             } else if (!NULLABLE.contains(name) || components[i].getType().isPrimitive() || random.nextBoolean()) {
                 values[i] = any(components[i].getGenericType());
             }
