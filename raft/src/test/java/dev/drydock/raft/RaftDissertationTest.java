@@ -34,7 +34,9 @@ class RaftDissertationTest {
 
         Outcome wanted = step(PRE_VOTE, asked.state(), new Input.Receive<>(N2, new PreVoteReply(4, true)));
         assertThat(wanted.state().role().kind()).isEqualTo(Role.CANDIDATE);
-        assertThat(wanted.sent()).containsOnly(new RequestVote(4, N1, 1, 1)).hasSize(2);
+        assertThat(wanted.sent())
+                .containsOnly(new RequestVote(4, N1, 1, 1, false))
+                .hasSize(2);
     }
 
     /** Voters reply as they would to RequestVote, without changing their state (§9.6). */
@@ -85,7 +87,7 @@ class RaftDissertationTest {
     void aFollowerThatHearsItsLeaderDisregardsCandidates() {
         RaftState heard = step(CHECK_QUORUM, follower(3), new Input.Receive<>(N2, append(3, 0, 0, 0)))
                 .state();
-        assertThat(step(CHECK_QUORUM, heard, new Input.Receive<>(N3, new RequestVote(9, N3, 9, 9))))
+        assertThat(step(CHECK_QUORUM, heard, new Input.Receive<>(N3, new RequestVote(9, N3, 9, 9, false))))
                 .isEqualTo(new Outcome(heard, List.of(send(N3, new RequestVoteReply(3, false)))));
     }
 

@@ -116,7 +116,7 @@ class RaftLeaseTest {
         Start start = new Start(N1, GROUP, List.of(new TermAndVote(3, Optional.empty())), Start.Condition.INTACT);
         RaftState booted = new Raft(LEASE).start(start, effects);
         assertThat(effects.take()).contains(new Effect.SetTimer<>(RaftTimer.ELECTION, 150 * MILLI, 150 * MILLI));
-        assertThat(step(LEASE, booted, new Input.Receive<>(N3, new RequestVote(4, N3, 9, 9)))
+        assertThat(step(LEASE, booted, new Input.Receive<>(N3, new RequestVote(4, N3, 9, 9, false)))
                         .sent())
                 .containsExactly(new RequestVoteReply(3, false));
     }

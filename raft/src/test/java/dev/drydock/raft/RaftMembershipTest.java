@@ -69,7 +69,7 @@ class RaftMembershipTest {
     /** "Any server [...] from either configuration may serve as leader", and accepts messages from non-members (§6). */
     @Test
     void serversHearThoseWhoAreNotMembers() {
-        assertThat(receive(follower(3), N5, new RequestVote(4, N5, 0, 0)).sent())
+        assertThat(receive(follower(3), N5, new RequestVote(4, N5, 0, 0, false)).sent())
                 .containsExactly(new RequestVoteReply(4, true));
         Outcome appended =
                 receive(follower(3), N5, new RaftMessage.AppendEntries(4, N5, 0, 0, List.of(entry(1, 4)), 0, 1));
@@ -226,7 +226,7 @@ class RaftMembershipTest {
         RaftState marked =
                 step(PLAIN, corrupt.state(), new Input.ClockReading<>(77)).state();
         assertThat(marked.membership().doubt()).contains(Doubt.marked(77));
-        assertThat(receive(marked, N2, new RequestVote(9, N2, 9, 9)).sent())
+        assertThat(receive(marked, N2, new RequestVote(9, N2, 9, 9, false)).sent())
                 .containsExactly(new RequestVoteReply(9, false));
         assertThat(timeout(marked, RaftTimer.ELECTION).sent()).isEmpty();
     }

@@ -55,7 +55,7 @@ class RaftPaperTest {
     @Test
     void adoptsAHigherTermInEveryRole() {
         List<RaftMessage> messages = List.of(
-                new RequestVote(7, N2, 0, 0),
+                new RequestVote(7, N2, 0, 0, false),
                 new RequestVoteReply(7, false),
                 append(7, 0, 0, 0),
                 new AppendEntriesReply(7, false, 0, 0, 0, 0, 1));
@@ -74,7 +74,7 @@ class RaftPaperTest {
     @Test
     void rejectsRequestsOfAStaleTermAndTellsItsOwn() {
         RaftState state = follower(3, 1);
-        Outcome vote = receive(state, N2, new RequestVote(2, N2, 9, 2));
+        Outcome vote = receive(state, N2, new RequestVote(2, N2, 9, 2, false));
         assertThat(vote).isEqualTo(new Outcome(state, List.of(send(N2, new RequestVoteReply(3, false)))));
         Outcome append = receive(state, N2, append(2, 0, 0, 0));
         assertThat(append.state()).isEqualTo(state);
@@ -89,7 +89,7 @@ class RaftPaperTest {
     @Test
     void beginsAnElectionWhenTheTimeoutElapses() {
         Outcome outcome = timeout(follower(3, 1, 3), RaftTimer.ELECTION);
-        RequestVote request = new RequestVote(4, N1, 2, 3);
+        RequestVote request = new RequestVote(4, N1, 2, 3, false);
         assertThat(outcome.effects())
                 .containsExactly(
                         new Effect.Persist<>(new TermAndVote(4, Optional.of(N1))),
@@ -130,22 +130,23 @@ class RaftPaperTest {
     /** "Each server will vote for at most one candidate in a given term, on a first-come-first-served basis" (§5.2). */
     @Test
     void votesForTheFirstThatAsks() {
-        Outcome first = receive(follower(3), N2, new RequestVote(4, N2, 0, 0));
+        Outcome first = receive(follower(3), N2, new RequestVote(4, N2, 0, 0, false));
         assertThat(first.effects())
                 .containsExactly(
                         new Effect.Remember<>(new Note.RoleChanged(Role.FOLLOWER, 4)),
                         new Effect.Persist<>(new TermAndVote(4, Optional.of(N2))),
                         send(N2, new RequestVoteReply(4, true)),
                         new Effect.SetTimer<>(RaftTimer.ELECTION, 150 * MILLI, 300 * MILLI));
-        Outcome second = receive(first.state(), N3, new RequestVote(4, N3, 0, 0));
+        Outcome second = receive(first.state(), N3, new RequestVote(4, N3, 0, 0, false));
         assertThat(second.effects()).containsExactly(send(N3, new RequestVoteReply(4, false)));
     }
 
     /** A repeated request gets the same reply, once the vote is durable. */
     @Test
     void repeatsItsVote() {
-        RaftState voted = receive(follower(3), N2, new RequestVote(4, N2, 0, 0)).state();
-        Outcome again = receive(voted, N2, new RequestVote(4, N2, 0, 0));
+        RaftState voted =
+                receive(follower(3), N2, new RequestVote(4, N2, 0, 0, false)).state();
+        Outcome again = receive(voted, N2, new RequestVote(4, N2, 0, 0, false));
         assertThat(again.state()).isEqualTo(voted);
         assertThat(again.effects()).startsWith(new Effect.AwaitPersisted<>(), send(N2, new RequestVoteReply(4, true)));
     }
@@ -153,11 +154,14 @@ class RaftPaperTest {
     /** The election timer restarts on "granting vote to candidate" (Figure 2), not on every request. */
     @Test
     void aDeniedCandidateDoesNotResetTheElectionTimer() {
-        assertThat(receive(follower(3, 3), N2, new RequestVote(4, N2, 1, 1)).sets(RaftTimer.ELECTION))
+        assertThat(receive(follower(3, 3), N2, new RequestVote(4, N2, 1, 1, false))
+                        .sets(RaftTimer.ELECTION))
                 .isFalse();
-        assertThat(receive(candidate(3, 3), N2, new RequestVote(4, N2, 1, 1)).sets(RaftTimer.ELECTION))
+        assertThat(receive(candidate(3, 3), N2, new RequestVote(4, N2, 1, 1, false))
+                        .sets(RaftTimer.ELECTION))
                 .isFalse();
-        assertThat(receive(follower(3, 3), N2, new RequestVote(4, N2, 1, 3)).sets(RaftTimer.ELECTION))
+        assertThat(receive(follower(3, 3), N2, new RequestVote(4, N2, 1, 3, false))
+                        .sets(RaftTimer.ELECTION))
                 .isTrue();
     }
 
@@ -181,7 +185,7 @@ class RaftPaperTest {
     void aCandidateStandsAgainInTheNextTerm() {
         Outcome outcome = timeout(candidate(3), RaftTimer.ELECTION);
         assertThat(outcome.state().currentTerm()).isEqualTo(4);
-        assertThat(outcome.sent()).containsOnly(new RequestVote(4, N1, 0, 0));
+        assertThat(outcome.sent()).containsOnly(new RequestVote(4, N1, 0, 0, false));
         assertThat(outcome.sets(RaftTimer.ELECTION)).isTrue();
     }
 
@@ -358,7 +362,7 @@ class RaftPaperTest {
     @ParameterizedTest
     @CsvSource({"2, 2, true", "3, 2, true", "1, 2, false", "1, 3, true", "9, 1, false"})
     void votesOnlyForLogsAtLeastAsUpToDate(long lastLogIndex, long lastLogTerm, boolean granted) {
-        Outcome outcome = receive(follower(3, 1, 2), N2, new RequestVote(4, N2, lastLogIndex, lastLogTerm));
+        Outcome outcome = receive(follower(3, 1, 2), N2, new RequestVote(4, N2, lastLogIndex, lastLogTerm, false));
         assertThat(outcome.sent()).containsExactly(new RequestVoteReply(4, granted));
     }
 

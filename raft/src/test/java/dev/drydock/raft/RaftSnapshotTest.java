@@ -63,7 +63,8 @@ class RaftSnapshotTest {
         RaftState leader = settledLeader(3, 1, 1, 3);
         RaftState asked = step(EVERY_3, leader, new Input.Request<>(write(1))).state();
         RaftState later = step(EVERY_3, asked, new Input.Request<>(write(2))).state();
-        RaftState deposed = step(EVERY_3, later, new Input.Receive<>(N2, new RaftMessage.RequestVote(9, N2, 9, 9)))
+        RaftState deposed = step(
+                        EVERY_3, later, new Input.Receive<>(N2, new RaftMessage.RequestVote(9, N2, 9, 9, false)))
                 .state();
         Outcome taken = step(EVERY_3, deposed, new Input.SnapshotTaken<>(3, Bytes.EMPTY));
         assertThat(((Effect.Checkpoint<RaftMessage>) taken.effects().get(0)).records())
@@ -95,7 +96,8 @@ class RaftSnapshotTest {
     void anOldLeadersSnapshotIsRefused() {
         RaftState state = follower(3, 1);
         assertThat(receive(state, N2, chunk(2, snapshot(5, 2, 4), 0, 4)))
-                .isEqualTo(new Outcome(state, List.of(send(new InstallSnapshotReply(3, 5, 0, false, 0)))));
+                .isEqualTo(new Outcome(
+                        state, List.of(send(new InstallSnapshotReply(3, 5, 0, false, 0, Optional.empty())))));
     }
 
     /** Create new snapshot file, write data into it, reply and wait for more data chunks (Figure 13, rules 2 to 4). */
@@ -103,19 +105,19 @@ class RaftSnapshotTest {
     void chunksAreCollectedInOrder() {
         Snapshot snapshot = snapshot(5, 2, 9);
         Outcome first = receive(follower(2, 1), N2, chunk(2, snapshot, 0, 4));
-        assertThat(first.sent()).containsExactly(new InstallSnapshotReply(2, 5, 4, false, 1));
+        assertThat(first.sent()).containsExactly(new InstallSnapshotReply(2, 5, 4, false, 1, Optional.empty()));
         assertThat(first.sets(RaftTimer.ELECTION))
                 .as("it comes from the leader")
                 .isTrue();
         assertThat(receive(first.state(), N2, chunk(2, snapshot, 0, 4)).sent())
                 .as("the same again")
-                .containsExactly(new InstallSnapshotReply(2, 5, 4, false, 1));
+                .containsExactly(new InstallSnapshotReply(2, 5, 4, false, 1, Optional.empty()));
         assertThat(receive(first.state(), N2, chunk(2, snapshot, 8, 9)).sent())
                 .as("one in between is missing")
-                .containsExactly(new InstallSnapshotReply(2, 5, 4, false, 1));
+                .containsExactly(new InstallSnapshotReply(2, 5, 4, false, 1, Optional.empty()));
         assertThat(receive(first.state(), N2, chunk(2, snapshot(6, 2, 9), 4, 8)).sent())
                 .as("of another snapshot")
-                .containsExactly(new InstallSnapshotReply(2, 6, 0, false, 1));
+                .containsExactly(new InstallSnapshotReply(2, 6, 0, false, 1, Optional.empty()));
     }
 
     /** "Discard the entire log; reset state machine using snapshot contents" (Figure 13, rules 7 and 8), then answer. */
@@ -132,7 +134,7 @@ class RaftSnapshotTest {
                                 new SavedSnapshot(snapshot),
                                 new AppendedEntries(3, List.of()))),
                         new Effect.Restore<>(snapshot.data()),
-                        send(new InstallSnapshotReply(2, 3, 4, true, 1)));
+                        send(new InstallSnapshotReply(2, 3, 4, true, 1, Optional.empty())));
         assertThat(installed.state().log().lastIndex()).isEqualTo(3);
         assertThat(installed.state().lastApplied()).isEqualTo(3);
     }
@@ -143,7 +145,7 @@ class RaftSnapshotTest {
     void aLogThatHoldsTheLastIncludedEntryIsRetained() {
         RaftState state = follower(2, 1, 1, 2, 2);
         Outcome retained = receive(state, N2, chunk(2, snapshot(3, 2, 9), 0, 4));
-        assertThat(retained.sent()).containsExactly(new InstallSnapshotReply(2, 3, 9, true, 1));
+        assertThat(retained.sent()).containsExactly(new InstallSnapshotReply(2, 3, 9, true, 1, Optional.empty()));
         assertThat(retained.effects()).contains(new Effect.AwaitPersisted<>());
         assertThat(retained.applied()).as("all of it is committed").containsExactly(1L, 2L, 3L);
         assertThat(retained.state().log()).isEqualTo(log(1, 1, 2, 2));
@@ -161,7 +163,7 @@ class RaftSnapshotTest {
                 .as("and so does a heartbeat")
                 .contains(new InstallSnapshot(3, N1, header(leader), 0, Bytes.EMPTY, 3));
 
-        Outcome held = get(refused.state(), new InstallSnapshotReply(3, 5, 8, false, 2));
+        Outcome held = get(refused.state(), new InstallSnapshotReply(3, 5, 8, false, 2, Optional.empty()));
         assertThat(held.sent())
                 .as("it resumes there, with two chunks under way")
                 .containsExactly(
@@ -169,11 +171,11 @@ class RaftSnapshotTest {
                                 3, N1, header(leader), 8, data(leader).slice(8, 18), 3),
                         new InstallSnapshot(
                                 3, N1, header(leader), 18, data(leader).slice(18, 28), 4));
-        Outcome onward = get(held.state(), new InstallSnapshotReply(3, 5, 18, false, 3));
+        Outcome onward = get(held.state(), new InstallSnapshotReply(3, 5, 18, false, 3, Optional.empty()));
         assertThat(onward.sent())
                 .containsExactly(new InstallSnapshot(
                         3, N1, header(leader), 28, data(leader).slice(28, 38), 5));
-        Outcome lost = get(onward.state(), new InstallSnapshotReply(3, 5, 18, false, 5));
+        Outcome lost = get(onward.state(), new InstallSnapshotReply(3, 5, 18, false, 5, Optional.empty()));
         assertThat(lost.sent())
                 .as("the second chunk was lost: both are sent again")
                 .containsExactly(
@@ -182,7 +184,7 @@ class RaftSnapshotTest {
                         new InstallSnapshot(
                                 3, N1, header(leader), 28, data(leader).slice(28, 38), 7));
 
-        Outcome done = get(lost.state(), new InstallSnapshotReply(3, 5, 40, true, 7));
+        Outcome done = get(lost.state(), new InstallSnapshotReply(3, 5, 40, true, 7, Optional.empty()));
         assertThat(progress(done.state(), N2).matchIndex()).isEqualTo(5);
         assertThat(progress(done.state(), N2).outgoing()).isEmpty();
     }
@@ -194,7 +196,8 @@ class RaftSnapshotTest {
         RaftState sending =
                 get(leader, new AppendEntriesReply(3, false, 0, 5, 0, 2, 1)).state();
         RaftState newer = sending.withSnapshots(sending.snapshots().taken(snapshot(6, 3, 50)));
-        assertThat(get(newer, new InstallSnapshotReply(3, 5, 30, false, 2)).sent())
+        assertThat(get(newer, new InstallSnapshotReply(3, 5, 30, false, 2, Optional.empty()))
+                        .sent())
                 .containsExactly(new InstallSnapshot(
                         3, N1, header(leader), 30, data(leader).slice(30, 40), 3));
     }
@@ -207,7 +210,7 @@ class RaftSnapshotTest {
                 get(leader, new AppendEntriesReply(3, false, 0, 5, 0, 2, 1)).state();
         Outcome asked = step(options(), reading, new Input.Request<>(Steps.read(7)));
         assertThat(asked.sent()).hasSize(2);
-        assertThat(get(asked.state(), new InstallSnapshotReply(3, 5, 0, false, 3))
+        assertThat(get(asked.state(), new InstallSnapshotReply(3, 5, 0, false, 3, Optional.empty()))
                         .effects())
                 .contains(new Effect.Read<>(Steps.read(7)));
     }

@@ -93,13 +93,13 @@ class ReasonsTest {
 
     @Test
     void refusesItsVoteToACandidateWithAShorterLog() {
-        assertThat(why(follower(2, 1, 1, 2), N2, new RequestVote(3, N2, 2, 2)))
+        assertThat(why(follower(2, 1, 1, 2), N2, new RequestVote(3, N2, 2, 2, false)))
                 .containsExactly("refuses its vote: its log ends at 3 of term 2, n2's at 2 of term 2 (Raft §5.4.1)");
     }
 
     @Test
     void votesForTheLaterTermEvenIfTheLogIsShorter() {
-        assertThat(why(follower(2, 1, 1, 1, 1), N2, new RequestVote(3, N2, 2, 2)))
+        assertThat(why(follower(2, 1, 1, 1, 1), N2, new RequestVote(3, N2, 2, 2, false)))
                 .containsExactly(
                         "votes for n2 in term 3: its log ends at 4 of term 1, n2's at 2 of term 2, and the later"
                                 + " term counts more than the length (Raft §5.4.1)");
@@ -109,11 +109,11 @@ class ReasonsTest {
     void votesOnceInATerm() {
         RaftState voted = follower(3, 1).withTermAndVote(3, Optional.of(N3));
 
-        assertThat(why(voted, N2, new RequestVote(3, N2, 1, 1)))
+        assertThat(why(voted, N2, new RequestVote(3, N2, 1, 1, false)))
                 .containsExactly("refuses its vote: it has voted for n3 in term 3 (Raft §5.2)");
-        assertThat(why(voted, N3, new RequestVote(3, N3, 1, 1)))
+        assertThat(why(voted, N3, new RequestVote(3, N3, 1, 1, false)))
                 .containsExactly("repeats its vote for n3 in term 3 (Raft §5.2)");
-        assertThat(why(voted, N2, new RequestVote(2, N2, 1, 1)))
+        assertThat(why(voted, N2, new RequestVote(2, N2, 1, 1, false)))
                 .containsExactly("refuses its vote: n2 asks in term 2, but it is in term 3 already (Raft §5.1)");
     }
 
@@ -123,7 +123,7 @@ class ReasonsTest {
         String heard =
                 "it has heard from its leader n3 within the shortest election timeout (Raft dissertation §4.2.3)";
 
-        assertThat(why(CHECK_QUORUM, follower, new Input.Receive<>(N2, new RequestVote(3, N2, 1, 1))))
+        assertThat(why(CHECK_QUORUM, follower, new Input.Receive<>(N2, new RequestVote(3, N2, 1, 1, false))))
                 .containsExactly("refuses its vote and stays in term 2: " + heard);
         assertThat(why(PRE_VOTE, follower, new Input.Receive<>(N2, new PreVote(3, N2, 1, 1))))
                 .containsExactly("would refuse its vote: " + heard);

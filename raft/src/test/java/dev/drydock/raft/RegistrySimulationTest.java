@@ -47,7 +47,7 @@ class RegistrySimulationTest {
 
         World(long seed, LeaseSpec spec, FaultSpec... faults) {
             simulation = new Simulation(seed);
-            directory = new LeaseDirectory(simulation, List.of(new RegisteredService("api", 5, 1, spec)), 3);
+            directory = new LeaseDirectory(simulation, List.of(new RegisteredService("api", 5, 1, spec, 0)), 3);
             ClusterSpec group = ClusterSpec.of(
                             RaftClusters.group(OPTIONS, 3),
                             RaftClusters.network(Distribution.uniform(MILLI, 2 * MILLI)),

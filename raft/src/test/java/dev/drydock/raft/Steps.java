@@ -165,7 +165,8 @@ final class Steps {
     static RaftState settledLeader(long term, long... terms) {
         RaftState state = leader(term, terms);
         long last = state.log().lastIndex();
-        Progress settled = Progress.settled(last);
+        Progress settled =
+                new Progress(last, last + 1, false, 0, 1, 1, 0, new Progress.Marks(0, 0, true, 0), Optional.empty());
         Leader leader = (Leader) state.role();
         return state.withApplied(last).withRole(leader.withProgress(NodeMap.of(List.of(N2, N3), settled)));
     }

@@ -9,7 +9,6 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -52,28 +51,6 @@ public final class CsvReport {
             VariantRecord variant = run.variants().get(i);
             for (MeasureSummary summary : variant.summary()) {
                 row(out, concat(columns.texts(i), cells(variant, summary), columns.numbers(i)));
-            }
-        }
-    }
-
-    /**
-     * Writes one row for each sample: each measure of each trial that has it, ordered by trial. {@code censored} is 1
-     * if the value is a lower bound.
-     */
-    public static void samples(RunRecord run, Appendable out) throws IOException {
-        VariantColumns columns = new VariantColumns(run);
-        row(out, concat(columns.textHeadings(), List.of("measure", "value", "censored"), List.of()));
-        for (int i = 0; i < run.variants().size(); i++) {
-            VariantRecord variant = run.variants().get(i);
-            for (MeasureSummary summary : variant.summary()) {
-                Set<Integer> censored = Set.copyOf(summary.censored());
-                for (int sample = 0; sample < summary.samples().size(); sample++) {
-                    List<String> cells = List.of(
-                            summary.measure().name(),
-                            number(summary.samples().get(sample)),
-                            censored.contains(sample) ? "1" : "0");
-                    row(out, concat(columns.texts(i), cells, List.of()));
-                }
             }
         }
     }

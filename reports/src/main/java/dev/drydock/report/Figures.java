@@ -61,11 +61,6 @@ final class Figures {
         }
     }
 
-    /** Draws the figures of a simulated run, as far as this machine can. */
-    static Drawing of(RunRecord run) {
-        return of(run, Optional.empty());
-    }
-
     /** Draws the figures, as far as this machine can. */
     static Drawing of(RunRecord run, Optional<LiveComparison> beside) {
         return of(run, beside, () -> {});

@@ -210,12 +210,7 @@ public record JsonReport(
         return JsonTree.text(results(record, beside, folder, reused));
     }
 
-    /** Returns the results of a run that was not saved, to be included in a larger document. */
-    public static JsonReport results(RunRecord record) {
-        return results(record, null);
-    }
-
-    /** Like the other method, for a run that was saved in this folder. */
+    /** Returns the results of a run, to be included in a larger document. The folder is null if it was not saved. */
     public static JsonReport results(RunRecord record, Path folder) {
         return results(record, Optional.empty(), folder, Optional.empty());
     }

@@ -20,19 +20,9 @@ public final class Reports {
     private Reports() {}
 
     /**
-     * Writes the page, the measures as CSV, and the figures. The page of a live run includes the additional data in its
-     * folder.
+     * Writes the page, the measures as CSV, and the figures. The page of a live run includes its additional data.
      *
      * @return a sentence for the user if there are no figures, with the reason
-     * @throws dev.drydock.record.files.RecordFileException if a file cannot be written
-     */
-    public static Optional<String> write(RunRecord run, RunFolder folder) {
-        return write(run, LiveResults.in(folder), folder);
-    }
-
-    /**
-     * Like {@link #write(RunRecord, RunFolder)}, with the additional data of a live run given by the caller.
-     *
      * @throws dev.drydock.record.files.RecordFileException if a file cannot be written
      */
     public static Optional<String> write(RunRecord run, Optional<LiveResults> beside, RunFolder folder) {
@@ -42,7 +32,7 @@ public final class Reports {
     /**
      * Starts to draw the figures on another thread, because they take longer than all other files of a run.
      *
-     * @return does the rest of {@link #write(RunRecord, RunFolder)}; nothing is written until it is called
+     * @return does the rest of {@link #write(RunRecord, Optional, RunFolder)}; nothing is written until it is called
      */
     public static Supplier<Optional<String>> begin(RunRecord run, RunFolder folder) {
         return begin(run, LiveResults.in(folder), folder);

@@ -158,7 +158,7 @@ class ComparisonTest {
 
     @Test
     void machinesGetRanksPairsAndWhatWouldTellThemApart() {
-        JsonReport results = JsonReport.results(SampleServices.compared());
+        JsonReport results = JsonReport.results(SampleServices.compared(), null);
         List<Map<String, Object>> json =
                 results.comparisons().orElseThrow().stream().map(JsonTree::of).toList();
 

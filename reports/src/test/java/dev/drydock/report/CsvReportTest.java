@@ -28,18 +28,6 @@ class CsvReportTest {
     }
 
     @Test
-    void samplesAreOneRowForEachTrial() throws IOException {
-        StringBuilder out = new StringBuilder();
-        CsvReport.samples(SampleRuns.elections(50), out);
-
-        assertThat(out.toString().lines())
-                .startsWith("variant,nodes.raft.electionTimeout,measure,value,censored")
-                .hasSize(1 + 3 * 3 * 50)
-                .anyMatch(line -> line.matches("1,150ms\\.\\.155ms,firstLeader,\\d+,0"))
-                .anyMatch(line -> line.equals("1,150ms..155ms,split,1,0"));
-    }
-
-    @Test
     void cellsWithCommasAndQuotesAreQuoted() throws IOException {
         StringBuilder out = new StringBuilder();
         CsvReport.measures(SampleRuns.hostile(), out);

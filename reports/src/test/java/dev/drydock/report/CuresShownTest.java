@@ -44,7 +44,7 @@ class CuresShownTest {
     }
 
     static RunRecord cured(String setting, int cures) {
-        Cures.Cure cure = new Cures.Cure(List.of(setting), false, WAIT, List.of(LOSS));
+        Cures.Cure cure = new Cures.Cure(List.of(setting), false, WAIT, List.of(LOSS), List.of(), List.of());
         return run(Collections.nCopies(cures, cure), null, Cures.End.DONE, false);
     }
 
@@ -78,7 +78,12 @@ class CuresShownTest {
     @Test
     void neighbouringKeysShareTheirPath() {
         Cures.Cure cure = new Cures.Cure(
-                List.of("services.db.a.b=1", "services.db.a.c=2", "services.web.a.c=3"), false, null, List.of());
+                List.of("services.db.a.b=1", "services.db.a.c=2", "services.web.a.c=3"),
+                false,
+                null,
+                List.of(),
+                List.of(),
+                List.of());
 
         assertThat(CureText.of(run(List.of(cure), null, Cures.End.DONE, false), NARROW))
                 .contains("With db.a.b: 1, c: 2 and web.a.c: 3, the run passed.");
@@ -92,7 +97,7 @@ class CuresShownTest {
         "a.min=2 a.max=8, With a.max: 8"
     })
     void saysWhatTheSettingsDo(String set, String words) {
-        Cures.Cure cure = new Cures.Cure(List.of(set.split(" ", -1)), false, null, List.of());
+        Cures.Cure cure = new Cures.Cure(List.of(set.split(" ", -1)), false, null, List.of(), List.of(), List.of());
 
         assertThat(CureText.of(run(List.of(cure), null, Cures.End.DONE, false), NARROW))
                 .contains(words + ", the run passed.")

@@ -40,7 +40,8 @@ class FailureReportTest {
 
     @Test
     void jsonHasTheSameWords() {
-        assertThat(JsonTree.of(JsonReport.results(SampleFailures.twoLeaders())).get("failures"))
+        assertThat(JsonTree.of(JsonReport.results(SampleFailures.twoLeaders(), null))
+                        .get("failures"))
                 .asInstanceOf(InstanceOfAssertFactories.list(Map.class))
                 .hasSize(3)
                 .first()

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.zip.InflaterInputStream;
 import javax.imageio.ImageIO;
@@ -62,7 +63,9 @@ class FiguresTest {
     @Tag("simulation")
     void theSameRecordGivesTheSameBytes() throws IOException {
         write(SampleRuns.leaderCrash());
-        byte[] course = Figures.of(SampleRuns.leaderCrash()).pictures().get("course.png");
+        byte[] course = Figures.of(SampleRuns.leaderCrash(), Optional.empty())
+                .pictures()
+                .get("course.png");
 
         assertThat(temp.resolve("figures/course.png")).hasBinaryContent(course);
         assertThat(ImageIO.read(new ByteArrayInputStream(course))).isNotNull();
@@ -77,7 +80,9 @@ class FiguresTest {
         folder.write(run);
         try (PendingFolder page = PendingFolder.in(folder, warning -> {})) {
             Reports.write(
-                    RunRecordBuilder.builder(run).title("Another").figures(WIDE).build(), page.files());
+                    RunRecordBuilder.builder(run).title("Another").figures(WIDE).build(),
+                    Optional.empty(),
+                    page.files());
             page.commit(RunFile.FIGURE::has);
         }
 
@@ -110,12 +115,14 @@ class FiguresTest {
         assertThat(page.lines().filter(line -> line.endsWith(" c")))
                 .as("curves of letters")
                 .hasSizeGreaterThan(200);
-        assertThat(Figures.of(SampleRuns.leaderCrash()).pictures().get("latency.pdf"))
+        assertThat(Figures.of(SampleRuns.leaderCrash(), Optional.empty())
+                        .pictures()
+                        .get("latency.pdf"))
                 .isEqualTo(pdf.getBytes(ISO_8859_1));
     }
 
     private void write(RunRecord run) {
-        Figures.Drawing drawing = Figures.of(run);
+        Figures.Drawing drawing = Figures.of(run, Optional.empty());
         Assumptions.assumeTrue(
                 drawing.warning().isEmpty(),
                 () -> "skipped: " + drawing.warning().orElse(""));

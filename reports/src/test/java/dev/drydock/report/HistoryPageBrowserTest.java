@@ -128,7 +128,7 @@ class HistoryPageBrowserTest {
                 List.of("A sentence with " + HOSTILE),
                 List.of(new CheckedHistory.Fact("Model", "register")),
                 List.of(key),
-                recorded.nemesis(),
+                recorded.source().nemesis(),
                 true,
                 recorded.source()::origin,
                 "1");

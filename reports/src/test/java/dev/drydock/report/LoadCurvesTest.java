@@ -142,7 +142,7 @@ class LoadCurvesTest {
                 .flatExtracting(LineChart.Plot::lines)
                 .hasSize(9)
                 .allMatch(line -> line.name().contains("leader's processor"));
-        assertThat(Figures.of(sweep.run()).pictures()).containsKeys(FIGURE + ".png", FIGURE + ".pdf");
+        assertThat(Figures.of(sweep.run(), Optional.empty()).pictures()).containsKeys(FIGURE + ".png", FIGURE + ".pdf");
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.drydock.record.files.RunFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +23,7 @@ class ReportsTest {
     void thePageAndTheMeasuresStandInTheRunsFolder() throws IOException {
         RunRecord run = SampleRuns.elections(60);
 
-        Reports.write(run, RunFolder.create(temp));
+        Reports.write(run, Optional.empty(), RunFolder.create(temp));
 
         assertThat(Files.readString(temp.resolve("report.html")).equals(HtmlReport.render(run)))
                 .isTrue();
@@ -33,7 +34,7 @@ class ReportsTest {
     void whatCannotBeWrittenIsSaidInOneSentence() throws IOException {
         Files.createDirectories(temp.resolve("report.html").resolve("in the way"));
 
-        assertThatThrownBy(() -> Reports.write(SampleRuns.oneTrial(), RunFolder.create(temp)))
+        assertThatThrownBy(() -> Reports.write(SampleRuns.oneTrial(), Optional.empty(), RunFolder.create(temp)))
                 .isInstanceOf(RecordFileException.class)
                 .hasMessageStartingWith("cannot write " + temp.resolve("report.html") + ": ");
         assertThat(temp).isDirectoryNotContaining("glob:**.part");

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Writes the pages of all samples into a folder, to be looked at. */
@@ -41,7 +42,7 @@ final class SamplePages {
             Files.writeString(
                     folder.resolve(sample.getKey() + ".txt"),
                     TextReport.render(sample.getValue(), new TextStyle(true, true, 100)));
-            Reports.write(sample.getValue(), RunFolder.create(folder.resolve(sample.getKey())));
+            Reports.write(sample.getValue(), Optional.empty(), RunFolder.create(folder.resolve(sample.getKey())));
         }
     }
 }

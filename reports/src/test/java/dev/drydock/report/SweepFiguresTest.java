@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -304,7 +305,7 @@ class SweepFiguresTest {
     @Test
     void theFileIsTheFigureOfThePage(@TempDir Path folder) throws IOException {
         RunRecord run = SampleSweep.overLoad(10, 20, 30).run();
-        Reports.write(run, RunFolder.create(folder));
+        Reports.write(run, Optional.empty(), RunFolder.create(folder));
 
         assertThat(folder.resolve("report.html"))
                 .content(StandardCharsets.UTF_8)

@@ -31,11 +31,6 @@ public final class ServerHealth implements Health {
     private boolean inPanic;
     private Servers view = Servers.of(List.of());
 
-    /** Creates a view without servers. */
-    public ServerHealth(HealthOptions options) {
-        this(options, 0);
-    }
-
     /** @param phase how much of the first interval between sweeps has passed, from 0 to below 1 */
     ServerHealth(HealthOptions options, double phase) {
         this.options = options;

@@ -33,11 +33,6 @@ public record SlowStart(
         Bounds.check(SlowStart.class, window, aggression, minimumWeight);
     }
 
-    /** Linear growth from a tenth of the weight, as by Envoy's defaults. */
-    public static SlowStart over(Duration window) {
-        return new SlowStart(window, 1, 0.1);
-    }
-
     /** Returns the share of its full weight that a server has at this time after its start, above 0 and at most 1. */
     double factorAfter(long sinceNanos) {
         long windowNanos = window.toNanos();

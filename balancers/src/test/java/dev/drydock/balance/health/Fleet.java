@@ -16,7 +16,7 @@ final class Fleet {
     private final List<Server> all = new ArrayList<>();
 
     Fleet(HealthOptions options, int servers) {
-        health = new ServerHealth(options);
+        health = new ServerHealth(options, 0);
         for (int number = 0; number < servers; number++) {
             all.add(new Server("s" + number, 2, 0));
         }

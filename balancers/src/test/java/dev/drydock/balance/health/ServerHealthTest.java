@@ -134,7 +134,7 @@ class ServerHealthTest {
 
     @Test
     void withActiveChecksAServerStartsSlowlyFromWhenItBecomesHealthy() {
-        HealthOptions options = HealthOptions.NONE.with(CHECKS).with(SlowStart.over(Duration.ofSeconds(100)));
+        HealthOptions options = HealthOptions.NONE.with(CHECKS).with(new SlowStart(Duration.ofSeconds(100), 1, 0.1));
         Fleet fleet = new Fleet(options, 1);
         fleet.until(200);
         fleet.health.checked(0, true, fleet.now);
@@ -144,8 +144,8 @@ class ServerHealthTest {
 
     @Test
     void aRunningServerStartsSlowlyOnlyAfterItWasUnhealthy() {
-        ServerHealth health =
-                new ServerHealth(HealthOptions.NONE.with(CHECKS).with(SlowStart.over(Duration.ofSeconds(100))));
+        ServerHealth health = new ServerHealth(
+                HealthOptions.NONE.with(CHECKS).with(new SlowStart(Duration.ofSeconds(100), 1, 0.1)), 0);
         health.alreadyRunning(0);
         health.listed(List.of(new Servers.Server("s1", 1, 0)), new int[] {0}, 0);
         health.checked(0, true, 1);
@@ -167,18 +167,19 @@ class ServerHealthTest {
 
     @Test
     void aTinyWindowDoesNotTickWithoutEnd() {
-        assertThat(new ServerHealth(HealthOptions.NONE.with(SlowStart.over(Duration.ofNanos(1)))).intervalNanos())
+        assertThat(new ServerHealth(HealthOptions.NONE.with(new SlowStart(Duration.ofNanos(1), 1, 0.1)), 0)
+                        .intervalNanos())
                 .isEqualTo(1_000_000);
     }
 
     @Test
     void ticksSoThatSweepsAreOnTime() {
         HealthOptions both =
-                HealthOptions.NONE.with(EjectionOptions.DEFAULTS).with(SlowStart.over(Duration.ofSeconds(150)));
-        ServerHealth health = new ServerHealth(both);
+                HealthOptions.NONE.with(EjectionOptions.DEFAULTS).with(new SlowStart(Duration.ofSeconds(150), 1, 0.1));
+        ServerHealth health = new ServerHealth(both, 0);
         assertThat(10 * Fleet.SECOND % health.intervalNanos()).isZero();
         assertThat(health.intervalNanos()).isBetween(2 * Fleet.SECOND, 3 * Fleet.SECOND);
-        assertThat(new ServerHealth(HealthOptions.NONE).intervalNanos()).isZero();
+        assertThat(new ServerHealth(HealthOptions.NONE, 0).intervalNanos()).isZero();
     }
 
     @Test

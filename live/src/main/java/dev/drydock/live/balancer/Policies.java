@@ -1,6 +1,5 @@
 package dev.drydock.live.balancer;
 
-import dev.drydock.live.http.Draws;
 import dev.drydock.live.plan.BalancerPart;
 import dev.drydock.live.plan.Plans;
 import dev.drydock.protocol.balance.Policy;
@@ -18,15 +17,6 @@ import tools.jackson.databind.node.ObjectNode;
 /** Finds balancing policies, and checks that they can be used live. */
 public final class Policies {
     private Policies() {}
-
-    /**
-     * Checks that the policy of a plan can be used live.
-     *
-     * @throws IllegalArgumentException when it cannot; the message is for the user
-     */
-    public static void require(BalancerPart part) {
-        create(part, new Setup(part.number(), part.count(), part.zone(), part.zones(), new Draws(part.seed())));
-    }
 
     /**
      * Returns the events that the policy of a plan needs.

@@ -8,7 +8,6 @@ import dev.drydock.stats.HolmCorrection;
 import dev.drydock.stats.PairedDifference;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Compares a system with itself: two interleaved halves of the trials. A difference between them cannot be due to the
@@ -43,34 +42,7 @@ public final class SplitTrials {
                 }
             }
         }
-        return split.result(pairs, "every other trial");
-    }
-
-    /**
-     * Compares two variants that differ only in their names and whose trials alternated.
-     *
-     * @param tolerances define which measures are compared
-     * @param confidence 1 minus the probability of a false alarm over all measures together
-     */
-    public static AgainstItself between(
-            VariantRecord one, VariantRecord other, Tolerances tolerances, double confidence) {
-        SplitTrials split = new SplitTrials(confidence);
-        int pairs = Math.min(one.trialsDone(), other.trialsDone());
-        if (pairs >= FEWEST_PAIRS) {
-            for (MeasureSummary summary : one.summary()) {
-                String name = summary.measure().name();
-                Optional<MeasureSummary> beside = other.summary().stream()
-                        .filter(each -> each.measure().name().equals(name))
-                        .findFirst();
-                if (tolerances.of(summary.measure()).isPresent()
-                        && summary.samples().size() == one.trialsDone()
-                        && beside.isPresent()
-                        && beside.get().samples().size() == other.trialsDone()) {
-                    split.add(name, first(summary, pairs), first(beside.get(), pairs));
-                }
-            }
-        }
-        return split.result(pairs, "one of the two");
+        return split.result(pairs);
     }
 
     private void add(String name, double[] left, double[] right) {
@@ -78,7 +50,7 @@ public final class SplitTrials {
         pValues.add(PairedDifference.of(left, right, 1 - level).tTest());
     }
 
-    private AgainstItself result(int pairs, String half) {
+    private AgainstItself result(int pairs) {
         if (pairs < FEWEST_PAIRS) {
             return new AgainstItself(
                     Status.UNDECIDED,
@@ -98,8 +70,7 @@ public final class SplitTrials {
         return new AgainstItself(
                 Status.BROKEN,
                 pairs,
-                "This comparison cannot be trusted: " + half
-                        + " differs from the other, although both measured the same"
+                "This comparison cannot be trusted: every other trial differs from the other, although both measured the same"
                         + " system, in " + String.join(", ", differing)
                         + ". Other programs used this machine, or its speed changed.");
     }
@@ -110,12 +81,5 @@ public final class SplitTrials {
             values[i] = summary.samples().get(2 * i + from);
         }
         return values;
-    }
-
-    private static double[] first(MeasureSummary summary, int count) {
-        return summary.samples().stream()
-                .limit(count)
-                .mapToDouble(Double::doubleValue)
-                .toArray();
     }
 }

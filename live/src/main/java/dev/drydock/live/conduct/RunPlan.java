@@ -75,17 +75,6 @@ public record RunPlan(
             members = List.copyOf(members);
         }
 
-        /** Creates a group whose nodes start with the load. */
-        public Group(
-                List<NodeId> nodes,
-                List<NodeId> members,
-                int leastMembers,
-                Function<String, SortedSet<Integer>> named,
-                FaultPlan faults,
-                Agenda agenda) {
-            this(nodes, members, leastMembers, named, faults, agenda, false, List.of());
-        }
-
         /** Returns the names of the nodes. */
         List<String> names() {
             return nodes.stream().map(NodeId::toString).toList();

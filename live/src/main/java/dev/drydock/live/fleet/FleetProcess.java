@@ -22,20 +22,11 @@ public interface FleetProcess {
         return false;
     }
 
-    /** Sends SIGTERM, and SIGKILL if the process is still running after this time. */
-    void stop(long graceNanos);
-
     /** Suspends the process. */
     void pause();
 
     /** Resumes the process. */
     void unpause();
-
-    /** Disconnects the process from the run's network. */
-    void disconnect();
-
-    /** Reconnects the process to the run's network, with the same address. */
-    void connect();
 
     /** Limits the process to this number of processors, from now on; 0 for no limit. */
     void limitProcessors(double processors);

@@ -29,11 +29,6 @@ public record FleetProcessSpec(
         }
     }
 
-    /** Describes a container with its own address and no other programs. */
-    public FleetProcessSpec(int index, ProcessPlan plan, double processors, long memoryBytes, long heapBytes) {
-        this(index, plan, processors, memoryBytes, heapBytes, Optional.empty(), Optional.empty());
-    }
-
     /** As its plan names the process. */
     public String name() {
         return plan.name();

@@ -70,11 +70,6 @@ public final class Exchange {
         disconnected = action;
     }
 
-    /** Returns true if the request has not been answered. */
-    public boolean isOpen() {
-        return !answered;
-    }
-
     /** Answers the request. Does nothing if it has been answered or the client has disconnected. */
     public void answer(int status, HeaderText headers, byte[] body) {
         answer(status, headers, body, body.length);

@@ -4,22 +4,15 @@ import dev.drydock.live.outcome.TrialData.Attempted;
 import dev.drydock.live.outcome.TrialData.Request;
 import dev.drydock.live.plan.Plans;
 import dev.drydock.record.Action;
-import dev.drydock.record.History;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.WrittenValue;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import tools.jackson.core.JacksonException;
 
@@ -65,35 +58,6 @@ public record LoadResults(
      */
     public static LoadResults parse(List<String> lines) {
         return new Parser().parse(lines);
-    }
-
-    /** Reads the operations of a store's clients, without the final reads; see {@link #parse}. */
-    public static List<Attempted> operations(List<String> lines) {
-        return parse(lines).operations();
-    }
-
-    /** Reads the requests to a service; see {@link #parse}. */
-    public static List<Request> requests(List<String> lines) {
-        return parse(lines).requests().stream().map(Answered::request).toList();
-    }
-
-    /** Returns the results so far of a generator in this process. */
-    public static LoadResults of(Generator generator) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        try {
-            generator.result(out);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return parse(out.toString(StandardCharsets.UTF_8).lines().toList());
-    }
-
-    /** Returns all operations of a store's clients, including the final reads, in order of invocation. */
-    public History history() {
-        return new History(Stream.concat(operations.stream(), finalReads.stream())
-                .map(Attempted::operation)
-                .sorted(Comparator.comparingLong(Operation::invokedNanos))
-                .toList());
     }
 
     private static final class Parser {

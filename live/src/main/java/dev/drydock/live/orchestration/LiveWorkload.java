@@ -71,16 +71,6 @@ public record LiveWorkload(
                 name, replicas, process, health, stopGraceNanos, reserved, limits, restart, after, others);
     }
 
-    /** Returns the same service with another process. */
-    public LiveWorkload running(StandIn other) {
-        return new LiveWorkload(name, replicas, other, health, stopGraceNanos, reserved, limits, restart, after, terms);
-    }
-
-    /** Returns the same service with dependencies and a restart policy. */
-    public LiveWorkload started(List<After> others, EngineRestart by) {
-        return new LiveWorkload(name, replicas, process, health, stopGraceNanos, reserved, limits, by, others, terms);
-    }
-
     /**
      * Docker's health check.
      *

@@ -149,11 +149,6 @@ public record TrialData(
         /** How long clients wait for an answer. */
         public static final long PATIENCE_NANOS = 30_000_000_000L;
 
-        /** Creates the requests of clients that sent all that they were to. */
-        public Served(String service, List<Request> requests, List<Server> servers, List<String> balancers) {
-            this(service, requests, servers, balancers, requests.size(), Optional.empty(), Calls.NONE);
-        }
-
         public Served {
             requests = List.copyOf(requests);
             servers = List.copyOf(servers);
@@ -180,21 +175,6 @@ public record TrialData(
             int attempts,
             Optional<Symptom> symptom,
             long id) {
-        /** Creates a request without calls. */
-        public Request(
-                long arrivedNanos,
-                long endedNanos,
-                Ended ended,
-                long waitedNanos,
-                int attempts,
-                Optional<Symptom> symptom) {
-            this(arrivedNanos, endedNanos, ended, waitedNanos, attempts, symptom, 0);
-        }
-
-        /** Creates a request without a symptom. */
-        public Request(long arrivedNanos, long endedNanos, Ended ended, long waitedNanos, int attempts) {
-            this(arrivedNanos, endedNanos, ended, waitedNanos, attempts, Optional.empty());
-        }
 
         /** Returns when it ended, or its client stopped waiting. */
         long awaitedUntil() {

@@ -9,12 +9,11 @@ import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Writes the events of a process to standard output, one line of JSON each. The engine keeps what was written even if
  * the process is killed right after it; a connection to the controller would be lost with the process. Emitting an
- * event never blocks: when the queue is full, the event is counted and dropped. Thread-safe.
+ * event never blocks: when the queue is full, the event is dropped. Thread-safe.
  */
 public final class Events implements AutoCloseable {
     /** Surrounds a result, so that a line which a kill has cut short is not taken for one. */
@@ -26,7 +25,6 @@ public final class Events implements AutoCloseable {
     private final String process;
     private final PrintStream out;
     private final BlockingQueue<LiveEvent> waiting = new ArrayBlockingQueue<>(CAPACITY);
-    private final AtomicLong dropped = new AtomicLong();
     private final Thread writer;
     private volatile boolean closed;
 
@@ -48,7 +46,7 @@ public final class Events implements AutoCloseable {
 
     /** Emits an event that happens now, in a term. */
     public void emit(What what, String detail, long term) {
-        offer(new LiveEvent(System.nanoTime(), process, what, detail, term));
+        waiting.offer(new LiveEvent(System.nanoTime(), process, what, detail, term));
     }
 
     /** Writes an event before this method returns, ahead of those that are waiting. It is never dropped. */
@@ -63,7 +61,7 @@ public final class Events implements AutoCloseable {
      * @param peer the other end; null if there is none
      */
     public void trace(TraceEvent.What traced, String peer, String detail) {
-        offer(new LiveEvent(System.nanoTime(), process, What.TRACE, detail, 0, traced, peer));
+        waiting.offer(new LiveEvent(System.nanoTime(), process, What.TRACE, detail, 0, traced, peer));
     }
 
     /** Writes a result that must outlast the process, in JSON on one line, before this method returns. */
@@ -78,17 +76,6 @@ public final class Events implements AutoCloseable {
         return line.length() > 2 * MARK.length() && line.startsWith(MARK) && line.endsWith(MARK)
                 ? Optional.of(line.substring(MARK.length(), line.length() - MARK.length()))
                 : Optional.empty();
-    }
-
-    private void offer(LiveEvent event) {
-        if (!waiting.offer(event)) {
-            dropped.incrementAndGet();
-        }
-    }
-
-    /** Returns the number of dropped events. */
-    public long dropped() {
-        return dropped.get();
     }
 
     /** Writes the remaining events and ends. */

@@ -75,14 +75,4 @@ final class DelayQueue {
             lock.unlock();
         }
     }
-
-    /** Returns the number of waiting messages. */
-    int size() {
-        lock.lock();
-        try {
-            return queue.size();
-        } finally {
-            lock.unlock();
-        }
-    }
 }

@@ -26,11 +26,6 @@ public final class FrameWriter {
         return buffer.position() + Frames.MESSAGE_HEADER + bytes + seal.bytes() <= Frames.MOST_BYTES;
     }
 
-    /** Returns the size of the current frame. */
-    public int size() {
-        return buffer.position();
-    }
-
     /**
      * Adds a message to the current frame.
      *

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drydock.engine.balance.Priorities;
+import dev.drydock.live.http.Draws;
 import dev.drydock.live.plan.BalancerPart;
 import dev.drydock.live.plan.BalancerPart.BoardPlan;
 import dev.drydock.live.plan.Plans;
@@ -12,6 +13,7 @@ import dev.drydock.live.service.TestServers;
 import dev.drydock.live.service.TestServers.TestProcess;
 import dev.drydock.protocol.balance.Policy.Hears;
 import dev.drydock.protocol.balance.PolicyProvider;
+import dev.drydock.protocol.balance.Setup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -69,7 +71,7 @@ class EveryPolicyTest {
             BalancerPart part = part(provider.name(), Plans.json().valueToTree(provider.defaults()), 1, board, servers);
             if (hears(provider).contains(Hears.WORK)) {
                 refused.add(provider.name());
-                assertThatThrownBy(() -> Policies.require(part))
+                assertThatThrownBy(() -> create(part))
                         .isInstanceOf(IllegalArgumentException.class)
                         .hasMessageContaining("the policy " + provider.name() + " needs the")
                         .hasMessageContaining("in a live run");
@@ -92,24 +94,29 @@ class EveryPolicyTest {
     @Test
     void whatSeveralBalancersCannotKnowIsRefusedUnlessServersReport() throws Exception {
         List<ServerPart> servers = List.of(TestServers.server(0), TestServers.server(1));
-        Policies.require(part("jsq", null, 1, Optional.empty(), servers));
-        Policies.require(part("jsq", null, 2, BOARD, servers));
-        assertThatThrownBy(() -> Policies.require(part("jsq", null, 2, Optional.empty(), servers)))
+        create(part("jsq", null, 1, Optional.empty(), servers));
+        create(part("jsq", null, 2, BOARD, servers));
+        assertThatThrownBy(() -> create(part("jsq", null, 2, Optional.empty(), servers)))
                 .hasMessageContaining("which 2 balancers cannot know");
     }
 
     @Test
     void optionsAreBoundAndWrongOnesRefused() throws Exception {
         List<ServerPart> servers = List.of(TestServers.server(0), TestServers.server(1));
-        Policies.require(part("power-of-d", Plans.json().createObjectNode().put("d", 5), 1, Optional.empty(), servers));
-        assertThatThrownBy(() -> Policies.require(
+        create(part("power-of-d", Plans.json().createObjectNode().put("d", 5), 1, Optional.empty(), servers));
+        assertThatThrownBy(() -> create(
                         part("power-of-d", Plans.json().createObjectNode().put("d", 0), 1, Optional.empty(), servers)))
                 .hasMessageContaining("d must be between 1 and 10000");
-        assertThatThrownBy(() -> Policies.require(
+        assertThatThrownBy(() -> create(
                         part("power-of-d", Plans.json().createObjectNode().put("e", 1), 1, Optional.empty(), servers)))
                 .hasMessageContaining("invalid options for policy power-of-d");
-        assertThatThrownBy(() -> Policies.require(part("round-robbin", null, 1, Optional.empty(), servers)))
+        assertThatThrownBy(() -> create(part("round-robbin", null, 1, Optional.empty(), servers)))
                 .hasMessageContaining("unknown policy 'round-robbin'; use one of")
                 .hasMessageContaining("round-robin");
+    }
+
+    private static void create(BalancerPart part) {
+        Policies.create(
+                part, new Setup(part.number(), part.count(), part.zone(), part.zones(), new Draws(part.seed())));
     }
 }

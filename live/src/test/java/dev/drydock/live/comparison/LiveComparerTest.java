@@ -230,10 +230,12 @@ class LiveComparerTest {
 
     @Test
     void aMachineThatChangesFromTrialToTrialIsNotTrusted() {
-        TreeMap<String, String> none = new TreeMap<>();
-        VariantRecord slow = new Runs(1, 1.3).variant(none, 6);
-        VariantRecord fast = new Runs(2, 1).variant(none, 6);
-        LiveComparison.AgainstItself same = SplitTrials.between(slow, fast, Tolerances.DEFAULT, 0.95);
+        List<Double> alternating = List.of(6.5e6, 5.0e6, 6.6e6, 5.2e6, 6.4e6, 4.8e6);
+        VariantRecord variant = new Runs(1, 1)
+                .variant(new TreeMap<>(), 6)
+                .withSummary(
+                        List.of(Summaries.summarise(Measures.named("write.p50").orElseThrow(), alternating, 0.95)));
+        LiveComparison.AgainstItself same = SplitTrials.of(variant, Tolerances.DEFAULT, 0.95);
         assertThat(same.status()).isEqualTo(Verdict.Status.BROKEN);
         assertThat(same.sentence())
                 .startsWith("This comparison cannot be trusted")
@@ -333,7 +335,7 @@ class LiveComparerTest {
         files.write(comparison);
         files.write(Runs.NOTHING_SEEN);
         List<LatencyBlock> blocks = new Runs(3, 1).run(2).blocks();
-        files.write(blocks);
+        files.write(blocks, 0, 10_000_000_000L);
         assertThat(files.comparison()).contains(comparison);
         assertThat(files.live()).contains(Runs.NOTHING_SEEN);
         assertThat(files.blocks()).isEqualTo(blocks);

@@ -36,19 +36,10 @@ class IdleProcess implements FleetProcess {
     public void kill() {}
 
     @Override
-    public void stop(long graceNanos) {}
-
-    @Override
     public void pause() {}
 
     @Override
     public void unpause() {}
-
-    @Override
-    public void disconnect() {}
-
-    @Override
-    public void connect() {}
 
     @Override
     public void limitProcessors(double processors) {}

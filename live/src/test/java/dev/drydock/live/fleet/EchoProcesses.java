@@ -15,6 +15,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
@@ -45,7 +46,7 @@ public final class EchoProcesses {
                 false);
         ProcessPlan plan =
                 new ProcessPlan(run, "n" + (index + 1), TOKEN, fleet.address(index, Port.CONTROL), watchdogNanos, part);
-        return new FleetProcessSpec(index, plan, 0, 256L << 20, 64L << 20);
+        return new FleetProcessSpec(index, plan, 0, 256L << 20, 64L << 20, Optional.empty(), Optional.empty());
     }
 
     /** Returns true if a process answers; false if it refuses or breaks the connection. */

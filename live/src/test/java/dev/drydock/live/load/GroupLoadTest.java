@@ -81,7 +81,7 @@ class GroupLoadTest {
             assertThat(results.operations()).hasSize(300);
             assertThat(results.operations()).anyMatch(each -> each.operation().outcome() == Outcome.OK);
             assertThat(results.finalReads()).hasSize(5);
-            Verdict verdict = HistoryChecks.linearizable(results.history());
+            Verdict verdict = HistoryChecks.linearizable(Runs.history(results));
             assertThat(verdict.status()).as(verdict.detail()).isNotEqualTo(Verdict.Status.BROKEN);
         } finally {
             for (AutoCloseable each : running.reversed()) {

@@ -1,5 +1,6 @@
 package dev.drydock.live.load;
 
+import dev.drydock.live.outcome.TrialData.Attempted;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.LoadBounds;
 import dev.drydock.live.plan.Longs;
@@ -11,6 +12,13 @@ import dev.drydock.live.plan.StoreLoadPart.Site;
 import dev.drydock.live.plan.StoreScript;
 import dev.drydock.live.plan.StoreScript.Kind;
 import dev.drydock.live.service.HangGuard;
+import dev.drydock.record.History;
+import dev.drydock.record.Operation;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -19,6 +27,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Load scripts for tests, and their results. */
 final class Runs {
@@ -88,7 +97,7 @@ final class Runs {
         try (StoreLoad load = new StoreLoad(part)) {
             load.begin(System.nanoTime());
             awaitOver(load);
-            return LoadResults.of(load);
+            return results(load);
         }
     }
 
@@ -99,5 +108,24 @@ final class Runs {
     /** Waits until a load has reached this progress. */
     static void await(Generator load, Predicate<Generator.Progress> far) {
         HangGuard.await("progress of the load", () -> far.test(load.progress()));
+    }
+
+    /** Returns the results so far of a generator in this process. */
+    static LoadResults results(Generator generator) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try {
+            generator.result(out);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return LoadResults.parse(out.toString(StandardCharsets.UTF_8).lines().toList());
+    }
+
+    /** Returns all operations of a store's clients, including the final reads, in order of invocation. */
+    static History history(LoadResults results) {
+        return new History(Stream.concat(results.operations().stream(), results.finalReads().stream())
+                .map(Attempted::operation)
+                .sorted(Comparator.comparingLong(Operation::invokedNanos))
+                .toList());
     }
 }

@@ -61,7 +61,7 @@ class StoreLoadTest {
 
     /** On a busy machine everything may happen at the same time, which can be too much for the search to decide. */
     private static void assertNothingContradicts(LoadResults results) {
-        Verdict verdict = HistoryChecks.linearizable(results.history());
+        Verdict verdict = HistoryChecks.linearizable(Runs.history(results));
         assertThat(verdict.status()).as(verdict.detail()).isNotEqualTo(Verdict.Status.BROKEN);
     }
 
@@ -96,7 +96,7 @@ class StoreLoadTest {
         try (StoreLoad load = new StoreLoad(part)) {
             load.begin(System.nanoTime());
             Runs.await(load, progress -> progress.done() >= done);
-            return LoadResults.of(load);
+            return Runs.results(load);
         }
     }
 
@@ -120,7 +120,7 @@ class StoreLoadTest {
             stallOver.complete(true);
             Runs.awaitOver(load);
 
-            assertThat(LoadResults.of(load).operations())
+            assertThat(Runs.results(load).operations())
                     .extracting(Attempted::operation)
                     .hasSize(300)
                     .allSatisfy(each -> {
@@ -287,7 +287,7 @@ class StoreLoadTest {
             Runs.await(load, progress -> progress.failed() > failed);
             silent.set(false);
             Runs.await(load, progress -> progress.done() >= 3);
-            LoadResults results = LoadResults.of(load);
+            LoadResults results = Runs.results(load);
 
             List<Operation> operations = results.operations().stream()
                     .filter(each -> each.endedNanos() < Long.MAX_VALUE)
@@ -350,7 +350,7 @@ class StoreLoadTest {
             Runs.awaitOver(load);
 
             assertThat(reached.get()).isZero();
-            assertThat(LoadResults.of(load).operations())
+            assertThat(Runs.results(load).operations())
                     .noneMatch(each -> each.operation().outcome() == Outcome.INFO);
             assertThatThrownBy(() -> load.begin(0)).isInstanceOf(IllegalArgumentException.class);
             assertThatThrownBy(() -> load.clients.members(List.of(9), false))
@@ -406,7 +406,7 @@ class StoreLoadTest {
             long end = load.end();
 
             assertThat(end).isBetween(start, System.nanoTime());
-            assertThat(LoadResults.of(load).operations())
+            assertThat(Runs.results(load).operations())
                     .hasSizeGreaterThanOrEqualTo(20)
                     .allMatch(each -> each.operation().invokedNanos() <= end - start);
         }
@@ -419,13 +419,13 @@ class StoreLoadTest {
             load.begin(System.nanoTime());
             Runs.awaitOver(load);
             assertThat(load.finalReads()).isEqualTo(new StoreLoad.Read(5, 5));
-            LoadResults results = LoadResults.of(load);
+            LoadResults results = Runs.results(load);
 
             assertThat(results.operations()).hasSize(200);
             assertThat(results.finalReads())
                     .extracting(read -> read.operation().action().key())
                     .containsExactlyInAnyOrder("k0", "k1", "k2", "k3", "k4");
-            assertThat(results.history().operations()).hasSize(205);
+            assertThat(Runs.history(results).operations()).hasSize(205);
             assertNothingContradicts(results);
             assertThatThrownBy(load::finalReads).isInstanceOf(IllegalArgumentException.class);
         }
@@ -443,10 +443,11 @@ class StoreLoadTest {
             lost[0] = true;
             load.finalReads();
 
-            LoadResults results = LoadResults.of(load);
+            LoadResults results = Runs.results(load);
             assertThat(results.finalReads().getFirst().operation().action())
                     .isEqualTo(new Action.Read("k7", Optional.empty()));
-            assertThat(HistoryChecks.linearizable(results.history()).status()).isEqualTo(Verdict.Status.BROKEN);
+            assertThat(HistoryChecks.linearizable(Runs.history(results)).status())
+                    .isEqualTo(Verdict.Status.BROKEN);
         }
     }
 
@@ -462,7 +463,7 @@ class StoreLoadTest {
             dead[0] = true;
 
             assertThat(load.finalReads()).isEqualTo(new StoreLoad.Read(5, 0));
-            assertThat(LoadResults.of(load).finalReads())
+            assertThat(Runs.results(load).finalReads())
                     .hasSize(5)
                     .noneMatch(read -> read.operation().outcome() == Outcome.OK);
         }

@@ -47,7 +47,7 @@ class TrafficLoadTest {
         try (TrafficLoad load = new TrafficLoad(part)) {
             load.begin(System.nanoTime() + 20 * MILLI);
             Runs.awaitOver(load);
-            return LoadResults.of(load);
+            return Runs.results(load);
         }
     }
 
@@ -169,7 +169,7 @@ class TrafficLoadTest {
             Runs.await(load, progress -> progress.done() >= 20);
             long end = load.end();
 
-            assertThat(LoadResults.of(load).requests())
+            assertThat(Runs.results(load).requests())
                     .hasSizeGreaterThanOrEqualTo(20)
                     .allMatch(each -> each.request().arrivedNanos() <= end - start);
         }
@@ -202,7 +202,7 @@ class TrafficLoadTest {
                 long took = System.nanoTime() - start;
 
                 // Two clients, at least 10 ms each.
-                int count = LoadResults.of(load).requests().size();
+                int count = Runs.results(load).requests().size();
                 assertThat((long) count).isBetween(7L, 2 * (took / (10 * MILLI) + 1));
                 // The script starts again at its end.
                 assertThat(calls.stream().map(call -> call.headers().get("x-drydock-work")))

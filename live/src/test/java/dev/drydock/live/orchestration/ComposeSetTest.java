@@ -19,7 +19,18 @@ class ComposeSetTest {
     private static final View RUNS = new View(State.RUNNING, Health.NONE, 0);
 
     private static LiveWorkload service(String name, int replicas, After... after) {
-        return LiveWorkload.of(name, replicas, StandIn.PLAIN).started(List.of(after), EngineRestart.NO);
+        LiveWorkload plain = LiveWorkload.of(name, replicas, StandIn.PLAIN);
+        return new LiveWorkload(
+                name,
+                replicas,
+                plain.process(),
+                plain.health(),
+                plain.stopGraceNanos(),
+                plain.reserved(),
+                plain.limits(),
+                EngineRestart.NO,
+                List.of(after),
+                plain.terms());
     }
 
     @Test

@@ -146,7 +146,14 @@ class LiveCausesTest {
         action(1_000, ControllerAction.What.CONDITION, "api-s2", state.name());
         action(2_000, ControllerAction.What.CONDITION, "api-s2", ServerState.WELL.name());
         List<TrialData.Server> servers = List.of(new TrialData.Server("api-s1", 1), new TrialData.Server("api-s2", 1));
-        TrialData.Served served = new TrialData.Served("api", List.of(requests), servers, List.of("api-b1"));
+        TrialData.Served served = new TrialData.Served(
+                "api",
+                List.of(requests),
+                servers,
+                List.of("api-b1"),
+                requests.length,
+                Optional.empty(),
+                TrialData.Calls.NONE);
         return LiveOutcome.of(new TrialData(
                         1,
                         1,
@@ -194,7 +201,7 @@ class LiveCausesTest {
             String cause) {
         Optional<Symptom> symptom = Optional.of(new Symptom(status, server, broken));
 
-        TrialRecord trial = service(state, new Request(at * MILLI, (at + 100) * MILLI, ended, 0, attempts, symptom));
+        TrialRecord trial = service(state, new Request(at * MILLI, (at + 100) * MILLI, ended, 0, attempts, symptom, 0));
 
         assertThat(trial.causes()).singleElement().satisfies(count -> {
             assertThat(count.cause().name()).isEqualTo(cause);
@@ -206,11 +213,11 @@ class LiveCausesTest {
     void causesAddUpToTheLostRequestsAndTimesToTheLatency() {
         TrialRecord trial = service(
                 ServerState.SILENT,
-                new Request(100 * MILLI, 150 * MILLI, Ended.OK, 40 * MILLI, 1),
-                new Request(200 * MILLI, 210 * MILLI, Ended.FAILED, 0, 1),
-                new Request(300 * MILLI, 310 * MILLI, Ended.TIMED_OUT, 0, 1),
-                new Request(1_500 * MILLI, Long.MAX_VALUE, Ended.TIMED_OUT, 0, 0),
-                new Request(21_000 * MILLI, 21_001 * MILLI, Ended.FAILED, 0, 1));
+                new Request(100 * MILLI, 150 * MILLI, Ended.OK, 40 * MILLI, 1, Optional.empty(), 0),
+                new Request(200 * MILLI, 210 * MILLI, Ended.FAILED, 0, 1, Optional.empty(), 0),
+                new Request(300 * MILLI, 310 * MILLI, Ended.TIMED_OUT, 0, 1, Optional.empty(), 0),
+                new Request(1_500 * MILLI, Long.MAX_VALUE, Ended.TIMED_OUT, 0, 0, Optional.empty(), 0),
+                new Request(21_000 * MILLI, 21_001 * MILLI, Ended.FAILED, 0, 1, Optional.empty(), 0));
 
         for (String measure : List.of(Measures.ERRORS, Measures.UNFINISHED)) {
             assertThat(trial.causes().stream()
@@ -280,8 +287,8 @@ class LiveCausesTest {
         events.add(new LiveEvent(BEGAN + 3_000 * MILLI, "api-s2", LiveEvent.What.READY, "", 0));
         Optional<Symptom> refused = Optional.of(new Symptom(503, "s2", Symptom.Broken.REFUSED));
 
-        TrialRecord trial =
-                service(ServerState.CRASHED, new Request(at * MILLI, (at + 1) * MILLI, Ended.REJECTED, 0, 1, refused));
+        TrialRecord trial = service(
+                ServerState.CRASHED, new Request(at * MILLI, (at + 1) * MILLI, Ended.REJECTED, 0, 1, refused, 0));
 
         assertThat(trial.causes()).extracting(count -> count.cause().name()).containsExactly(cause);
     }

@@ -200,12 +200,18 @@ class LiveOutcomeTest {
     void aServiceIsMeasuredAsASimulatedOne() {
         List<Request> requests = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
-            requests.add(new Request(100 + 90 * i, 100 + 90 * i + 30, Ended.OK, 10, 1));
+            requests.add(new Request(100 + 90 * i, 100 + 90 * i + 30, Ended.OK, 10, 1, Optional.empty(), 0));
         }
-        requests.add(new Request(500, 520, Ended.REJECTED, 0, 2));
-        requests.add(new Request(980, Long.MAX_VALUE, Ended.TIMED_OUT, 0, 1));
+        requests.add(new Request(500, 520, Ended.REJECTED, 0, 2, Optional.empty(), 0));
+        requests.add(new Request(980, Long.MAX_VALUE, Ended.TIMED_OUT, 0, 1, Optional.empty(), 0));
         Served api = new Served(
-                "api", requests, List.of(new Server("api-s1", 1), new Server("api-s2", 2)), List.of("api-b1"));
+                "api",
+                requests,
+                List.of(new Server("api-s1", 1), new Server("api-s2", 2)),
+                List.of("api-b1"),
+                requests.size(),
+                Optional.empty(),
+                TrialData.Calls.NONE);
         List<CounterReading> counted = List.of(
                 counted(
                         "api-s1",

@@ -68,7 +68,7 @@ class ServicePlansTest {
                 .with(CheckOptions.DEFAULTS)
                 .with(EjectionOptions.DEFAULTS)
                 .with(Panic.DEFAULTS)
-                .with(SlowStart.over(Duration.ofMillis(1_500)));
+                .with(new SlowStart(Duration.ofMillis(1_500), 1, 0.1));
         return new BalancerPart(
                 "api",
                 1,

@@ -56,12 +56,4 @@ public record EPaxosOptions(
         requireAtLeast(1, checkpointEvery, "checkpointEvery");
         requireAtLeast(0, maxRetained, "maxRetained");
     }
-
-    /**
-     * Returns these options with checkpoints after {@code every} executed commands, and {@code retained} kept
-     * instances.
-     */
-    public EPaxosOptions withCheckpoints(int every, int retained) {
-        return with().checkpointEvery(every).maxRetained(retained).build();
-    }
 }

@@ -132,14 +132,4 @@ public record MultiPaxosOptions(
     public QuorumSystem quorums() {
         return QuorumSystem.of(phase1Quorum, phase2Quorum, grid);
     }
-
-    /** Returns these options with another leader timeout and another heartbeat interval. */
-    public MultiPaxosOptions withTimeouts(TimeRange timeout, Duration beat) {
-        return with().leaderTimeout(timeout).heartbeat(beat).build();
-    }
-
-    /** Returns these options with quorums of these sizes; 0 for majorities. */
-    public MultiPaxosOptions withQuorums(int phase1, int phase2) {
-        return with().phase1Quorum(phase1).phase2Quorum(phase2).build();
-    }
 }

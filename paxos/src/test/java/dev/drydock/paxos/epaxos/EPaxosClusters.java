@@ -26,7 +26,10 @@ final class EPaxosClusters {
     static final EPaxosOptions LOCAL = EPaxosOptions.DEFAULTS
             .withResend(Duration.ofMillis(50))
             .withRecoveryTimeout(TimeRange.millis(150, 300))
-            .withCheckpoints(200, 100);
+            .with()
+            .checkpointEvery(200)
+            .maxRetained(100)
+            .build();
 
     private EPaxosClusters() {}
 

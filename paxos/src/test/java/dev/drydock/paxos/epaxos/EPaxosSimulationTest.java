@@ -36,8 +36,13 @@ class EPaxosSimulationTest {
         int acknowledged = 0;
         long slow = 0;
         for (int seed = 0; seed < 20; seed++) {
-            Group<EPaxosState, EPaxosMessage> group =
-                    EPaxosWords.group(3, new EPaxos(EPaxosWords.OPTIONS.withCheckpoints(100_000, 0)));
+            Group<EPaxosState, EPaxosMessage> group = EPaxosWords.group(
+                    3,
+                    new EPaxos(EPaxosWords.OPTIONS
+                            .with()
+                            .checkpointEvery(100_000)
+                            .maxRetained(0)
+                            .build()));
             new RandomSchedule(group, EPaxosWords.ODDS.withParts(3), seed).run(2_000);
             group.startAll();
             acknowledged += group.acknowledged();

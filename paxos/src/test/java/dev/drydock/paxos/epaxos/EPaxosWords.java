@@ -34,7 +34,10 @@ public final class EPaxosWords implements FamilyWords<EPaxosState, EPaxosMessage
     static final EPaxosOptions OPTIONS = EPaxosOptions.DEFAULTS
             .withResend(Duration.ofMillis(100))
             .withRecoveryTimeout(TimeRange.millis(100, 200))
-            .withCheckpoints(5, 5);
+            .with()
+            .checkpointEvery(5)
+            .maxRetained(5)
+            .build();
 
     /** Opens a group that runs EPaxos, or a variant of it, and checks all laws. */
     static Group<EPaxosState, EPaxosMessage> group(int size, Protocol<EPaxosState, EPaxosMessage> protocol) {
@@ -59,12 +62,13 @@ public final class EPaxosWords implements FamilyWords<EPaxosState, EPaxosMessage
 
     @Override
     public Protocol<EPaxosState, EPaxosMessage> protocol(List<String> options) {
-        EPaxosOptions chosen = OPTIONS.withCheckpoints(1_000, 0);
+        EPaxosOptions chosen =
+                OPTIONS.with().checkpointEvery(1_000).maxRetained(0).build();
         for (String option : options) {
             if (!option.equals("checkpoints")) {
                 throw new IllegalArgumentException("EPaxos has no option " + option);
             }
-            chosen = chosen.withCheckpoints(1, 0);
+            chosen = chosen.with().checkpointEvery(1).maxRetained(0).build();
         }
         return new EPaxos(chosen);
     }

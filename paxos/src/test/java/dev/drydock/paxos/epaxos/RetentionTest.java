@@ -10,8 +10,13 @@ class RetentionTest {
     /** n3 is down, and n2 always hears of a checkpoint of n1 before it can execute the last command in it. */
     @Test
     void aReplicaThatAlwaysLagsStillDropsInstances() {
-        Group<EPaxosState, EPaxosMessage> group =
-                EPaxosWords.group(3, new EPaxos(EPaxosOptions.DEFAULTS.withCheckpoints(1, 0)));
+        Group<EPaxosState, EPaxosMessage> group = EPaxosWords.group(
+                3,
+                new EPaxos(EPaxosOptions.DEFAULTS
+                        .with()
+                        .checkpointEvery(1)
+                        .maxRetained(0)
+                        .build()));
         group.startAll();
         group.crash(3);
         for (int write = 1; write <= 30; write++) {

@@ -13,10 +13,16 @@ class MultiPaxosOptionsTest {
     @Test
     void saysWhichOptionIsWrongAndWhy() {
         assertRefused(
-                () -> SOME.withTimeouts(TimeRange.millis(0, 10), Duration.ofMillis(5)),
+                () -> SOME.with()
+                        .leaderTimeout(TimeRange.millis(0, 10))
+                        .heartbeat(Duration.ofMillis(5))
+                        .build(),
                 "leaderTimeout must be longer than 0, or nodes would start elections without end");
         assertRefused(
-                () -> SOME.withTimeouts(TimeRange.millis(150, 300), Duration.ofMillis(150)),
+                () -> SOME.with()
+                        .leaderTimeout(TimeRange.millis(150, 300))
+                        .heartbeat(Duration.ofMillis(150))
+                        .build(),
                 "heartbeat must be shorter than the shortest leaderTimeout, or followers would depose a healthy leader;"
                         + " it is 150 ms, and the shortest leaderTimeout is 150 ms");
         assertRefused(() -> SOME.withWindow(0), "window must be at least 1, not 0");
@@ -34,9 +40,12 @@ class MultiPaxosOptionsTest {
 
     @Test
     void aGroupWhoseQuorumsNeedNotIntersectIsRefusedBeforeItStarts() {
-        assertThatNoException().isThrownBy(() -> MultiPaxosClusters.group(SOME.withQuorums(9, 2), 10));
+        assertThatNoException()
+                .isThrownBy(() -> MultiPaxosClusters.group(
+                        SOME.with().phase1Quorum(9).phase2Quorum(2).build(), 10));
         assertRefused(
-                () -> MultiPaxosClusters.group(SOME.withQuorums(6, 2), 10),
+                () -> MultiPaxosClusters.group(
+                        SOME.with().phase1Quorum(6).phase2Quorum(2).build(), 10),
                 "phase-1 quorums of 6 and phase-2 quorums of 2 of 10 acceptors need not intersect: phase1Quorum and"
                         + " phase2Quorum must add up to more than 10");
         assertRefused(

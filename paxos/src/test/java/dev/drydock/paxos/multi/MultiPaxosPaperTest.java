@@ -206,7 +206,7 @@ class MultiPaxosPaperTest {
     /** FP: a leader needs a phase-1 quorum, and "phase-2 quorums need not intersect with each other". */
     @Test
     void smallPhase2QuorumsChooseAndLargePhase1QuorumsElect() {
-        Steps node = Steps.boot(OPTIONS.withQuorums(4, 2), 5)
+        Steps node = Steps.boot(OPTIONS.with().phase1Quorum(4).phase2Quorum(2).build(), 5)
                 .timeout(MultiPaxosTimer.LEADER)
                 .persisted()
                 .receive(2, promise())

@@ -39,7 +39,11 @@ class MultiPaxosScheduleTest {
 
     @Property(tries = 60)
     void keepsItsPromisesWithSmallPhase2Quorums(@ForAll long seed, @ForAll boolean small) {
-        play(seed, 5, options(small, false).withQuorums(4, 2), MultiPaxosWords.ODDS);
+        play(
+                seed,
+                5,
+                options(small, false).with().phase1Quorum(4).phase2Quorum(2).build(),
+                MultiPaxosWords.ODDS);
     }
 
     @Property(tries = 60)

@@ -96,7 +96,7 @@ class SeededMistakesTest {
     /** Phase-2 quorums of two and phase-1 quorums of two among five acceptors, which the options refuse. */
     @Test
     void quorumsThatNeedNotIntersectAreFound() {
-        MultiPaxosOptions apart = OPTIONS.withQuorums(2, 2);
+        MultiPaxosOptions apart = OPTIONS.with().phase1Quorum(2).phase2Quorum(2).build();
         assertThat(apart.quorums().objection(5)).isPresent();
         assertThat(seedsUntilFound(300, new MultiPaxos(apart), MultiPaxosWords.ODDS))
                 .isLessThan(300);

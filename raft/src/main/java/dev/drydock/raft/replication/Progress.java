@@ -77,13 +77,6 @@ public record Progress(
         return marks.former() > 0 && sequence <= marks.former();
     }
 
-    /**
-     * Returns the progress of an active follower that has all entries up to an index and has answered its only message.
-     */
-    public static Progress settled(long index) {
-        return new Progress(index, index + 1, false, 0, 1, 1, 0, new Marks(0, 0, true, 0), Optional.empty());
-    }
-
     /** Whether entries may be sent now: when probing, one message at a time; otherwise within these limits. */
     public boolean maySend(int maxInflightAppends, int maxInflightBytes) {
         return probing ? probe <= answered : sent - answered < maxInflightAppends && inflightBytes < maxInflightBytes;

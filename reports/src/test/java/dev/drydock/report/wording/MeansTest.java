@@ -73,14 +73,10 @@ class MeansTest {
     void theFilesCountThem() throws IOException {
         StringBuilder measures = new StringBuilder();
         CsvReport.measures(one(), measures);
-        StringBuilder samples = new StringBuilder();
-        CsvReport.samples(one(), samples);
 
         assertThat(measures.toString().lines())
                 .anyMatch(line -> line.contains("firstLeader") && line.endsWith(",0,2"))
                 .anyMatch(line -> line.contains("cas.p99") && line.endsWith(",1,0"));
-        assertThat(samples.toString().lines()).anyMatch(line -> line.endsWith("firstLeader,2000000000,0"));
-        assertThat(samples.toString().lines()).anyMatch(line -> line.endsWith("firstLeader,5000000000,1"));
     }
 
     @Test

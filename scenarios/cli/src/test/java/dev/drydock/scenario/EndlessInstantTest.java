@@ -15,6 +15,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -60,7 +62,14 @@ class EndlessInstantTest {
     void thePlayerGetsTheCure() {
         Player player = new Player(InlineTrials.PROTOCOLS, name -> name);
         player.open(new Situation.OfTrial(
-                "loop", InlineTrials.text(REFUSED_AT_ONCE), List.of(), 1, 1, OptionalLong.empty()));
+                "loop",
+                InlineTrials.text(REFUSED_AT_ONCE),
+                List.of(),
+                1,
+                1,
+                OptionalLong.empty(),
+                Optional.empty(),
+                OptionalInt.empty()));
         assertThatThrownBy(() -> player.advance(() -> false))
                 .isInstanceOf(InputException.class)
                 .hasMessageContaining(CURE);

@@ -47,11 +47,6 @@ public final class ExpectParser {
      *
      * @throws IllegalArgumentException if the text is not an expectation, with a message for the user
      */
-    public static Expect parse(String text) {
-        return parse(text, Measures.catalogue());
-    }
-
-    /** Like {@link #parse(String)}, with the measures of plug-ins. */
     public static Expect parse(String text, MeasureCatalogue measures) {
         int with = text.indexOf(WITH);
         return with < 0

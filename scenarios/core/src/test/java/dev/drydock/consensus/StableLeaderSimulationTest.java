@@ -60,7 +60,11 @@ class StableLeaderSimulationTest {
 
     private static final TimeRange TIMEOUT = new TimeRange(100 * SECOND, 200 * SECOND);
     private static final Duration HEARTBEAT = Duration.ofSeconds(90);
-    private static final MultiPaxosOptions PAXOS = MultiPaxosOptions.DEFAULTS.withTimeouts(TIMEOUT, HEARTBEAT);
+    private static final MultiPaxosOptions PAXOS = MultiPaxosOptions.DEFAULTS
+            .with()
+            .leaderTimeout(TIMEOUT)
+            .heartbeat(HEARTBEAT)
+            .build();
 
     /** A group by the name of its protocol, and how it serves reads if not by a round of heartbeats. */
     private static GroupSpec group(String protocol, int nodes) {
@@ -190,7 +194,8 @@ class StableLeaderSimulationTest {
     @ParameterizedTest
     @CsvSource({"2, 0.1111", "3, 0.2361", "4, 0.3790", "5, 0.5456", "6, 0.7456"})
     void smallerPhase2QuorumsAnswerSooner(int phase2, double expected) {
-        GroupSpec group = group(PAXOS.withQuorums(11 - phase2, phase2), 10);
+        GroupSpec group = group(
+                PAXOS.with().phase1Quorum(11 - phase2).phase2Quorum(phase2).build(), 10);
         assertLatency(commits(group, 10, exponential(10)), MEAN * expected);
     }
 

@@ -71,8 +71,8 @@ class EndingsTest {
 
         assertEnds(run, state, false);
         String checks = state == State.DOWN ? " operations were given up. " : " held. ";
-        assertThat(RunOutcome.sentence(run)).contains(" checks held").endsWith(checks + sentence);
-        assertThat(JsonReport.results(run).ending()).contains(sentence);
+        assertThat(RunOutcome.sentence(run, true)).contains(" checks held").endsWith(checks + sentence);
+        assertThat(JsonReport.results(run, null).ending()).contains(sentence);
     }
 
     @Test
@@ -80,7 +80,7 @@ class EndingsTest {
         RunRecord run = group("{ at: 1s, crash: [n1, n2, n3], for: 1s }");
 
         assertThat(endings(run)).isEmpty();
-        assertThat(RunOutcome.sentence(run)).endsWith(" held.");
+        assertThat(RunOutcome.sentence(run, true)).endsWith(" held.");
     }
 
     private static RunRecord group(String fault) {
@@ -165,7 +165,7 @@ class EndingsTest {
         RunRecord run = containers("kubernetes", "", "exits: { after: 50s }", "{ at: 10s, update: web }");
 
         assertEnds(run, State.CRASHING, false);
-        assertThat(RunOutcome.sentence(run)).endsWith(" web keeps crashing.");
+        assertThat(RunOutcome.sentence(run, true)).endsWith(" web keeps crashing.");
     }
 
     @Test
@@ -234,7 +234,7 @@ class EndingsTest {
                 """);
 
         assertThat(RunVerdict.isAsExpected(run)).isTrue();
-        assertThat(RunOutcome.sentence(run))
+        assertThat(RunOutcome.sentence(run, true))
                 .containsPattern("With .*2, api is down at the end, with no server that answers\\.$");
     }
 }

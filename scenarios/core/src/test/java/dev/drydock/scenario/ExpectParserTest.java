@@ -3,6 +3,7 @@ package dev.drydock.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.drydock.record.Measures;
 import dev.drydock.scenario.Expect.Bound;
 import dev.drydock.verdict.Bound.Comparison;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ class ExpectParserTest {
         "bytes < 1KiB, bytes, LESS, 1024"
     })
     void readsBounds(String text, String measure, Comparison comparison, double bound) {
-        Bound parsed = (Bound) ExpectParser.parse(text);
+        Bound parsed = (Bound) ExpectParser.parse(text, Measures.catalogue());
 
         assertThat(parsed.measure().name()).isEqualTo(measure);
         assertThat(parsed.comparison()).isEqualTo(comparison);
@@ -37,11 +38,13 @@ class ExpectParserTest {
 
     @Test
     void readsChecks() {
-        assertThat(ExpectParser.parse("linearizable")).isEqualTo(new Expect.Holds("linearizable"));
-        assertThat(ExpectParser.parse("invariants")).isEqualTo(new Expect.Holds("invariants"));
-        assertThat(ExpectParser.parse("complete")).isEqualTo(new Expect.Holds("complete"));
-        assertThat(ExpectParser.parse("not  complete")).isEqualTo(new Expect.Fails("complete"));
-        assertThat(ExpectParser.parse("complete or not")).isEqualTo(new Expect.Either("complete"));
+        assertThat(ExpectParser.parse("linearizable", Measures.catalogue()))
+                .isEqualTo(new Expect.Holds("linearizable"));
+        assertThat(ExpectParser.parse("invariants", Measures.catalogue())).isEqualTo(new Expect.Holds("invariants"));
+        assertThat(ExpectParser.parse("complete", Measures.catalogue())).isEqualTo(new Expect.Holds("complete"));
+        assertThat(ExpectParser.parse("not  complete", Measures.catalogue())).isEqualTo(new Expect.Fails("complete"));
+        assertThat(ExpectParser.parse("complete or not", Measures.catalogue()))
+                .isEqualTo(new Expect.Either("complete"));
     }
 
     @ParameterizedTest
@@ -62,7 +65,7 @@ class ExpectParserTest {
                 "write.p99 < 3s < 4s"
             })
     void refusesWhatIsNone(String text) {
-        assertThatThrownBy(() -> ExpectParser.parse(text))
+        assertThatThrownBy(() -> ExpectParser.parse(text, Measures.catalogue()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .message()
                 .isNotBlank();

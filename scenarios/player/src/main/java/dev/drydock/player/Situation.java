@@ -34,17 +34,6 @@ public sealed interface Situation {
         public OfTrial {
             settings = List.copyOf(settings);
         }
-
-        /** A trial in which neither a message nor a shard is chosen. */
-        public OfTrial(
-                String name,
-                ScenarioText scenario,
-                List<String> settings,
-                int variant,
-                int trial,
-                OptionalLong atNanos) {
-            this(name, scenario, settings, variant, trial, atNanos, Optional.empty(), OptionalInt.empty());
-        }
     }
 
     /**

@@ -22,6 +22,7 @@ import dev.drydock.scenario.program.ProgramStarter;
 import dev.drydock.scenario.text.ScenarioText;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -129,7 +130,15 @@ class GuestPlayTest {
 
     private void begin(String more, String... settings) {
         ScenarioText text = new ScenarioText("two.yaml", SCENARIO + more);
-        player.open(new Situation.OfTrial("two.yaml", text, List.of(settings), 1, 1, OptionalLong.empty()));
+        player.open(new Situation.OfTrial(
+                "two.yaml",
+                text,
+                List.of(settings),
+                1,
+                1,
+                OptionalLong.empty(),
+                Optional.empty(),
+                OptionalInt.empty()));
     }
 
     private void open(String more, String... settings) {

@@ -10,6 +10,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -33,7 +35,15 @@ class PlayerTest {
 
     private static Player open(List<String> settings, int variant, int trial) {
         Player opened = new Player(Protocols.builtIn(), name -> name);
-        opened.open(new Situation.OfTrial("crash.yaml", SCENARIO, settings, variant, trial, OptionalLong.empty()));
+        opened.open(new Situation.OfTrial(
+                "crash.yaml",
+                SCENARIO,
+                settings,
+                variant,
+                trial,
+                OptionalLong.empty(),
+                Optional.empty(),
+                OptionalInt.empty()));
         assertThat(opened.advance(() -> false)).isFalse();
         return opened;
     }

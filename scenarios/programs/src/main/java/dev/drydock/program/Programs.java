@@ -32,11 +32,6 @@ public final class Programs implements ProgramStarter {
         this(launch -> new LateInput(Supervisor.start(launch), launch.seed()), Supervisor::whyUnavailable);
     }
 
-    /** Creates a starter with another way to run a program in virtual time. */
-    public Programs(Function<Launch, Child> virtual) {
-        this(virtual, Optional::empty);
-    }
-
     /** Creates a starter for a machine on which virtual time may be unavailable. */
     public Programs(Function<Launch, Child> virtual, Supplier<Optional<String>> whyNotVirtual) {
         this(virtual, whyNotVirtual, new ConcurrentHashMap<>());

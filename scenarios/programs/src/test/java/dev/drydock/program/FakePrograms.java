@@ -107,10 +107,12 @@ final class FakePrograms {
 
     RunRecord run(String... settings) {
         return read(
-                        new Programs(launch -> {
-                            booted.add(new Node());
-                            return booted.getLast();
-                        }),
+                        new Programs(
+                                launch -> {
+                                    booted.add(new Node());
+                                    return booted.getLast();
+                                },
+                                Optional::empty),
                         settings)
                 .run();
     }

@@ -143,11 +143,6 @@ public record Cures(
         public boolean lacksMargin() {
             return caveats.stream().anyMatch(each -> each != Caveat.NEEDS_CODE && each != Caveat.ENDS_AFFINITY);
         }
-
-        /** Creates a cure without lines for proxies. */
-        public Cure(List<String> set, boolean capacity, Shift shift, List<Shift> worse) {
-            this(set, capacity, shift, worse, List.of(), List.of());
-        }
     }
 
     /**

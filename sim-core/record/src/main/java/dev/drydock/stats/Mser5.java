@@ -24,7 +24,7 @@ public final class Mser5 {
      * 2) or has no steady state; also empty if there are fewer than ten batches.
      */
     public static OptionalInt truncation(double[] series) {
-        double[] batches = BatchMeans.means(series, BATCH);
+        double[] batches = batchMeans(series);
         if (batches.length < 10) {
             return OptionalInt.empty();
         }
@@ -47,5 +47,18 @@ public final class Mser5 {
             }
         }
         return 2 * best > batches.length ? OptionalInt.empty() : OptionalInt.of(best * BATCH);
+    }
+
+    /** Returns the means of successive batches; an incomplete batch at the end is dropped. */
+    private static double[] batchMeans(double[] series) {
+        double[] means = new double[series.length / BATCH];
+        for (int batch = 0; batch < means.length; batch++) {
+            double sum = 0;
+            for (int i = 0; i < BATCH; i++) {
+                sum += series[batch * BATCH + i];
+            }
+            means[batch] = sum / BATCH;
+        }
+        return means;
     }
 }

@@ -119,8 +119,13 @@ class CommonRandomNumbersTest {
                         Distribution.exponential(10.0 * MILLI),
                         Worlds.servers(3),
                         balancer(telling(clever, new ArrayList<>()), 1))
-                .withFanOut(Optional.of(new FanOutSpec(2, 1, FanOutSpec.Spread.DISTINCT)))
-                .withCalls(new CallsSpec(List.of(new CallSpec("db", 2, 1)), CallsSpec.Order.TOGETHER, false));
+                .withFanOut(Optional.of(
+                        new FanOutSpec(2, Optional.of(1), FanOutSpec.Spread.DISTINCT, false, Optional.empty())))
+                .withCalls(new CallsSpec(
+                        List.of(new CallSpec(
+                                "db", 2, Optional.of(1), Optional.empty(), Optional.empty(), Optional.empty())),
+                        CallsSpec.Order.TOGETHER,
+                        false));
         run(4, 0, 5 * SECOND, api, db);
         return inner.stream().map(Came::work).sorted().toList();
     }

@@ -51,7 +51,11 @@ class FanOutTest {
                 1,
                 0,
                 2_000 * SECOND,
-                fanned(new ArrivalSpec.Constant(2), leaf, 100, new FanOutSpec(100, 100, FanOutSpec.Spread.DISTINCT)));
+                fanned(
+                        new ArrivalSpec.Constant(2),
+                        leaf,
+                        100,
+                        new FanOutSpec(100, Optional.of(100), FanOutSpec.Spread.DISTINCT, false, Optional.empty())));
         double mean = record.measures().get("sojourn.mean") / MILLI;
         double slow = (mean - 1) / 99;
 
@@ -70,7 +74,7 @@ class FanOutTest {
                             new ArrivalSpec.Constant(1),
                             Distribution.exponential(10.0 * MILLI),
                             5,
-                            new FanOutSpec(5, need, FanOutSpec.Spread.DISTINCT)));
+                            new FanOutSpec(5, Optional.of(need), FanOutSpec.Spread.DISTINCT, false, Optional.empty())));
             double expected = 0;
             double variance = 0;
             for (int left = 5; left > 5 - need; left--) {
@@ -93,10 +97,10 @@ class FanOutTest {
         });
         ServiceSpec service =
                 service(new ArrivalSpec.Constant(10), Distribution.constant(MILLI), 4, balancer(first, 1));
-        Map<String, Long> distinct =
-                taken(service.withFanOut(Optional.of(new FanOutSpec(3, 3, FanOutSpec.Spread.DISTINCT))));
-        Map<String, Long> same =
-                taken(service.withFanOut(Optional.of(new FanOutSpec(3, 3, FanOutSpec.Spread.BY_POLICY))));
+        Map<String, Long> distinct = taken(service.withFanOut(
+                Optional.of(new FanOutSpec(3, Optional.of(3), FanOutSpec.Spread.DISTINCT, false, Optional.empty()))));
+        Map<String, Long> same = taken(service.withFanOut(
+                Optional.of(new FanOutSpec(3, Optional.of(3), FanOutSpec.Spread.BY_POLICY, false, Optional.empty()))));
 
         assertThat(distinct.get("s1")).isEqualTo(199);
         assertThat(distinct.values()).allSatisfy(count -> assertThat(count).isBetween(90L, 199L));
@@ -124,22 +128,24 @@ class FanOutTest {
                                 1,
                                 0,
                                 10 * SECOND,
-                                crowded.withFanOut(Optional.of(new FanOutSpec(2, 2, FanOutSpec.Spread.BY_POLICY))))
+                                crowded.withFanOut(Optional.of(new FanOutSpec(
+                                        2, Optional.of(2), FanOutSpec.Spread.BY_POLICY, false, Optional.empty()))))
                         .measures())
                 .containsEntry("errors", 1.0);
         assertThat(run(
                                 1,
                                 0,
                                 10 * SECOND,
-                                crowded.withFanOut(Optional.of(new FanOutSpec(2, 1, FanOutSpec.Spread.BY_POLICY))))
+                                crowded.withFanOut(Optional.of(new FanOutSpec(
+                                        2, Optional.of(1), FanOutSpec.Spread.BY_POLICY, false, Optional.empty()))))
                         .measures())
                 .containsEntry("errors", 0.0);
     }
 
     @Test
     void callsAreMadeAfterTheOwnWorkAndTogether() {
-        CallsSpec calls = new CallsSpec(
-                List.of(new CallSpec("db", 3, 3), new CallSpec("cache", 1, 1)), CallsSpec.Order.TOGETHER, false);
+        CallsSpec calls =
+                new CallsSpec(List.of(calling("db", 3, 3), calling("cache", 1, 1)), CallsSpec.Order.TOGETHER, false);
         TrialRecord record = tiers(calls);
 
         // 5 ms of its own work, then 20 ms at the slower of the two.
@@ -154,15 +160,15 @@ class FanOutTest {
 
     @Test
     void callsInTurnAddUp() {
-        CallsSpec calls = new CallsSpec(
-                List.of(new CallSpec("db", 3, 3), new CallSpec("cache", 1, 1)), CallsSpec.Order.IN_TURN, false);
+        CallsSpec calls =
+                new CallsSpec(List.of(calling("db", 3, 3), calling("cache", 1, 1)), CallsSpec.Order.IN_TURN, false);
 
         assertThat(tiers(calls).measures()).containsEntry("sojourn.mean", 27.0 * MILLI);
     }
 
     @Test
     void aCoreThatWaitsForCallsIsBusy() {
-        CallsSpec calls = new CallsSpec(List.of(new CallSpec("db", 3, 3)), CallsSpec.Order.TOGETHER, true);
+        CallsSpec calls = new CallsSpec(List.of(calling("db", 3, 3)), CallsSpec.Order.TOGETHER, true);
         TrialRecord record = tiers(calls);
 
         assertThat(record.measures()).containsEntry("sojourn.mean", 25.0 * MILLI);
@@ -196,10 +202,11 @@ class FanOutTest {
     void theLawsHoldUnderLoadInThreeTiers() {
         ServiceSpec front = service(new ArrivalSpec.Poisson(200), Distribution.exponential(3.0 * MILLI), 2, ANY)
                 .withCalls(new CallsSpec(
-                        List.of(new CallSpec("mid", 2, 1), new CallSpec("db", 1, 1)), CallsSpec.Order.IN_TURN, true));
+                        List.of(calling("mid", 2, 1), calling("db", 1, 1)), CallsSpec.Order.IN_TURN, true));
         ServiceSpec mid = inner("mid", Distribution.exponential(2.0 * MILLI), 3)
-                .withCalls(new CallsSpec(List.of(new CallSpec("db", 1, 1)), CallsSpec.Order.TOGETHER, false))
-                .withFanOut(Optional.of(new FanOutSpec(2, 1, FanOutSpec.Spread.DISTINCT)));
+                .withCalls(new CallsSpec(List.of(calling("db", 1, 1)), CallsSpec.Order.TOGETHER, false))
+                .withFanOut(Optional.of(
+                        new FanOutSpec(2, Optional.of(1), FanOutSpec.Spread.DISTINCT, false, Optional.empty())));
         TrialRecord record =
                 run(7, SECOND, 20 * SECOND, front, mid, inner("db", Distribution.exponential(1.0 * MILLI), 4));
 
@@ -212,9 +219,9 @@ class FanOutTest {
     @Test
     void servicesDoNotCallEachOtherInACircle() {
         ServiceSpec a = service(new ArrivalSpec.Poisson(1), Distribution.constant(1), 1, ANY)
-                .withCalls(new CallsSpec(List.of(new CallSpec("b", 1, 1)), CallsSpec.Order.TOGETHER, false));
+                .withCalls(new CallsSpec(List.of(calling("b", 1, 1)), CallsSpec.Order.TOGETHER, false));
         ServiceSpec b = inner("b", Distribution.constant(1), 1)
-                .withCalls(new CallsSpec(List.of(new CallSpec("api", 1, 1)), CallsSpec.Order.TOGETHER, false));
+                .withCalls(new CallsSpec(List.of(calling("api", 1, 1)), CallsSpec.Order.TOGETHER, false));
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new ServicesSpec(List.of(a, b), Worlds.measure(0, SECOND)))
@@ -224,7 +231,12 @@ class FanOutTest {
                 .withMessageContaining("api calls the service 'b', which does not exist")
                 .withMessageEndingWith("write service: group");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> a.withFanOut(Optional.of(new FanOutSpec(2, 2, FanOutSpec.Spread.DISTINCT))))
+                .isThrownBy(() -> a.withFanOut(Optional.of(
+                        new FanOutSpec(2, Optional.of(2), FanOutSpec.Spread.DISTINCT, false, Optional.empty()))))
                 .withMessageContaining("cannot ask 2 different servers of 1");
+    }
+
+    private static CallSpec calling(String service, int count, int need) {
+        return new CallSpec(service, count, Optional.of(need), Optional.empty(), Optional.empty(), Optional.empty());
     }
 }

@@ -42,7 +42,8 @@ class ServerPoolTest {
         World(Simulation simulation, ServiceSpec service, long end) {
             this.simulation = simulation;
             this.end = end;
-            this.services = new Services(simulation, new ServicesSpec(List.of(service), Worlds.measure(0, end)));
+            this.services =
+                    new Services(simulation, new ServicesSpec(List.of(service), Worlds.measure(0, end)), null, null);
             this.pool = services.pool("api");
         }
 
@@ -93,7 +94,7 @@ class ServerPoolTest {
     @Test
     void nobodyIsAskedBeforeServersAreListed() {
         World world = new World(simulation, everyTenth(Discipline.FIFO), 10 * SECOND);
-        world.at(SECOND / 2, () -> world.pool.open(1, ""));
+        world.at(SECOND / 2, () -> world.pool.open(1, "", null));
         world.at(5 * SECOND, () -> world.pool.list(new int[] {0}));
         Map<String, Double> measures = world.run();
         assertThat(measures.get(Measures.ERRORS)).isCloseTo(0.5, within(0.02));
@@ -102,7 +103,7 @@ class ServerPoolTest {
     @Test
     void aServerIsAsFastAsItsContainer() {
         World world = new World(simulation, everyTenth(Discipline.FIFO), 10 * SECOND);
-        world.at(0, () -> world.pool.list(new int[] {world.pool.open(0.5, "")}));
+        world.at(0, () -> world.pool.list(new int[] {world.pool.open(0.5, "", null)}));
         world.at(5 * SECOND, () -> world.pool.speed(0, 0.25));
         Map<String, Double> measures = world.run();
         assertThat(measures.get("sojourn.max")).isCloseTo(40 * MILLI, within(0.1 * MILLI));
@@ -113,7 +114,7 @@ class ServerPoolTest {
     @Test
     void utilisationIsOfTheTimeForWhichServersAreUp() {
         World world = new World(simulation, everyTenth(Discipline.FIFO), 10 * SECOND);
-        world.at(SECOND, () -> world.pool.list(new int[] {world.pool.open(1, "")}));
+        world.at(SECOND, () -> world.pool.list(new int[] {world.pool.open(1, "", null)}));
         world.at(6 * SECOND, () -> {
             world.pool.list(new int[] {});
             world.pool.ends(0, false);
@@ -124,13 +125,13 @@ class ServerPoolTest {
     @Test
     void whoIsListedAndDeadRefusesAndWhoDiesSilentlyNeverAnswers() {
         World refused = new World(new Simulation(1), everyTenth(Discipline.FIFO), 10 * SECOND);
-        refused.at(0, () -> refused.pool.list(new int[] {refused.pool.open(1, "")}));
+        refused.at(0, () -> refused.pool.list(new int[] {refused.pool.open(1, "", null)}));
         refused.at(5 * SECOND, () -> refused.pool.ends(0, false));
         assertThat(refused.run().get(Measures.ERRORS)).isCloseTo(0.5, within(0.02));
         assertThat(refused.services.underWay()).isZero();
 
         World silent = new World(new Simulation(1), everyTenth(Discipline.FIFO), 10 * SECOND);
-        silent.at(0, () -> silent.pool.list(new int[] {silent.pool.open(1, "")}));
+        silent.at(0, () -> silent.pool.list(new int[] {silent.pool.open(1, "", null)}));
         silent.at(5 * SECOND, () -> silent.pool.ends(0, true));
         silent.at(7 * SECOND, () -> silent.pool.ends(0, false));
         assertThat(silent.run().get(Measures.ERRORS)).isCloseTo(0.3, within(0.02));
@@ -141,7 +142,7 @@ class ServerPoolTest {
     void whoClosesServesWhatItHolds() {
         ServiceSpec slow = service(Discipline.FIFO, new ArrivalSpec.Constant(10), Distribution.constant(SECOND));
         World world = new World(simulation, slow, 2 * SECOND);
-        world.at(0, () -> world.pool.list(new int[] {world.pool.open(1, "")}));
+        world.at(0, () -> world.pool.list(new int[] {world.pool.open(1, "", null)}));
         world.at(SECOND, () -> world.pool.closes(0));
         Map<String, Double> measures = world.run();
         // Ten arrive before the close and wait; after the same time again, some of them have been served.
@@ -153,7 +154,7 @@ class ServerPoolTest {
     @Test
     void nothingComesThroughACut() {
         World world = new World(simulation, everyTenth(Discipline.FIFO), 10 * SECOND);
-        world.at(0, () -> world.pool.list(new int[] {world.pool.open(1, "")}));
+        world.at(0, () -> world.pool.list(new int[] {world.pool.open(1, "", null)}));
         world.at(4 * SECOND, () -> world.pool.cut(0, true));
         world.at(6 * SECOND, () -> world.pool.cut(0, false));
         Map<String, Double> measures = world.run();
@@ -168,7 +169,7 @@ class ServerPoolTest {
         List<Integer> numbers = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             world.at(i * SECOND, () -> {
-                int number = world.pool.open(1, "z" + numbers.size());
+                int number = world.pool.open(1, "z" + numbers.size(), null);
                 numbers.add(number);
                 world.pool.list(new int[] {number});
                 if (number > 0) {
@@ -198,7 +199,7 @@ class ServerPoolTest {
     private static void churn(ServerPool pool, RandomStream random) {
         int server = pool.opened() == 0 ? -1 : random.nextInt(pool.opened());
         switch (server < 0 ? 0 : random.nextInt(9)) {
-            case 0, 1 -> pool.open(0.1 + random.nextDouble(), "z" + random.nextInt(3));
+            case 0, 1 -> pool.open(0.1 + random.nextDouble(), "z" + random.nextInt(3), null);
             case 2 -> pool.ends(server, random.nextBoolean(0.5));
             case 3 -> pool.starts(server);
             case 4 -> pool.closes(server);

@@ -60,8 +60,7 @@ class SignalsTest {
                         ONE_A_SECOND,
                         Distribution.constant(100 * SECOND),
                         1,
-                        balancer(policy(setup -> curious, declared), 1)
-                                .withSignals(Signals.DEFAULTS.with(information))));
+                        balancer(policy(setup -> curious, declared), 1).withSignals(signals(information))));
         if (information.equals(InformationSpec.LIVE)) {
             assertThat(work.subList(0, 3)).containsExactly(0L, 99 * SECOND, 198 * SECOND);
         } else if (information.age().isPresent()) {
@@ -79,13 +78,12 @@ class SignalsTest {
     @Test
     void aBoardShowsTheLastRefresh() {
         // With this seed, the first comes between 1 s and 1.4 s.
-        assertThat(seen(InformationSpec.board(2_600 * MILLI))).containsExactly(0, 1, 1, 3, 3, 3);
+        assertThat(seen(board(2_600 * MILLI))).containsExactly(0, 1, 1, 3, 3, 3);
     }
 
     @Test
     void anAgeShowsHowItWas() {
-        assertThat(seen(InformationSpec.aged(Distribution.constant(2_500 * MILLI))))
-                .containsExactly(0, 0, 0, 1, 2, 3);
+        assertThat(seen(aged(Distribution.constant(2_500 * MILLI)))).containsExactly(0, 0, 0, 1, 2, 3);
     }
 
     @Test
@@ -108,8 +106,8 @@ class SignalsTest {
     @Test
     void aPolicyThatDoesNotDeclareWhatItReadsSeesTheSameOldState() {
         for (InformationSpec old : List.of(
-                InformationSpec.board(2_600 * MILLI),
-                InformationSpec.aged(Distribution.constant(2_500 * MILLI)),
+                board(2_600 * MILLI),
+                aged(Distribution.constant(2_500 * MILLI)),
                 new InformationSpec(
                         Optional.of(2_600 * MILLI),
                         true,
@@ -123,7 +121,7 @@ class SignalsTest {
     @Test
     void serversDoNotReportToAPolicyThatReadsNothing() {
         BalancerSpec blind = balancer(Worlds.random(), 1);
-        BalancerSpec withBoard = blind.withSignals(Signals.DEFAULTS.with(InformationSpec.board(MILLI)));
+        BalancerSpec withBoard = blind.withSignals(signals(board(MILLI)));
         Distribution work = Distribution.constant(MILLI);
         assertThat(run(1, 0, 5 * SECOND, service(ONE_A_SECOND, work, 2, withBoard))
                         .traceHash())
@@ -165,11 +163,8 @@ class SignalsTest {
         Distribution work = Distribution.exponential(MILLI);
         double random = mean(service(ninety, work, 10, balancer(Worlds.random(), 1)));
         double fresh = mean(service(ninety, work, 10, balancer(Worlds.shortest(), 1)));
-        double old = mean(service(
-                ninety,
-                work,
-                10,
-                balancer(Worlds.shortest(), 1).withSignals(Signals.DEFAULTS.with(InformationSpec.board(50 * MILLI)))));
+        double old =
+                mean(service(ninety, work, 10, balancer(Worlds.shortest(), 1).withSignals(signals(board(50 * MILLI)))));
 
         assertThat(fresh).isLessThan(random / 2);
         assertThat(old).isGreaterThan(1.2 * random);
@@ -390,5 +385,18 @@ class SignalsTest {
 
         assertThat(picks[0] - picks[2]).isBetween(0, 1);
         assertThat(picks[0]).isGreaterThan(250);
+    }
+
+    private static InformationSpec aged(Distribution age) {
+        return new InformationSpec(Optional.empty(), false, Optional.empty(), 0, Optional.of(age));
+    }
+
+    private static InformationSpec board(long refreshNanos) {
+        return new InformationSpec(Optional.of(refreshNanos), false, Optional.empty(), 0, Optional.empty());
+    }
+
+    private static Signals signals(InformationSpec information) {
+        Signals usual = Signals.DEFAULTS;
+        return new Signals(information, usual.probes(), usual.idleReports(), usual.loadWindowNanos());
     }
 }

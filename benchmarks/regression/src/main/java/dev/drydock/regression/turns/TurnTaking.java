@@ -1,7 +1,6 @@
 package dev.drydock.regression.turns;
 
 import dev.drydock.regression.BrokenBenchmark;
-import dev.drydock.regression.ProcessTurn;
 import dev.drydock.regression.Round;
 import dev.drydock.regression.RoundWatch;
 import dev.drydock.turns.Connection;
@@ -72,16 +71,10 @@ public final class TurnTaking implements AutoCloseable {
 
     /**
      * Starts one process for each side and lets them take turns until all have ended. The side that starts is chosen at
-     * random in each round.
+     * random in each round. The watch may cut the round short; its processes are then ended.
      *
-     * @return all turns in chronological order
      * @throws BrokenBenchmark if a process fails, takes too long or takes no turn; the others are then ended
      */
-    public List<ProcessTurn> round(List<? extends Participant> participants, RandomGenerator random) {
-        return round(participants, random, RoundWatch.NONE).turns();
-    }
-
-    /** Runs a round that the watch may cut short; its processes are then ended. */
     public Round round(List<? extends Participant> participants, RandomGenerator random, RoundWatch watch) {
         BlockingQueue<Event> roundEvents = new LinkedBlockingQueue<>();
         events = roundEvents;

@@ -7,6 +7,7 @@ import dev.drydock.regression.BrokenBenchmark;
 import dev.drydock.regression.ProcessTurn;
 import dev.drydock.regression.Round;
 import dev.drydock.regression.RoundState.Progress;
+import dev.drydock.regression.RoundWatch;
 import dev.drydock.regression.RoundWatch.Step;
 import dev.drydock.turns.Connection;
 import java.io.IOException;
@@ -54,8 +55,12 @@ class TurnTakingTest {
             }
             return Optional.empty();
         };
-        List<ProcessTurn> turns =
-                conductor.round(List.of(process(0, script), process(1, script), process(2, script)), new Random(1));
+        List<ProcessTurn> turns = conductor
+                .round(
+                        List.of(process(0, script), process(1, script), process(2, script)),
+                        new Random(1),
+                        RoundWatch.NONE)
+                .turns();
         assertThat(most).hasValue(1);
         assertThat(turns).hasSize(60);
         for (int i = 3; i < turns.size(); i++) {
@@ -72,7 +77,11 @@ class TurnTakingTest {
         Set<Integer> first = new HashSet<>();
         for (int i = 0; i < 20; i++) {
             first.add(conductor
-                    .round(List.of(process(0, FakeProcess.turns(1)), process(1, FakeProcess.turns(1))), random)
+                    .round(
+                            List.of(process(0, FakeProcess.turns(1)), process(1, FakeProcess.turns(1))),
+                            random,
+                            RoundWatch.NONE)
+                    .turns()
                     .get(0)
                     .side());
         }
@@ -81,8 +90,12 @@ class TurnTakingTest {
 
     @Test
     void aProcessThatIsDoneEarlierDoesNotHoldUpTheOthers() throws Exception {
-        List<ProcessTurn> turns = conductor.round(
-                List.of(process(0, FakeProcess.turns(2)), process(1, FakeProcess.turns(7))), new Random(1));
+        List<ProcessTurn> turns = conductor
+                .round(
+                        List.of(process(0, FakeProcess.turns(2)), process(1, FakeProcess.turns(7))),
+                        new Random(1),
+                        RoundWatch.NONE)
+                .turns();
         assertThat(turns).filteredOn(turn -> turn.side() == 0).hasSize(2);
         assertThat(turns).filteredOn(turn -> turn.side() == 1).hasSize(7);
     }
@@ -94,7 +107,9 @@ class TurnTakingTest {
             FakeProcess.ready(connection);
             return Optional.of("Forked VM failed with exit code 137");
         });
-        assertThatThrownBy(() -> conductor.round(List.of(partner, dying), new Random(1)))
+        assertThatThrownBy(() -> conductor
+                        .round(List.of(partner, dying), new Random(1), RoundWatch.NONE)
+                        .turns())
                 .isInstanceOf(BrokenBenchmark.class)
                 .hasMessage("side1: Forked VM failed with exit code 137\n  last words of side1");
         assertThat(partner.isKilled()).isTrue();
@@ -110,7 +125,9 @@ class TurnTakingTest {
             awaitQuietly(never);
             return Optional.empty();
         });
-        assertThatThrownBy(() -> conductor.round(List.of(partner, hanging), new Random(1)))
+        assertThatThrownBy(() -> conductor
+                        .round(List.of(partner, hanging), new Random(1), RoundWatch.NONE)
+                        .turns())
                 .isInstanceOf(BrokenBenchmark.class)
                 .hasMessageStartingWith("side1: took too long for one iteration");
         assertThat(hanging.isKilled()).isTrue();
@@ -153,7 +170,8 @@ class TurnTakingTest {
                 awaitQuietly(never);
                 return Optional.empty();
             });
-            assertThatThrownBy(() -> hasty.round(List.of(silent), new Random(1)))
+            assertThatThrownBy(() -> hasty.round(List.of(silent), new Random(1), RoundWatch.NONE)
+                            .turns())
                     .isInstanceOf(BrokenBenchmark.class)
                     .hasMessageStartingWith("silent: did not start to measure");
         }
@@ -161,7 +179,9 @@ class TurnTakingTest {
 
     @Test
     void aProcessWithoutAMeasurementIsNoSuccess() {
-        assertThatThrownBy(() -> conductor.round(List.of(process(0, connection -> Optional.empty())), new Random(1)))
+        assertThatThrownBy(() -> conductor
+                        .round(List.of(process(0, connection -> Optional.empty())), new Random(1), RoundWatch.NONE)
+                        .turns())
                 .isInstanceOf(BrokenBenchmark.class)
                 .hasMessageStartingWith("side0: ended without a measurement");
     }
@@ -175,7 +195,9 @@ class TurnTakingTest {
                 connection.receive();
                 return Optional.empty();
             });
-            assertThatThrownBy(() -> conductor.round(List.of(talking), new Random(1)))
+            assertThatThrownBy(() -> conductor
+                            .round(List.of(talking), new Random(1), RoundWatch.NONE)
+                            .turns())
                     .isInstanceOf(BrokenBenchmark.class)
                     .hasMessageStartingWith("side0: sent something that is not a report");
         }
@@ -198,7 +220,9 @@ class TurnTakingTest {
             }
             return FakeProcess.turns(3).run(connection);
         };
-        assertThat(conductor.round(List.of(process(0, withStrangers)), new Random(1)))
+        assertThat(conductor
+                        .round(List.of(process(0, withStrangers)), new Random(1), RoundWatch.NONE)
+                        .turns())
                 .hasSize(3);
     }
 

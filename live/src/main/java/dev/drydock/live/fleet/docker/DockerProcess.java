@@ -67,20 +67,6 @@ final class DockerProcess implements FleetProcess {
         return true;
     }
 
-    @Override
-    public void stop(long graceNanos) {
-        if (isRunning()) {
-            sample();
-            int seconds = Math.toIntExact(Math.min(3_600, (graceNanos + 999_999_999) / 1_000_000_000));
-            endBy(
-                    "stop",
-                    () -> engine.client()
-                            .stopContainerCmd(id)
-                            .withTimeout(seconds)
-                            .exec());
-        }
-    }
-
     /** Ends the container. It may have ended by itself in the meantime, which the engine reports as an error. */
     private void endBy(String what, Runnable way) {
         try {
@@ -110,8 +96,8 @@ final class DockerProcess implements FleetProcess {
         command("unpause", () -> engine.client().unpauseContainerCmd(id).exec());
     }
 
-    @Override
-    public void disconnect() {
+    /** Disconnects the process from the run's network. */
+    void disconnect() {
         command(
                 "disconnect",
                 () -> engine.client()
@@ -122,8 +108,8 @@ final class DockerProcess implements FleetProcess {
                         .exec());
     }
 
-    @Override
-    public void connect() {
+    /** Reconnects the process, with the same address. */
+    void connect() {
         ContainerNetwork endpoint =
                 new ContainerNetwork().withIpamConfig(new ContainerNetwork.Ipam().withIpv4Address(address));
         command(

@@ -43,17 +43,13 @@ public final class JavaRuntime {
 
     private final Path home;
 
-    private JavaRuntime(Path home) {
+    JavaRuntime(Path home) {
         this.home = home;
     }
 
     /** Returns the runtime of this program. */
     public static JavaRuntime running() {
         return new JavaRuntime(Path.of(System.getProperty("java.home")));
-    }
-
-    static JavaRuntime of(Path home) {
-        return new JavaRuntime(home);
     }
 
     /**

@@ -109,17 +109,6 @@ final class LocalProcess implements FleetProcess {
         }
     }
 
-    @Override
-    public synchronized void stop(long graceNanos) {
-        if (isRunning()) {
-            sample();
-            process.destroy();
-            if (!hasEnded(graceNanos)) {
-                kill();
-            }
-        }
-    }
-
     private void await(long nanos) {
         if (!hasEnded(nanos)) {
             throw new FleetException("cannot kill " + name + ": it is still running after " + PATIENCE_SECONDS + " s");
@@ -167,16 +156,6 @@ final class LocalProcess implements FleetProcess {
             Thread.currentThread().interrupt();
             throw new FleetException("interrupted while a signal was sent", e);
         }
-    }
-
-    @Override
-    public void disconnect() {
-        throw new FleetException("a local process cannot be disconnected from its network; use containers");
-    }
-
-    @Override
-    public void connect() {
-        throw new FleetException("a local process cannot be disconnected from its network; use containers");
     }
 
     @Override

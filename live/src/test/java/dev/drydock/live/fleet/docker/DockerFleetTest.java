@@ -73,8 +73,7 @@ class DockerFleetTest {
             assertThat(eventually(() -> count(lines, "life 2") == 1)).isTrue();
             assertThat(container.sample().processorNanos()).isGreaterThan(before);
 
-            container.stop(HangGuard.NANOS);
-            assertThat(container.exitCode()).hasValue(143);
+            container.kill();
             container.awaitLines();
             assertThat(count(lines, "READY")).isEqualTo(2);
         }
@@ -129,9 +128,9 @@ class DockerFleetTest {
             assertThat(eventually(() -> answers(fleet, 0, "/control/heartbeat")))
                     .isTrue();
 
-            container.disconnect();
+            ((DockerProcess) container).disconnect();
             assertThat(connects(fleet, 0)).isFalse();
-            container.connect();
+            ((DockerProcess) container).connect();
             assertThat(eventually(() -> answers(fleet, 0, "/control/heartbeat")))
                     .isTrue();
 
@@ -194,9 +193,10 @@ class DockerFleetTest {
             Capabilities can = fleet.capabilities();
             assertThat(can.engine()).startsWith("Docker ");
             assertThat(can.features()).extracting(Capabilities.Feature::kind).containsExactlyInAnyOrder(Kind.values());
-            assertThat(can.can(Kind.PAUSE)).isTrue();
-            assertThat(can.can(Kind.INTERNAL_NETWORK)).isTrue();
-            assertThat(can.can(Kind.DISCONNECT)).isTrue();
+            assertThat(can.features())
+                    .filteredOn(Capabilities.Feature::works)
+                    .extracting(Capabilities.Feature::kind)
+                    .contains(Kind.PAUSE, Kind.INTERNAL_NETWORK, Kind.DISCONNECT);
         }
     }
 

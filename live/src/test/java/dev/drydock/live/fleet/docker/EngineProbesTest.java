@@ -153,7 +153,8 @@ class EngineProbesTest {
 
     @Test
     void containersOfARunGoWithoutTheRefusedLimits() {
-        FleetProcessSpec spec = new FleetProcessSpec(0, null, 0.5, 256L << 20, 64L << 20);
+        FleetProcessSpec spec =
+                new FleetProcessSpec(0, null, 0.5, 256L << 20, 64L << 20, Optional.empty(), Optional.empty());
         HostConfig withoutMemory = DockerFleet.limits(spec, "network", "volume", Set.of(Kind.MEMORY_LIMIT));
         assertThat(withoutMemory.getMemory()).isNull();
         assertThat(withoutMemory.getCpuQuota()).isEqualTo(50_000);

@@ -59,7 +59,7 @@ class ImagePartsTest {
         Files.writeString(home.resolve("lib/libnet.so"), "");
         Files.writeString(home.resolve("lib/libawt_xawt.so"), "needs a window system");
 
-        JavaRuntime.of(home).create(folder.resolve("copy"));
+        new JavaRuntime(home).create(folder.resolve("copy"));
 
         assertThat(folder.resolve("copy/bin/java")).isExecutable();
         assertThat(folder.resolve("copy/archived")).content().startsWith("-Xshare:dump");
@@ -78,7 +78,7 @@ class ImagePartsTest {
         Path jlink = Files.createDirectory(folder.resolve("bin")).resolve("jlink");
         Files.writeString(jlink, "#!/bin/sh\necho Error: lib/ct.sym has been modified\nexit 1\n");
         assertThat(jlink.toFile().setExecutable(true)).isTrue();
-        JavaRuntime runtime = JavaRuntime.of(folder);
+        JavaRuntime runtime = new JavaRuntime(folder);
         assertThatThrownBy(() -> runtime.create(folder.resolve("java")))
                 .isInstanceOf(FleetException.class)
                 .hasMessageContaining("the JDK in " + folder + " cannot link a runtime for containers")

@@ -30,7 +30,8 @@ import org.junit.jupiter.api.Test;
 class ForgettingTest {
     private static final NodeId N1 = new NodeId(1);
     private static final NodeId N2 = new NodeId(2);
-    private static final EPaxos EPAXOS = new EPaxos(EPaxosOptions.DEFAULTS.withCheckpoints(5, 5));
+    private static final EPaxos EPAXOS = new EPaxos(
+            EPaxosOptions.DEFAULTS.with().checkpointEvery(5).maxRetained(5).build());
 
     private final List<Invariant<EPaxosState>> laws = EPaxosLaws.all();
     private final Group<EPaxosState, EPaxosMessage> group = new Group<>(3, EPAXOS, laws, new EPaxosWords());

@@ -87,7 +87,8 @@ final class TestTextTest {
         RunRecord run = ScenarioRun.of(
                         new ScenarioText("test.yaml", TestScenario.of(test, List.of("sh"), Path.of("."))),
                         Stream.of(settings).map(Setting::parse).toList(),
-                        Protocols.builtIn().allowing(new Programs(launch -> new Node(new HashMap<>(), answers))))
+                        Protocols.builtIn()
+                                .allowing(new Programs(launch -> new Node(new HashMap<>(), answers), Optional::empty)))
                 .repeatedBy("drydock run test.yaml")
                 .run();
         return new TestText(test, run, STYLE)

@@ -58,7 +58,7 @@ final class IstioTest {
     }
 
     private static Imported read(String text) {
-        return KubernetesManifests.read(List.of(new ScenarioText("istio.yaml", text)));
+        return KubernetesManifests.read(List.of(new ScenarioText("istio.yaml", text)), false);
     }
 
     @Test

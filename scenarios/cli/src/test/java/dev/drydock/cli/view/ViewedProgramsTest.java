@@ -10,12 +10,15 @@ import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.Setting;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ViewedProgramsTest {
-    private final ViewedPrograms consent = new ViewedPrograms(new Programs(launch -> {
-        throw new InputException("started");
-    }));
+    private final ViewedPrograms consent = new ViewedPrograms(new Programs(
+            launch -> {
+                throw new InputException("started");
+            },
+            Optional::empty));
 
     private ScenarioRun sent(String setting) {
         String text =

@@ -160,7 +160,7 @@ record PlaceResult(
         return switch (input.deployment().orchestrator()) {
             case SwarmFactory swarm -> new SwarmPlacement(swarm, seed);
             case KubernetesFactory kubernetes -> new KubernetesPlacement(kubernetes, seed);
-            default -> new OrchestratorScheduler(chosen.name(), chosen.factory(), seed);
+            default -> new OrchestratorScheduler(chosen.factory(), seed);
         };
     }
 

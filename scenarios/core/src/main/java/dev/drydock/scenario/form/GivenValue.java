@@ -24,11 +24,6 @@ public record GivenValue(String text, Map<String, GivenValue> parts) {
     private static final String WHOLE = "\\d{1,9}";
     private static final String DURATION = NUMBER + "(ms|s|m|h)";
 
-    /** Creates a value that is not a map. */
-    public GivenValue(String text) {
-        this(text, new LinkedHashMap<>());
-    }
-
     static GivenValue of(YamlValue value) {
         return of(value, DEEPEST);
     }

@@ -575,13 +575,15 @@ class CureSearchTest {
         List<String> set = List.of(API + "caller.timeout=1s");
         Rerun rerun = screen.with(set).orElseThrow();
         Findings findings = new Findings();
-        findings.cures.add(new Cures.Cure(List.of(API + "servers.count=4"), true, null, List.of()));
+        findings.cures.add(
+                new Cures.Cure(List.of(API + "servers.count=4"), true, null, List.of(), List.of(), List.of()));
 
         findings.missed(screen, set, true, rerun, Cures.Flaw.UNCONFIRMED);
         assertThat(findings.closest()).isNull();
         findings.missed(screen, set, false, rerun, Cures.Flaw.UNCONFIRMED);
         assertThat(findings.closest().set()).isEqualTo(set);
-        findings.cures.add(new Cures.Cure(List.of(API + "caller.timeout=2s"), false, null, List.of()));
+        findings.cures.add(
+                new Cures.Cure(List.of(API + "caller.timeout=2s"), false, null, List.of(), List.of(), List.of()));
         assertThat(findings.closest()).isNull();
     }
 

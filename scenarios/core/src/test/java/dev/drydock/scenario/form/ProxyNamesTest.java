@@ -12,6 +12,7 @@ import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.scenario.text.Setting;
 import dev.drydock.trial.Trials;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +35,7 @@ class ProxyNamesTest {
 
     private static String hint(String path, String value) {
         String[] steps = path.split("\\.", -1);
-        GivenValue given = new GivenValue(value);
+        GivenValue given = new GivenValue(value, new LinkedHashMap<>());
         for (int i = steps.length - 1; i >= 0; i--) {
             Optional<String> error = ProxyNames.error("services.api", steps[i], given, Map.of());
             if (error.isPresent()) {
@@ -185,7 +186,7 @@ class ProxyNamesTest {
     @ParameterizedTest
     @ValueSource(strings = {"max_fails", "fail_timeout", "inter", "fall", "rise", "error-limit"})
     void healthOfNginxAndHaproxyHasNoPanicMode(String name) {
-        assertThat(ProxyNames.error("services.api", name, new GivenValue("1"), Map.of())
+        assertThat(ProxyNames.error("services.api", name, new GivenValue("1", new LinkedHashMap<>()), Map.of())
                         .orElseThrow())
                 .contains("panic: { threshold: 0% }");
     }
@@ -210,9 +211,9 @@ class ProxyNamesTest {
 
     @Test
     void otherPartsOfAScenarioHaveNamesOfTheirOwn() {
-        assertThat(ProxyNames.error("queues.jobs", "maxAttempts", new GivenValue("1"), Map.of()))
+        assertThat(ProxyNames.error("queues.jobs", "maxAttempts", new GivenValue("1", new LinkedHashMap<>()), Map.of()))
                 .isEmpty();
-        assertThat(ProxyNames.error("", "maxconn", new GivenValue("1"), Map.of()))
+        assertThat(ProxyNames.error("", "maxconn", new GivenValue("1", new LinkedHashMap<>()), Map.of()))
                 .isPresent();
     }
 }

@@ -3,6 +3,7 @@ package dev.drydock.scenario.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.record.Expectation;
+import dev.drydock.record.Measures;
 import dev.drydock.record.Verdict;
 import dev.drydock.record.Verdict.Status;
 import dev.drydock.scenario.Expect;
@@ -17,12 +18,12 @@ class JudgementTest {
     private static final Verdict LAW = new Verdict("Election Safety", Status.BROKEN, "two leaders");
 
     private static Expectation judged(String expect, Verdict verdict) {
-        return Judgement.of(List.of(ExpectParser.parse(expect)), null, List.of(verdict), 3)
+        return Judgement.of(List.of(ExpectParser.parse(expect, Measures.catalogue())), null, List.of(verdict), 3)
                 .getFirst();
     }
 
     private static Status left(String expect, Verdict verdict) {
-        List<Expect> expects = List.of(ExpectParser.parse(expect));
+        List<Expect> expects = List.of(ExpectParser.parse(expect, Measures.catalogue()));
         return Judgement.withoutExpected(expects, List.of(verdict)).getFirst().status();
     }
 

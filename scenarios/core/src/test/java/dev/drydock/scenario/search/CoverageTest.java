@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.Grounds;
 import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.Measures;
 import dev.drydock.record.SearchRecord;
 import dev.drydock.record.SearchRecord.Boundary;
 import dev.drydock.record.SearchRecord.Result;
@@ -48,7 +49,7 @@ class CoverageTest {
 
     @Test
     void theIntervalContainsTheExactRateWithSkewedNoise() {
-        Expect.Bound bound = (Expect.Bound) ExpectParser.parse(BOUND);
+        Expect.Bound bound = (Expect.Bound) ExpectParser.parse(BOUND, Measures.catalogue());
         Looks looks = new Looks(List.of(5, 10, 20, 40), 0.95);
         Conditions conditions = new Conditions(List.of(bound), looks.risk());
         SplittableRandom random = new SplittableRandom(1);

@@ -57,11 +57,6 @@ public final class Settings {
                         && (isWithin(each.getKey(), path) || isWithin(path, each.getKey())));
     }
 
-    /** Removes a key and all keys below it. */
-    public void remove(String path) {
-        values.keySet().removeIf(key -> isWithin(key, path));
-    }
-
     public Map<String, Value> all() {
         return Collections.unmodifiableMap(values);
     }

@@ -246,22 +246,5 @@ public final class LiveTrials implements TrialRunner {
             ServerPart.Manner manner,
             Member.Limits limits,
             Optional<SystemChoice> system,
-            List<Integer> cores) {
-        /** Creates the options of a run whose processes cannot be pinned. */
-        public LiveOptions(
-                Security.Mode security,
-                boolean trace,
-                boolean proof,
-                ServerPart.Manner manner,
-                Member.Limits limits,
-                Optional<SystemChoice> system) {
-            this(security, trace, proof, manner, limits, system, List.of());
-        }
-
-        /** Creates the options of a run of Drydock's own nodes and balancers. */
-        public LiveOptions(
-                Security.Mode security, boolean trace, boolean proof, ServerPart.Manner manner, Member.Limits limits) {
-            this(security, trace, proof, manner, limits, Optional.empty());
-        }
-    }
+            List<Integer> cores) {}
 }

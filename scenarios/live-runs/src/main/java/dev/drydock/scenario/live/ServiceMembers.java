@@ -63,15 +63,6 @@ final class ServiceMembers {
     private final Optional<RegistryMembers> registry;
     private final Optional<ProxyMembers> proxy;
 
-    ServiceMembers(
-            ServiceSpec spec,
-            MeasureSpec measure,
-            long seed,
-            LiveTrials.LiveOptions options,
-            Optional<RegistryMembers> registry) {
-        this(spec, measure, seed, options, registry, Optional.empty());
-    }
-
     /** @param containers those of the scenario, if it has any */
     ServiceMembers(
             ServiceSpec spec,

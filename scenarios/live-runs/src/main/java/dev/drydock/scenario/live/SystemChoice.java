@@ -30,11 +30,6 @@ public record SystemChoice(
         options = Collections.unmodifiableMap(new TreeMap<>(options));
     }
 
-    /** Chooses a built-in system, to be run in containers. */
-    public SystemChoice(String name, Optional<String> image, Map<String, String> options) {
-        this(name, image, options, SystemChoice.class.getClassLoader(), true);
-    }
-
     /** Returns the names of all systems. */
     public List<String> names() {
         return Stream.concat(Systems.stores(plugins).keySet().stream(), Proxies.all(plugins).keySet().stream())

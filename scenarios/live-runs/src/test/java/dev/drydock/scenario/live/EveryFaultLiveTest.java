@@ -79,7 +79,8 @@ class EveryFaultLiveTest {
     }
 
     private static LiveOptions options(Optional<SystemChoice> system) {
-        return new LiveOptions(Security.Mode.MAC, false, false, ServerPart.Manner.SLEEP, Limits.NONE, system);
+        return new LiveOptions(
+                Security.Mode.MAC, false, false, ServerPart.Manner.SLEEP, Limits.NONE, system, List.of());
     }
 
     private static String service(String faults, String balancer) {
@@ -133,7 +134,13 @@ class EveryFaultLiveTest {
                 List.of(Optional.<SystemChoice>empty(), system("nginx", true), system("haproxy", true))) {
             List<Condition> sent = new ArrayList<>();
             Simulation clock = new Simulation(1);
-            new ServiceMembers(spec.services().getFirst(), spec.measure(), 1, options(proxy), Optional.empty())
+            new ServiceMembers(
+                            spec.services().getFirst(),
+                            spec.measure(),
+                            1,
+                            options(proxy),
+                            Optional.empty(),
+                            Optional.empty())
                     .faults(new RandomStreams(1))
                     .start(clock, changed -> sent.addAll(changed.values()));
             clock.runUntil(spec.measure().durationNanos());

@@ -38,8 +38,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class LiveTrialPlanTest {
-    private static final LiveOptions OPTIONS =
-            new LiveOptions(Security.Mode.PLAIN, false, true, ServerPart.Manner.SLEEP, Limits.NONE);
+    private static final LiveOptions OPTIONS = new LiveOptions(
+            Security.Mode.PLAIN, false, true, ServerPart.Manner.SLEEP, Limits.NONE, Optional.empty(), List.of());
 
     private static RunPlan planned(TrialSpec spec) {
         LiveTrialPlan plan = new LiveTrialPlan(spec, 1, OPTIONS);

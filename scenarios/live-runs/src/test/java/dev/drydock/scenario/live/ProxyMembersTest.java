@@ -55,7 +55,9 @@ class ProxyMembersTest {
                         true,
                         ServerPart.Manner.SLEEP,
                         Member.Limits.NONE,
-                        Optional.of(new SystemChoice(system, Optional.empty(), options))));
+                        Optional.of(new SystemChoice(
+                                system, Optional.empty(), options, SystemChoice.class.getClassLoader(), true)),
+                        List.of()));
     }
 
     private static String service(String balancer, String more) {

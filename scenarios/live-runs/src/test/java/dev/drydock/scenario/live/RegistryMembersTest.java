@@ -15,6 +15,7 @@ import dev.drydock.live.plan.ServerPart;
 import dev.drydock.live.plan.ZooKeeperPlan;
 import dev.drydock.protocol.InputException;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,8 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RegistryMembersTest {
-    private static final LiveTrials.LiveOptions OPTIONS =
-            new LiveTrials.LiveOptions(Security.Mode.PLAIN, false, true, ServerPart.Manner.SLEEP, Member.Limits.NONE);
+    private static final LiveTrials.LiveOptions OPTIONS = new LiveTrials.LiveOptions(
+            Security.Mode.PLAIN, false, true, ServerPart.Manner.SLEEP, Member.Limits.NONE, Optional.empty(), List.of());
 
     private static RunPlan planned(String discovery, String more) {
         LiveTrialPlan plan = new LiveTrialPlan(

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 class ServerFaultsInBothWorldsTest {
     private static final long SEED = 3;
     private static final long END = 20_000_000_000L;
-    private static final LiveOptions OPTIONS =
-            new LiveOptions(Security.Mode.PLAIN, false, false, ServerPart.Manner.SLEEP, Limits.NONE);
+    private static final LiveOptions OPTIONS = new LiveOptions(
+            Security.Mode.PLAIN, false, false, ServerPart.Manner.SLEEP, Limits.NONE, Optional.empty(), List.of());
 
     /** Faults that end before the run does. */
     private static List<FaultBand> over(List<FaultBand> faults) {
@@ -44,8 +44,8 @@ class ServerFaultsInBothWorldsTest {
                         "        - { at: 10ms..90ms, every: 50ms, for: { exponential: 80ms }, slow: 3 of all }")
                 .services()
                 .orElseThrow();
-        ServiceMembers live =
-                new ServiceMembers(spec.services().getFirst(), spec.measure(), SEED, OPTIONS, Optional.empty());
+        ServiceMembers live = new ServiceMembers(
+                spec.services().getFirst(), spec.measure(), SEED, OPTIONS, Optional.empty(), Optional.empty());
 
         ServerFaults faults = live.faults(new RandomStreams(SEED));
         Simulation clock = new Simulation(SEED);

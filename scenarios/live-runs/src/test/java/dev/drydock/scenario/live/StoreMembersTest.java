@@ -49,7 +49,13 @@ class StoreMembersTest {
         SystemChoice choice =
                 new SystemChoice(system, Optional.empty(), given, getClass().getClassLoader(), docker);
         return new LiveTrials.LiveOptions(
-                Security.Mode.MAC, false, true, ServerPart.Manner.SLEEP, Member.Limits.NONE, Optional.of(choice));
+                Security.Mode.MAC,
+                false,
+                true,
+                ServerPart.Manner.SLEEP,
+                Member.Limits.NONE,
+                Optional.of(choice),
+                List.of());
     }
 
     private RunPlan planned(String system, Map<String, String> given, boolean docker, String... lines) {
@@ -86,8 +92,16 @@ class StoreMembersTest {
 
     @Test
     void aNoteNamesTheSystemAgainOnlyForItsImageOrOptions() {
-        assertThat(new SystemChoice("etcd", Optional.empty(), Map.of()).note()).isEmpty();
-        assertThat(new SystemChoice("etcd", Optional.of("own:1"), Map.of("reads", "serializable")).note())
+        assertThat(new SystemChoice("etcd", Optional.empty(), Map.of(), SystemChoice.class.getClassLoader(), true)
+                        .note())
+                .isEmpty();
+        assertThat(new SystemChoice(
+                                "etcd",
+                                Optional.of("own:1"),
+                                Map.of("reads", "serializable"),
+                                SystemChoice.class.getClassLoader(),
+                                true)
+                        .note())
                 .contains("etcd ran from the image own:1, with reads=serializable.");
     }
 

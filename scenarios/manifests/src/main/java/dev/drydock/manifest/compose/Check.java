@@ -27,11 +27,6 @@ final class Check {
         check(file, new KeyShape.Named("file"), "", true);
     }
 
-    /** Checks a single service. */
-    void service(Tree service, String path) {
-        check(service, new KeyShape.Named("service"), path, true);
-    }
-
     private void check(Tree marked, KeyShape shape, String path, boolean strict) {
         Tree tree = marked instanceof Tree.Marked mark ? mark.value().orElse(new Tree.Nothing(mark.spot())) : marked;
         switch (shape) {

@@ -21,11 +21,6 @@ public final class ComposeFiles {
      *
      * @param files at least one
      */
-    public static Imported read(List<Path> files, ImportOptions options) {
-        return read(files, options, ScenarioFiles.AS_NAMED);
-    }
-
-    /** Like the other method, for the files of a scenario. */
     public static Imported read(List<Path> files, ImportOptions options, ScenarioFiles disk) {
         Findings findings = new Findings(options.target());
         Loader loader = new Loader(findings, options.variables(), disk);

@@ -62,13 +62,8 @@ public final class KubernetesManifests {
         this.defines = defines;
     }
 
-    /** Reads files. Errors are among the findings; nothing is thrown. */
-    public static Imported read(List<ScenarioText> files) {
-        return read(files, false);
-    }
-
     /**
-     * Reads files like {@link #read(List)}.
+     * Reads files. Errors are among the findings; nothing is thrown.
      *
      * @param strict true to report everything that {@code kubectl apply} rejects as an error; otherwise it is a warning
      *     if the object can still be simulated

@@ -37,14 +37,6 @@ public final class Project {
     private final Set<String> routed = new HashSet<>();
 
     /**
-     * @param files that were imported
-     * @param machines on which it is to run, instead of the Nodes of the files; empty if unknown
-     */
-    public Project(Imported imported, List<ScenarioText> files, List<MachineSpec> machines) {
-        this(imported, files, machines, Optional.empty());
-    }
-
-    /**
      * @param target that the files are written for; empty if unknown
      */
     public Project(Imported imported, List<ScenarioText> files, List<MachineSpec> machines, Optional<Target> target) {

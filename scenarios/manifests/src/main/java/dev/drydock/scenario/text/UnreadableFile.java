@@ -33,11 +33,6 @@ public final class UnreadableFile extends IOException {
         return line;
     }
 
-    /** Counted from 1, in characters; 0 if the error concerns the whole file. */
-    public int column() {
-        return column;
-    }
-
     /** Converts this to an error at its position in the file. */
     Mistake at(String name) {
         return new Mistake(name, line, column, 1, "", reason, excerpt);

@@ -6,6 +6,7 @@ import dev.drydock.manifest.Finding;
 import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Imported;
 import dev.drydock.protocol.placement.Resources;
+import dev.drydock.scenario.text.ScenarioFiles;
 import dev.drydock.sim.container.ContainerSpec;
 import dev.drydock.sim.container.HealthCheck;
 import dev.drydock.sim.container.RestartPolicy;
@@ -43,7 +44,9 @@ class ComposeFilesTest {
 
     private Imported read(String text, String... profiles) {
         return ComposeFiles.read(
-                List.of(write("compose.yaml", text)), new ImportOptions(List.of(profiles), Map.of("TAG", "7")));
+                List.of(write("compose.yaml", text)),
+                new ImportOptions(List.of(profiles), Map.of("TAG", "7")),
+                ScenarioFiles.AS_NAMED);
     }
 
     private WorkloadSpec service(String body) {
@@ -85,8 +88,10 @@ class ComposeFilesTest {
     @Test
     void theSeedFilesLoad() {
         Path seeds = Path.of("src/test/resources/compose/seed");
-        Imported plain = ComposeFiles.read(List.of(seeds.resolve("docker-compose.yml")), ImportOptions.DEFAULT);
-        Imported swarm = ComposeFiles.read(List.of(seeds.resolve("docker-swarm.yml")), ImportOptions.DEFAULT);
+        Imported plain = ComposeFiles.read(
+                List.of(seeds.resolve("docker-compose.yml")), ImportOptions.DEFAULT, ScenarioFiles.AS_NAMED);
+        Imported swarm = ComposeFiles.read(
+                List.of(seeds.resolve("docker-swarm.yml")), ImportOptions.DEFAULT, ScenarioFiles.AS_NAMED);
 
         assertThat(plain.isAccepted()).isTrue();
         assertThat(plain.workloads()).extracting(WorkloadSpec::name).containsExactly("web", "redis");
@@ -377,7 +382,7 @@ class ComposeFilesTest {
                   more: { image: more }
                 """);
 
-        Imported imported = ComposeFiles.read(List.of(base, top), ImportOptions.DEFAULT);
+        Imported imported = ComposeFiles.read(List.of(base, top), ImportOptions.DEFAULT, ScenarioFiles.AS_NAMED);
 
         WorkloadSpec web = imported.workloads().get(0);
         assertThat(imported.isAccepted()).isTrue();

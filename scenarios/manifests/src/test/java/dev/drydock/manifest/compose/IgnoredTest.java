@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.manifest.Finding;
 import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Imported;
+import dev.drydock.scenario.text.ScenarioFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ class IgnoredTest {
         Path file = Files.writeString(
                 folder.resolve("compose.yaml"),
                 "services: { a.b: { image: a, " + String.join(": a, ", unused) + ": a } }");
-        Imported imported = ComposeFiles.read(List.of(file), ImportOptions.DEFAULT);
+        Imported imported = ComposeFiles.read(List.of(file), ImportOptions.DEFAULT, ScenarioFiles.AS_NAMED);
 
         assertThat(imported.findings())
                 .filteredOn(each -> each.kind() == Finding.Kind.IGNORED)

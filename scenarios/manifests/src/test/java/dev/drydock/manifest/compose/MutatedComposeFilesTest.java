@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.manifest.Finding;
 import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Imported;
+import dev.drydock.scenario.text.ScenarioFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,7 +100,8 @@ class MutatedComposeFilesTest {
         try {
             Files.writeString(file, text);
 
-            Imported imported = ComposeFiles.read(List.of(file), new ImportOptions(List.of("*"), Map.of("TAG", "2")));
+            Imported imported = ComposeFiles.read(
+                    List.of(file), new ImportOptions(List.of("*"), Map.of("TAG", "2")), ScenarioFiles.AS_NAMED);
 
             assertThat(imported.findings()).allMatch(each -> !each.text().isBlank() && each.line() >= 0);
             assertThat(imported.isAccepted())

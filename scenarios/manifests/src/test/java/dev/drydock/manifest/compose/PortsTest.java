@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.manifest.Finding;
 import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Imported;
+import dev.drydock.scenario.text.ScenarioFiles;
 import dev.drydock.sim.orchestration.PublishedPort;
 import dev.drydock.sim.orchestration.SwarmTerms;
 import dev.drydock.sim.orchestration.WorkloadSpec;
@@ -26,7 +27,7 @@ class PortsTest {
     private Imported read(String ports) throws IOException {
         Path file = Files.writeString(
                 folder.resolve("compose.yaml"), "services: { web: { image: x, ports: [ " + ports + " ] } }");
-        return ComposeFiles.read(List.of(file), ImportOptions.DEFAULT);
+        return ComposeFiles.read(List.of(file), ImportOptions.DEFAULT, ScenarioFiles.AS_NAMED);
     }
 
     private static WorkloadSpec web(Imported imported) {

@@ -3,6 +3,7 @@ package dev.drydock.manifest.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.manifest.ImportOptions;
+import dev.drydock.scenario.text.ScenarioFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ class StackNetworksTest {
     private boolean isBridged(String service) throws IOException {
         Path file = folder.resolve("stack.yml");
         Files.writeString(file, "services: { web: { image: web, " + service + " } }\n" + NETWORKS);
-        return ComposeFiles.read(List.of(file), new ImportOptions(List.of(), Map.of()))
+        return ComposeFiles.read(List.of(file), new ImportOptions(List.of(), Map.of()), ScenarioFiles.AS_NAMED)
                 .workloads()
                 .getFirst()
                 .swarm()

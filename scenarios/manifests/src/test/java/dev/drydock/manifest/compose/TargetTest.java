@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.manifest.Finding;
 import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Target;
+import dev.drydock.scenario.text.ScenarioFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,9 @@ class TargetTest {
 
     private List<String> errors(Target target, String text) throws IOException {
         Path file = Files.writeString(folder.resolve("compose.yaml"), text);
-        return ComposeFiles.read(List.of(file), ImportOptions.DEFAULT.of(target)).findings().stream()
+        return ComposeFiles.read(List.of(file), ImportOptions.DEFAULT.of(target), ScenarioFiles.AS_NAMED)
+                .findings()
+                .stream()
                 .filter(each -> each.kind() == Finding.Kind.ERROR)
                 .map(each -> each.path() + ": " + each.text())
                 .toList();

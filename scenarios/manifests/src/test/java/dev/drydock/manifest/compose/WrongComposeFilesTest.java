@@ -2,6 +2,7 @@ package dev.drydock.manifest.compose;
 
 import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Imported;
+import dev.drydock.scenario.text.ScenarioFiles;
 import dev.drydock.testing.Rewrite;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +26,7 @@ class WrongComposeFilesTest {
     @ParameterizedTest
     @MethodSource("files")
     void saysWhatIsWrongAndWhere(Path file) throws IOException {
-        Imported imported = ComposeFiles.read(List.of(file), ImportOptions.DEFAULT);
+        Imported imported = ComposeFiles.read(List.of(file), ImportOptions.DEFAULT, ScenarioFiles.AS_NAMED);
 
         String said = imported.findings().stream()
                 .map(each ->

@@ -174,7 +174,8 @@ class KubernetesManifestsTest {
                     kind: Service
                     metadata: { name: front }
                     spec: { selector: { app: web }, ports: [ { port: 80 } ] }
-                    """), new ScenarioText("web.yaml", deployment("", "", ""))));
+                    """), new ScenarioText("web.yaml", deployment("", "", ""))),
+                false);
         assertThat(imported.findings()).isEmpty();
         assertThat(imported.routes().get(0).workloads()).containsExactly("web");
     }

@@ -14,7 +14,7 @@ final class Manifests {
     private Manifests() {}
 
     static Imported read(String text) {
-        return KubernetesManifests.read(List.of(new ScenarioText("test.yaml", text)));
+        return KubernetesManifests.read(List.of(new ScenarioText("test.yaml", text)), false);
     }
 
     /** Reads a valid manifest. */

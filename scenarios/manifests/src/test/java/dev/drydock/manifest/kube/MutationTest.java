@@ -11,6 +11,7 @@ import dev.drydock.manifest.lint.Project;
 import dev.drydock.sim.orchestration.KubeTerms;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -142,7 +143,7 @@ class MutationTest {
         assertThat(all.in(imported.omissions())).allMatch(each -> each.endsWith("."));
         assertThat(all.under(List.of("swarm"), imported.workloads())).allMatch(each -> each.endsWith("."));
         if (imported.isAccepted()) {
-            assertThat(Linter.lint(new Project(imported, List.of(), List.of())))
+            assertThat(Linter.lint(new Project(imported, List.of(), List.of(), Optional.empty())))
                     .allMatch(each -> !each.sentence().isBlank());
         }
     }

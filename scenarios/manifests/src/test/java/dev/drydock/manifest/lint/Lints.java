@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Runs single lint rules on files written by tests. */
 final class Lints {
@@ -38,7 +39,8 @@ final class Lints {
             Path file = Files.writeString(folder.resolve("test.yaml"), text);
             Imported imported = Manifests.read(List.of(file), ImportOptions.DEFAULT);
             assertThat(imported.isAccepted()).as(imported.findings().toString()).isTrue();
-            return Linter.lint(new Project(imported, List.of(new ScenarioText(file.toString(), text)), machines));
+            return Linter.lint(new Project(
+                    imported, List.of(new ScenarioText(file.toString(), text)), machines, Optional.empty()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

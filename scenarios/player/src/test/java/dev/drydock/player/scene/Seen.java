@@ -10,6 +10,8 @@ import dev.drydock.sim.cluster.ProtocolSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /** Opens plays and trials for tests, and reads their scenes. */
@@ -30,7 +32,14 @@ final class Seen {
     static Player trial(String yaml) {
         Player player = new Player(Protocols.builtIn(), name -> name);
         player.open(new Situation.OfTrial(
-                "test.yaml", new ScenarioText("test.yaml", yaml), List.of(), 1, 1, OptionalLong.empty()));
+                "test.yaml",
+                new ScenarioText("test.yaml", yaml),
+                List.of(),
+                1,
+                1,
+                OptionalLong.empty(),
+                Optional.empty(),
+                OptionalInt.empty()));
         player.advance(() -> false);
         return player;
     }

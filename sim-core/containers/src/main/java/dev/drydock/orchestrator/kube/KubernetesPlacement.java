@@ -42,14 +42,10 @@ import java.util.function.Predicate;
  * @param seed seed of the orchestrator's random draws
  */
 public record KubernetesPlacement(KubernetesFactory factory, long seed) implements Scheduler {
-    @Override
-    public String name() {
-        return factory.name();
-    }
 
     @Override
     public ContainerLayout place(List<MachineSpec> machines, List<WorkloadSpec> workloads, Course course) {
-        return new OrchestratorScheduler(name(), factory, seed).place(machines, workloads, course);
+        return new OrchestratorScheduler(factory, seed).place(machines, workloads, course);
     }
 
     @Override

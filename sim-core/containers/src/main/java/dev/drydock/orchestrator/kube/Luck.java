@@ -64,8 +64,7 @@ public record Luck(List<ContainerLayout> races, List<Reordered> reordered) {
                 arrivals.add(
                         kind == 0 ? each : new Arrival(each.workload(), (each.nanos() + lag) / (kind == 1 ? 1 : 8)));
             }
-            races.add(new OrchestratorScheduler(
-                            placement.name(), new Racing(placement.factory(), arrivals), random.nextLong())
+            races.add(new OrchestratorScheduler(new Racing(placement.factory(), arrivals), random.nextLong())
                     .place(machines, race % 2 == 0 ? workloads : hurried, Course.SILENT));
         }
         return new Luck(List.copyOf(races), List.copyOf(reordered));

@@ -26,17 +26,7 @@ public final class MachinesNeeded {
     private MachinesNeeded() {}
 
     /**
-     * Returns the smallest number of machines on which everything is placed.
-     *
-     * @return empty if even {@code most} are not enough
-     */
-    public static OptionalInt of(
-            Scheduler scheduler, List<MachineSpec> machines, List<WorkloadSpec> workloads, int most) {
-        return of(scheduler.suffice(workloads), machines, workloads, 1, most);
-    }
-
-    /**
-     * Returns the same if fewer than {@code least} are known to be too few.
+     * Returns the smallest number of machines, from {@code least} on, on which everything is placed.
      *
      * @param suffice as from {@link Scheduler#suffice}
      * @return empty if even {@code most} are not enough

@@ -27,10 +27,9 @@ import java.util.Map;
  * simulation of its own, where all images are present and containers run without failures or health checks, and returns
  * the layout once nothing changes.
  *
- * @param name its name in tables
  * @param seed seed of the orchestrator's random draws
  */
-public record OrchestratorScheduler(String name, OrchestratorFactory factory, long seed) implements Scheduler {
+public record OrchestratorScheduler(OrchestratorFactory factory, long seed) implements Scheduler {
     private static final long SECOND = 1_000_000_000L;
     /** The layout is final after this many seconds without a new container: pods of a StatefulSet start one by one. */
     private static final int PATIENCE = 30;

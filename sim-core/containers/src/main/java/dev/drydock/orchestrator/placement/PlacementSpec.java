@@ -7,11 +7,6 @@ import java.util.Objects;
 /** A placement policy and its options. Two are equal if the names of their providers and their options are. */
 public record PlacementSpec<O extends Record>(PlacementPolicyProvider<O> provider, O options) {
 
-    /** Returns the provider's policy with its default options. */
-    public static <O extends Record> PlacementSpec<O> usual(PlacementPolicyProvider<O> provider) {
-        return new PlacementSpec<>(provider, provider.defaults());
-    }
-
     /** Creates the policy for one fleet. */
     public PlacementPolicy create() {
         return provider.create(options);

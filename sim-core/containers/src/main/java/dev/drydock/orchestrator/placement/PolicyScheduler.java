@@ -22,10 +22,6 @@ import java.util.function.Predicate;
  * @param seed seed of the policy's random draws
  */
 public record PolicyScheduler(PlacementSpec<?> policy, long seed) implements Scheduler {
-    @Override
-    public String name() {
-        return policy.name();
-    }
 
     @Override
     public ContainerLayout place(List<MachineSpec> machines, List<WorkloadSpec> workloads, Course course) {

@@ -9,9 +9,6 @@ import java.util.function.Predicate;
 /** Places workloads onto empty machines in one go, as an orchestrator would at the start. */
 public interface Scheduler {
 
-    /** Returns its name in tables. */
-    String name();
-
     /**
      * Decides the machine of each replica.
      *

@@ -43,13 +43,8 @@ public record SwarmPlacement(SwarmFactory factory, long seed) implements Schedul
     }
 
     @Override
-    public String name() {
-        return factory.name();
-    }
-
-    @Override
     public ContainerLayout place(List<MachineSpec> machines, List<WorkloadSpec> workloads, Course course) {
-        return new OrchestratorScheduler(name(), factory, seed).place(machines, workloads, course);
+        return new OrchestratorScheduler(factory, seed).place(machines, workloads, course);
     }
 
     @Override

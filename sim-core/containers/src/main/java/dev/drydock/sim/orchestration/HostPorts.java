@@ -12,10 +12,6 @@ public record HostPorts(List<HostPort> all) {
         all = all.stream().sorted().distinct().toList();
     }
 
-    public static HostPorts of(HostPort... ports) {
-        return new HostPorts(List.of(ports));
-    }
-
     /** TCP ports on every address. */
     public static HostPorts tcp(List<Integer> numbers) {
         return new HostPorts(numbers.stream().map(HostPort::tcp).toList());

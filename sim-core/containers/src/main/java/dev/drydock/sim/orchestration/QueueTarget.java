@@ -51,11 +51,6 @@ public record QueueTarget(
         }
     }
 
-    /** A target for which all partitions count. */
-    public QueueTarget(Count count, long messages, MetricType type, Optional<String> queue) {
-        this(count, messages, type, queue, false, POLLING_NANOS);
-    }
-
     /** True if the target is meant for a queue of this name, whose broker is scaled by its lag or by its length. */
     public boolean appliesTo(String name, boolean scalesByLag) {
         return count.isLag() == scalesByLag && queue.map(name::equals).orElse(true);

@@ -121,9 +121,12 @@ class BlastRadiusTest {
     @Test
     void needsAsManyMachinesAsTheSchedulerTakes() {
         List<WorkloadSpec> workloads = List.of(workload("a", Kind.REPLICATED, 5, 3000));
-        PolicyScheduler scheduler = new PolicyScheduler(PlacementSpec.usual(new WorstFit()), 1);
-        assertThat(MachinesNeeded.of(scheduler, MACHINES, workloads, 100)).hasValue(5);
-        assertThat(MachinesNeeded.of(scheduler, MACHINES, workloads, 4)).isEmpty();
+        PolicyScheduler scheduler =
+                new PolicyScheduler(new PlacementSpec<>(new WorstFit(), new WorstFit().defaults()), 1);
+        assertThat(MachinesNeeded.of(scheduler.suffice(workloads), MACHINES, workloads, 1, 100))
+                .hasValue(5);
+        assertThat(MachinesNeeded.of(scheduler.suffice(workloads), MACHINES, workloads, 1, 4))
+                .isEmpty();
         assertThat(MachinesNeeded.lowerBound(MACHINES, workloads)).isEqualTo(5);
     }
 
@@ -133,7 +136,7 @@ class BlastRadiusTest {
         PlacementTerms terms = PlacementTerms.DEFAULT;
         CrashTrial trial = new CrashTrial(
                 new MachinesSpec(MACHINES, RegistrySpec.UNLIMITED, List.of()),
-                PlacementOrchestrator.factory(PlacementSpec.usual(new WorstFit()), terms),
+                PlacementOrchestrator.factory(new PlacementSpec<>(new WorstFit(), new WorstFit().defaults()), terms),
                 workloads,
                 60 * SECOND);
         Map<String, CrashTrial.Outcome> outcomes = trial.run(Domain.of(MACHINES).get(0), 3);
@@ -159,7 +162,7 @@ class BlastRadiusTest {
                     .orElseThrow();
             assertThat(whole).isBetween(span.lowNanos() - SECOND / 2, span.highNanos() + SECOND / 2);
         }
-        ContainerLayout layout = new OrchestratorScheduler("swarm", swarm, 1).place(MACHINES, workloads, Course.SILENT);
+        ContainerLayout layout = new OrchestratorScheduler(swarm, 1).place(MACHINES, workloads, Course.SILENT);
         assertThat(layout.pending()).isZero();
         assertThat(layout.replicas().stream().map(PlacedReplica::machine)).containsExactlyInAnyOrder(0, 1, 2);
     }

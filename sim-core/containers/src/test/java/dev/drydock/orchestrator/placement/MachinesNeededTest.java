@@ -29,11 +29,6 @@ class MachinesNeededTest {
         }
 
         @Override
-        public String name() {
-            return "from " + enough;
-        }
-
-        @Override
         public ContainerLayout place(List<MachineSpec> machines, List<WorkloadSpec> workloads, Course course) {
             tried.add(machines.size());
             int machine = machines.size() < enough ? ContainerLayout.NOWHERE : 0;
@@ -49,7 +44,8 @@ class MachinesNeededTest {
     @Test
     void fewReplicasAreTriedOnEachNumberOfMachines() {
         From scheduler = new From(40);
-        assertThat(MachinesNeeded.of(scheduler, MACHINES, replicas(10), 1000)).hasValue(40);
+        assertThat(MachinesNeeded.of(scheduler.suffice(replicas(10)), MACHINES, replicas(10), 1, 1000))
+                .hasValue(40);
         assertThat(scheduler.tried).hasSize(40);
     }
 
@@ -57,12 +53,13 @@ class MachinesNeededTest {
     void manyReplicasAreTriedAFewTimes() {
         for (int enough : List.of(1, 3, 40, 99, 100, 101, 600, 1000)) {
             From scheduler = new From(enough);
-            assertThat(MachinesNeeded.of(scheduler, MACHINES, replicas(5000), 1000))
+            assertThat(MachinesNeeded.of(scheduler.suffice(replicas(5000)), MACHINES, replicas(5000), 1, 1000))
                     .hasValue(enough);
             assertThat(scheduler.tried).hasSizeLessThan(20);
         }
         From never = new From(1001);
-        assertThat(MachinesNeeded.of(never, MACHINES, replicas(5000), 1000)).isEmpty();
+        assertThat(MachinesNeeded.of(never.suffice(replicas(5000)), MACHINES, replicas(5000), 1, 1000))
+                .isEmpty();
         assertThat(never.tried).hasSizeLessThan(10);
     }
 

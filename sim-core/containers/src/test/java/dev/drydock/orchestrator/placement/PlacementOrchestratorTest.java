@@ -40,7 +40,10 @@ class PlacementOrchestratorTest {
         Docker docker = new Docker(simulation, machines, RegistrySpec.UNLIMITED);
         World world = new World(simulation, machines, docker, Course.SILENT);
         PlacementOrchestrator orchestrator = new PlacementOrchestrator(
-                world, List.of(workloads), PlacementSpec.usual(new WorstFit()), PlacementTerms.DEFAULT);
+                world,
+                List.of(workloads),
+                new PlacementSpec<>(new WorstFit(), new WorstFit().defaults()),
+                PlacementTerms.DEFAULT);
         orchestrator.route(workloads[0].name(), replicas -> routed = List.copyOf(replicas));
         orchestrator.start();
         simulation.runFor(5 * SECOND);

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.orchestrator.swarm.scheduling.NodeInfo;
 import dev.drydock.orchestrator.swarm.scheduling.SwarmScheduler;
 import dev.drydock.orchestrator.swarm.scheduling.TaskGroup;
+import dev.drydock.orchestrator.swarm.scheduling.Tasks;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.protocol.placement.Resources;
 import dev.drydock.sim.container.ContainerSpec;
@@ -112,7 +113,7 @@ final class SwarmPropertiesTest {
             @ForAll @IntRange(min = 1, max = 25) int count,
             @ForAll @LongRange(min = 1, max = 1000) long seed) {
         List<Integer> there = Collections.nCopies(size, each);
-        TaskGroup group = TaskGroup.of("s", 1).reserving(Resources.of(1, 0));
+        TaskGroup group = new Tasks("s", 1).reserving(Resources.of(1, 0)).group();
         List<NodeInfo> nodes = new ArrayList<>();
         long task = 1_000;
         for (int i = 0; i < there.size(); i++) {
@@ -122,7 +123,7 @@ final class SwarmPropertiesTest {
                 node.put(task++, group, true);
             }
             for (int k = 0; k < others.get(i); k++) {
-                node.put(task++, TaskGroup.of("other", 1), true);
+                node.put(task++, new Tasks("other", 1).group(), true);
             }
             nodes.add(node);
         }

@@ -45,11 +45,11 @@ class HostPortTest {
 
     @Test
     void theFirstPortThatClashesIsNamed() {
-        HostPorts dns = HostPorts.of(port("* UDP 53"), port("* TCP 53"), port("* TCP 53"));
+        HostPorts dns = new HostPorts(List.of(port("* UDP 53"), port("* TCP 53"), port("* TCP 53")));
         assertThat(dns.numbers()).containsExactly(53);
         assertThat(dns.all()).hasSize(2);
         assertThat(dns.clashWith(HostPorts.tcp(List.of(80, 53)))).contains(HostPort.tcp(53));
-        assertThat(dns.clashWith(HostPorts.of(port("* SCTP 53")))).isEmpty();
+        assertThat(dns.clashWith(new HostPorts(List.of(port("* SCTP 53"))))).isEmpty();
     }
 
     @Test

@@ -195,11 +195,6 @@ final class Shards implements ShardView {
     }
 
     @Override
-    public boolean isRunning(int shard, int replica) {
-        return group(shard).nodes.get(replica).isRunning();
-    }
-
-    @Override
     public int leader(int shard) {
         return leaders[shard];
     }
@@ -246,11 +241,6 @@ final class Shards implements ShardView {
     @Override
     public long roundTrip(int shard, int replica, int site) {
         return group(shard).network.roundTrip(replicas() + site, replica);
-    }
-
-    @Override
-    public long busyNanos(int shard, int replica) {
-        return group(shard).nodes.get(replica).work().busyNanos();
     }
 
     @Override

@@ -71,21 +71,6 @@ public record ShardsSpec(
         }
     }
 
-    /** Returns shards by hash, placed evenly on the machines m1, m2 and so on, which have one core each. */
-    public static ShardsSpec of(int count, int machines) {
-        return of(
-                count,
-                IntStream.rangeClosed(1, machines)
-                        .mapToObj(number -> new Machine("m" + number, new Place("here", "", ""), 1_000, 1))
-                        .toList());
-    }
-
-    /** Returns shards by hash, placed evenly on these machines. */
-    public static ShardsSpec of(int count, List<Machine> machines) {
-        return new ShardsSpec(
-                count, Division.HASH, machines, ReplicaPlacement.EVEN, Optional.empty(), LeadersSpec.NONE);
-    }
-
     /** Returns the default keys of this many shards: 100 for each, and at least the 1,000 of a single group. */
     public static KeySpec.Zipf usualKeys(int shards) {
         return new KeySpec.Zipf(Math.max(1_000, 100 * shards), 0.99);

@@ -113,11 +113,6 @@ public final class MachineMeans implements NodeMeans {
         return machines.get(machine).powered;
     }
 
-    /** Returns true if the replicas of a machine, numbered from 0, have not crashed. They may be paused. */
-    public boolean isUp(int machine) {
-        return state(ids.get(machine)).isUp();
-    }
-
     /** Returns true if a machine, numbered from 0, is up and not paused, and its network is not cut. */
     public boolean isReachable(int machine) {
         return machines.get(machine).life.isHeard();

@@ -69,11 +69,6 @@ public final class WeightedChoice {
         return heaviest;
     }
 
-    /** Returns the number of weights. */
-    public int count() {
-        return keep.length;
-    }
-
     /** Draws the index of a weight. */
     public int sample(RandomStream random) {
         int i = random.nextInt(keep.length);

@@ -30,11 +30,6 @@ public final class Zipf {
         this.sure = 2 - inverse(integral(2.5) - density(2));
     }
 
-    /** Returns the number of ranks. */
-    public int count() {
-        return count;
-    }
-
     /** Returns the probability of each rank. */
     public double[] shares() {
         double[] shares = new double[count];

@@ -43,9 +43,6 @@ public interface ShardView {
     /** Returns true if a machine is up and not paused, and its network is not cut. */
     boolean isUp(int machine);
 
-    /** Returns true if a replica is up and not paused. */
-    boolean isRunning(int shard, int replica);
-
     /** Returns the running replica that leads the highest term that ever had a leader, even if it is cut off; or {@link #NOBODY}. */
     int leader(int shard);
 
@@ -72,9 +69,6 @@ public interface ShardView {
 
     /** Returns the mean time there and back between a site and a replica, in nanoseconds. */
     long roundTrip(int shard, int replica, int site);
-
-    /** Returns the processor time that a replica has used, in nanoseconds. */
-    long busyNanos(int shard, int replica);
 
     /** Returns the processor time that the replicas on a machine have used, in nanoseconds. */
     long busyNanos(int machine);

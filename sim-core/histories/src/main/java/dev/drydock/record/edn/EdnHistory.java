@@ -1,6 +1,5 @@
 package dev.drydock.record.edn;
 
-import dev.drydock.record.History;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -31,20 +30,6 @@ public final class EdnHistory {
     private static final String BRACKETS_AND_TAGS = "{[(#^";
 
     private EdnHistory() {}
-
-    /**
-     * Reads a history in UTF-8. Does not close the stream.
-     *
-     * @throws HistoryFormatException if it is not a history in this form
-     */
-    public static History read(InputStream in, HistoryForm form) throws IOException, HistoryFormatException {
-        return recorded(in, Optional.of(form)).history();
-    }
-
-    /** Reads a history. Does not close the reader. */
-    public static History read(Reader reader, HistoryForm form) throws IOException, HistoryFormatException {
-        return recorded(reader, Optional.of(form)).history();
-    }
 
     /**
      * Returns the text that a value has in histories read by this class.

@@ -44,11 +44,6 @@ public final class RecordedHistory {
         return history;
     }
 
-    /** Returns how the operations were interpreted: as given, or as detected. */
-    public HistoryForm form() {
-        return form;
-    }
-
     /** Returns true if the operations name their keys, so that each key is a separate object. */
     public boolean keyed() {
         return form.keyed();
@@ -81,11 +76,6 @@ public final class RecordedHistory {
     /** Returns the compare-and-sets that count as done, although their answer was not understood and may say otherwise. */
     public Set<Operation> unclear() {
         return unclear;
-    }
-
-    /** Returns the events of the nemesis, in order of time. */
-    public List<NemesisEvent> nemesis() {
-        return source.nemesis();
     }
 
     /** Returns what else the file has, and how it was read. */

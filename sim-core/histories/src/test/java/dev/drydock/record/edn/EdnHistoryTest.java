@@ -220,7 +220,8 @@ class EdnHistoryTest {
     @Test
     void binaryFilesAreNoHistories() {
         byte[] bytes = {(byte) 0xCA, (byte) 0xFE, (byte) 0xBA, (byte) 0xBE, 0, 0};
-        assertThatThrownBy(() -> EdnHistory.read(new ByteArrayInputStream(bytes), HistoryForm.KV))
+        assertThatThrownBy(() -> EdnHistory.recorded(new ByteArrayInputStream(bytes), Optional.of(HistoryForm.KV))
+                        .history())
                 .isInstanceOf(HistoryFormatException.class)
                 .hasMessage("line 1, column 1: invalid UTF-8: this is not a text file");
     }
@@ -245,7 +246,8 @@ class EdnHistoryTest {
     }
 
     private static List<Operation> read(HistoryForm form, String text) throws IOException, HistoryFormatException {
-        History history = EdnHistory.read(new StringReader(text), form);
+        History history =
+                EdnHistory.recorded(new StringReader(text), Optional.of(form)).history();
         return history.operations();
     }
 

@@ -41,7 +41,8 @@ class EdnHistoryWriterTest {
                 operation(1, new Action.Read("k1", Optional.empty()), 6, 7, Outcome.OK),
                 operation(1, new Action.Cas("k2", "-12", "b_c"), 8, 9, Outcome.FAIL),
                 operation(2, new Action.Write("k1", "18"), 10, Long.MAX_VALUE, Outcome.INFO)));
-        assertThat(EdnHistory.read(new StringReader(written(history)), HistoryForm.KV))
+        assertThat(EdnHistory.recorded(new StringReader(written(history)), Optional.of(HistoryForm.KV))
+                        .history())
                 .isEqualTo(history);
     }
 
@@ -52,7 +53,9 @@ class EdnHistoryWriterTest {
                 operation(1, new Action.Write("k", "2"), 10, 20, Outcome.OK),
                 operation(0, new Action.Write("k", "3"), 10, 10, Outcome.OK),
                 operation(0, new Action.Write("k", "4"), 10, 30, Outcome.OK))));
-        assertThat(EdnHistory.read(new StringReader(text), HistoryForm.KV).operations())
+        assertThat(EdnHistory.recorded(new StringReader(text), Optional.of(HistoryForm.KV))
+                        .history()
+                        .operations())
                 .extracting(Operation::process, Operation::invokedNanos, Operation::completedNanos)
                 .containsExactly(tuple(0, 0L, 11L), tuple(1, 10L, 20L), tuple(0, 12L, 13L), tuple(0, 14L, 30L));
     }

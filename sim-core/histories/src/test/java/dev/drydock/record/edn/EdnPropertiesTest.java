@@ -50,7 +50,8 @@ class EdnPropertiesTest {
         History history = history(texts, random);
         StringWriter out = new StringWriter();
         EdnHistoryWriter.write(history, out);
-        assertThat(EdnHistory.read(new StringReader(out.toString()), HistoryForm.KV)
+        assertThat(EdnHistory.recorded(new StringReader(out.toString()), Optional.of(HistoryForm.KV))
+                        .history()
                         .operations())
                 .containsExactlyElementsOf(history.operations());
     }
@@ -109,10 +110,9 @@ class EdnPropertiesTest {
                 default -> EdnHistory.<Object>any(reader, read -> read, read -> read, read -> read);
             }
         } catch (HistoryFormatException e) {
-            assertThat(e.getMessage()).startsWith("line " + e.line() + ", column " + e.column() + ": ");
-            assertThat((long) e.line())
+            assertThat(e.getMessage()).containsPattern("^line \\d+, column [1-9]\\d*: ");
+            assertThat(Long.parseLong(e.getMessage().split("[ ,]", -1)[1]))
                     .isBetween(1L, text.chars().filter(c -> c == '\n').count() + 1);
-            assertThat(e.column()).isPositive();
         }
     }
 }

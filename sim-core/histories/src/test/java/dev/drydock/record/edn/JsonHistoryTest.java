@@ -30,7 +30,7 @@ class JsonHistoryTest {
                 .containsExactly(
                         tuple(new Action.Write("register", "1"), Outcome.OK),
                         tuple(new Action.Read("register", Optional.empty()), Outcome.FAIL));
-        assertThat(read.nemesis()).hasSize(1);
+        assertThat(read.source().nemesis()).hasSize(1);
         assertThat(read.origin(read.failed().getFirst()).error()).contains("\"timeout\"");
     }
 

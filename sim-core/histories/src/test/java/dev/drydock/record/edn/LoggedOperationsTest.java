@@ -47,7 +47,7 @@ class LoggedOperationsTest {
                         new Action.Write("register", "1"),
                         new Action.Cas("register", "1", "4"),
                         new Action.Read("register", Optional.of("4")));
-        assertThat(read.nemesis()).hasSize(1);
+        assertThat(read.source().nemesis()).hasSize(1);
         assertThat(read.origin(read.history().operations().get(1)).error()).contains(":timed-out");
     }
 
@@ -55,15 +55,15 @@ class LoggedOperationsTest {
     void processesMayHaveNamesWithoutQuotes() throws Exception {
         RecordedHistory read = read(OPERATIONS.replace("\"", "").replace("[n1 n2]", "nil"));
         assertThat(read.history().operations()).hasSize(3);
-        assertThat(read.nemesis()).hasSize(1);
+        assertThat(read.source().nemesis()).hasSize(1);
     }
 
     @Test
     void linesMayEndInCarriageReturns() throws Exception {
         RecordedHistory read = read(OPERATIONS.replace('\n', '\r'));
         assertThat(read.history().operations()).hasSize(3);
-        assertThat(read.nemesis()).extracting(NemesisEvent::line).containsExactly(2);
-        assertThat(read(OPERATIONS.replace("\n", "\r\n")).nemesis())
+        assertThat(read.source().nemesis()).extracting(NemesisEvent::line).containsExactly(2);
+        assertThat(read(OPERATIONS.replace("\n", "\r\n")).source().nemesis())
                 .extracting(NemesisEvent::line)
                 .containsExactly(2);
     }

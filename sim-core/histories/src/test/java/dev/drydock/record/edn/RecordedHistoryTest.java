@@ -60,7 +60,7 @@ class RecordedHistoryTest {
             {:time 15, :process :nemesis, :type :info, :f :start-partition, :value [:isolated {"n1" #{"n2"}}]}
             {:time 20, :process 0, :type :ok, :f :write, :value 3}
             """);
-        assertThat(read.nemesis())
+        assertThat(read.source().nemesis())
                 .containsExactly(new NemesisEvent(
                         "nemesis", "info", "start-partition", "[:isolated {\"n1\" #{\"n2\"}}]", 15, 2));
     }
@@ -73,7 +73,7 @@ class RecordedHistoryTest {
             :nemesis	:info	:start	nil
             0	:invoke	:read	nil
             """);
-        assertThat(read.nemesis()).extracting(NemesisEvent::nanos).containsExactly(1L);
+        assertThat(read.source().nemesis()).extracting(NemesisEvent::nanos).containsExactly(1L);
         assertThat(read.history().operations())
                 .extracting(Operation::invokedNanos)
                 .containsExactly(0L, 2L);
@@ -83,7 +83,7 @@ class RecordedHistoryTest {
     void historyOfTheNemesisAloneIsEmpty() throws Exception {
         RecordedHistory read = read("{:process :nemesis, :type :info, :f :start, :value nil, :time 5}");
         assertThat(read.history().operations()).isEmpty();
-        assertThat(read.nemesis()).hasSize(1);
+        assertThat(read.source().nemesis()).hasSize(1);
     }
 
     @Test

@@ -68,11 +68,6 @@ public final class OperationStats {
         }
     }
 
-    /** Creates statistics for this part of the trial. */
-    public OperationStats(Window window) {
-        this(window, List.of());
-    }
-
     /**
      * Creates statistics that are also kept for each place of clients, unless there are too many.
      *

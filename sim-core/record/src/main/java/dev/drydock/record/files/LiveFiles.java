@@ -91,15 +91,6 @@ public record LiveFiles(RunFolder folder) {
     }
 
     /**
-     * Writes {@value #BLOCKS}.
-     *
-     * @throws RecordFileException if it cannot be written
-     */
-    public void write(List<LatencyBlock> blocks) {
-        write(blocks, 0, (long) (parts(blocks) * NANOS_PER_SECOND));
-    }
-
-    /**
      * Writes the configuration of a real proxy into the folder {@value #PROXY}.
      *
      * @param variant from 0

@@ -119,11 +119,6 @@ public final class PendingFile implements AutoCloseable {
         return stream;
     }
 
-    /** Returns its final path. */
-    public Path target() {
-        return target;
-    }
-
     /**
      * Makes the file durable and gives it its final name.
      *

@@ -7,6 +7,7 @@ import dev.drydock.record.Action;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.Verdict;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class AccountingTest {
@@ -39,7 +40,7 @@ class AccountingTest {
 
     @Test
     void operationsEndInFourWays() {
-        OperationStats stats = new OperationStats(WINDOW);
+        OperationStats stats = new OperationStats(WINDOW, List.of());
         Action write = new Action.Write("k", "v");
         stats.ended(21, new Operation(0, write, 20, 20, 21, Outcome.OK), 1);
         stats.ended(31, new Operation(0, new Action.Cas("k", "a", "b"), 30, 30, 31, Outcome.FAIL), 1);

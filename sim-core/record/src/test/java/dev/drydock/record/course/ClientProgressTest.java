@@ -6,6 +6,7 @@ import dev.drydock.record.Action;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.Verdict;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,7 +41,7 @@ class ClientProgressTest {
         Action write = new Action.Write("k", "v");
         Action action = kind.equals("read") ? read : kind.equals("write") ? write : new Action.Cas("k", "u", "v");
         long end = (course.length() + 1) * SECOND;
-        OperationStats stats = new OperationStats(new Window(0, end, SECOND));
+        OperationStats stats = new OperationStats(new Window(0, end, SECOND), List.of());
         for (int i = 0; i < course.length(); i++) {
             char sign = course.charAt(i);
             long start = (i + 1) * SECOND;

@@ -17,7 +17,7 @@ class OperationStatsTest {
 
     @Test
     void unavailabilityIsTheLongestTimeWithoutASuccessFromTheEndOfTheWarmUp() {
-        OperationStats stats = new OperationStats(new Window(100, 1_000, 100));
+        OperationStats stats = new OperationStats(new Window(100, 1_000, 100), List.of());
         ok(stats, 50);
         ok(stats, 250);
         ok(stats, 400);
@@ -30,7 +30,7 @@ class OperationStatsTest {
 
     @Test
     void withoutAWarmUpItBeginsWithTheFirstSuccess() {
-        OperationStats stats = new OperationStats(new Window(0, 1_000, 100));
+        OperationStats stats = new OperationStats(new Window(0, 1_000, 100), List.of());
         ok(stats, 600);
         ok(stats, 700);
         ok(stats, 1_200);
@@ -39,14 +39,14 @@ class OperationStatsTest {
 
     @Test
     void withoutASuccessItIsAllOfTheTime() {
-        assertThat(measured(new OperationStats(new Window(100, 1_000, 100))))
+        assertThat(measured(new OperationStats(new Window(100, 1_000, 100), List.of())))
                 .containsEntry(Measures.UNAVAILABILITY, 900.0)
                 .doesNotContainKey("all.p99");
     }
 
     @Test
     void theSeriesHasAPointForEveryInterval() {
-        OperationStats stats = new OperationStats(new Window(0, 250, 100));
+        OperationStats stats = new OperationStats(new Window(0, 250, 100), List.of());
         for (int latency = 1; latency <= 10; latency++) {
             end(stats, 50, latency, Outcome.OK);
         }
@@ -63,7 +63,7 @@ class OperationStatsTest {
 
     @Test
     void anIntervalSaysWhatHeldUpItsSlowestSuccess() {
-        OperationStats stats = new OperationStats(new Window(0, 200, 100));
+        OperationStats stats = new OperationStats(new Window(0, 200, 100), List.of());
         Action write = new Action.Write("k", "v");
         stats.ended(60, new Operation(0, write, 10, 10, 60, Outcome.OK), 2, () -> "a request was lost");
         stats.ended(70, new Operation(0, write, 30, 30, 70, Outcome.OK), 2, () -> "n1 did not answer");
@@ -74,7 +74,7 @@ class OperationStatsTest {
 
     @Test
     void aFaultThatClientsDidNotGetOverIsStillOpen() {
-        OperationStats stats = new OperationStats(new Window(0, 1_000, 100));
+        OperationStats stats = new OperationStats(new Window(0, 1_000, 100), List.of());
         ok(stats, 100);
         ok(stats, 200);
         assertThat(censored(stats)).isEmpty();
@@ -97,7 +97,7 @@ class OperationStatsTest {
 
     /** From a time on, operations end at half the rate at which they begin. */
     private static double overloaded(long slowFrom, Outcome outcome, List<FaultBand> faults) {
-        OperationStats stats = new OperationStats(new Window(0, 1_000, 100));
+        OperationStats stats = new OperationStats(new Window(0, 1_000, 100), List.of());
         for (long start = 0; start < 1_000; start++) {
             long latency = 1 + Math.max(0, start - slowFrom);
             end(stats, start + latency, latency, outcome);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
-import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -109,23 +108,6 @@ class QueueModelsTest {
         assertThat(new RoundRobin(0.8, 1, 1).meanSojourn()).isCloseTo(5, digits(9));
         // D/M/1 at one half: σ = exp(-2(1-σ)) = 0.2031878.
         assertThat(new RoundRobin(50_000, 1, 100_000).meanSojourn()).isCloseTo(1 / (1 - 0.2031878), digits(4));
-    }
-
-    @Test
-    void retriesAddUp() {
-        assertThat(Tries.mean(2, 0.5)).isEqualTo(1.75);
-        assertThat(Tries.mean(3, 0.5)).isEqualTo(1.875);
-        assertThat(Tries.mean(3, 1)).isEqualTo(4);
-    }
-
-    @Test
-    void prioritiesMoveTheWaitButDoNotChangeItsMean() {
-        Priorities classes = new Priorities(List.of(0.2, 0.5, 0.1), 1, 3);
-        assertThat(classes.meanSojourn()).isCloseTo(new MG1(0.8, 1, 3).meanSojourn(), digits(9));
-        assertThat(classes.meanWait(0)).isLessThan(classes.meanWait(1)).isLessThan(classes.meanWait(2));
-        Priorities exponential = new Priorities(List.of(0.2, 0.5, 0.1), 1, 1);
-        assertThat(exponential.meanSojournPreemptive()).isCloseTo(5, digits(9));
-        assertThat(exponential.meanSojournPreemptive(0)).isCloseTo(new MM1(0.2, 1).meanSojourn(), digits(9));
     }
 
     @Test

@@ -10,11 +10,6 @@ package dev.drydock.sim.registry;
  */
 public record RegisteredService(String service, int servers, int balancers, DiscoverySpec discovery, int machines) {
 
-    /** Creates a service with servers of its own. */
-    public RegisteredService(String service, int servers, int balancers, DiscoverySpec discovery) {
-        this(service, servers, balancers, discovery, 0);
-    }
-
     /** True if its servers are containers, which are {@linkplain Directory#add added} during the trial. */
     public boolean inContainers() {
         return machines > 0;

@@ -111,17 +111,12 @@ public final class ServerPool {
         this.users = users;
     }
 
-    /** Adds a server with cores of its own; see {@link #open(double, String, ControlGroup)}. */
-    public int open(double speed, String zone) {
-        return open(speed, zone, null);
-    }
-
     /**
      * Adds a server that is up. Balancers do not know it yet.
      *
      * @param speed factor on the speed of the service's servers; at least 0
      * @param zone empty where there are no zones
-     * @param group of the container whose processor time its jobs use
+     * @param group of the container whose processor time its jobs use; null if it has cores of its own
      * @return its number
      */
     public int open(double speed, String zone, ControlGroup group) {

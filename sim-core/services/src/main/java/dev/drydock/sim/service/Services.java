@@ -72,11 +72,6 @@ public final class Services implements Part, EndState {
     /** Null until the trial is measured. */
     private SteadyStates steady;
 
-    /** Creates services whose balancers know all servers. */
-    public Services(Simulation simulation, ServicesSpec spec) {
-        this(simulation, spec, null, null);
-    }
-
     /**
      * Creates services.
      *

@@ -103,7 +103,8 @@ class TrafficScriptTest {
     void aServiceWhoseRequestsAskSeveralServersHasNoScript() {
         TrafficSpec traffic = new TrafficSpec(new ArrivalSpec.Poisson(100), Optional.empty());
         ServiceSpec service = service(traffic, balancer(telling(new ArrayList<>()), 1))
-                .withFanOut(Optional.of(new FanOutSpec(2, 2, FanOutSpec.Spread.BY_POLICY)));
+                .withFanOut(Optional.of(
+                        new FanOutSpec(2, Optional.of(2), FanOutSpec.Spread.BY_POLICY, false, Optional.empty())));
 
         assertThatThrownBy(() -> TrafficScript.draw(service, SEED, SECOND))
                 .isInstanceOf(IllegalArgumentException.class)

@@ -1,7 +1,5 @@
 package dev.drydock.orchestrator.kube.scheduling;
 
-import java.util.Arrays;
-
 /**
  * Prefers nodes on which similar shares of all resources would be requested
  * (plugins/noderesources/balanced_allocation.go). Pods without requests are not scored, because all of them would go to
@@ -53,22 +51,5 @@ public final class BalancedAllocation implements Score {
     /** Returns 100 minus the standard deviation of two shares, in percent. */
     public static long of(double one, double other) {
         return one < 0 || other < 0 ? MOST : (long) ((1 - Math.abs(one - other) / 2) * MOST);
-    }
-
-    /** Returns 100 minus the standard deviation of the shares, in percent. */
-    public static long of(double... shares) {
-        double[] present = Arrays.stream(shares).filter(share -> share >= 0).toArray();
-        if (present.length <= 2) {
-            return present.length == 2 ? of(present[0], present[1]) : MOST;
-        }
-        double sum = 0;
-        for (double share : present) {
-            sum += share;
-        }
-        double squares = 0;
-        for (double share : present) {
-            squares += (share - sum / present.length) * (share - sum / present.length);
-        }
-        return (long) ((1 - Math.sqrt(squares / present.length)) * MOST);
     }
 }

@@ -129,11 +129,6 @@ public final class NodeInfo {
         return freeCpuMillis;
     }
 
-    /** Returns the unreserved memory. */
-    public long freeMemoryBytes() {
-        return freeMemoryBytes;
-    }
-
     boolean hasRoomFor(Resources wanted) {
         return wanted.cpuMillis() <= freeCpuMillis
                 && wanted.memoryBytes() <= freeMemoryBytes

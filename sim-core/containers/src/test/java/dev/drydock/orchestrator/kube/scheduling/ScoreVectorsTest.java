@@ -71,11 +71,6 @@ class ScoreVectorsTest {
         assertThat(BalanceScore.RESULT.of(with, without)).isEqualTo(with);
     }
 
-    @Test
-    void balancedAllocationOfThreeResources() {
-        assertThat(BalancedAllocation.of(0.8571, 0.125, 0.5)).isEqualTo(70);
-    }
-
     @ParameterizedTest
     @CsvSource({"10,10", "99,99", "100,100", "1000,420", "6000,300", "10000,500"})
     void feasibleNodesToFind(int nodes, int expected) {

@@ -16,14 +16,18 @@ import org.junit.jupiter.api.Test;
 
 /** Selecting the best nodes compared with sorting all of them. */
 class BestNodesTest {
-    private static final TaskGroup WEB = TaskGroup.of("web", 1).reserving(Resources.of(1, 0));
+    private static final TaskGroup WEB =
+            new Tasks("web", 1).reserving(Resources.of(1, 0)).group();
 
     @Property(tries = 300)
     void selectsWhatSortingWould(@ForAll long seed) {
         int count = 1 + new RandomStream(seed).nextInt(12);
         List<Long> tasks = LongStream.rangeClosed(1, count).boxed().toList();
         // A preference that names no label makes a tree of one leaf, which is sorted.
-        TaskGroup sorted = WEB.spread("node.id");
+        TaskGroup sorted = new Tasks("web", 1)
+                .reserving(WEB.reservations())
+                .spread("node.id")
+                .group();
         assertThat(new SwarmScheduler(nodes(seed), new RandomStream(seed)).schedule(WEB, tasks, 0))
                 .isEqualTo(new SwarmScheduler(nodes(seed), new RandomStream(seed)).schedule(sorted, tasks, 0));
     }
@@ -36,7 +40,7 @@ class BestNodesTest {
             NodeInfo node = new NodeInfo(nodes.size(), MachineSpec.of("m", Resources.of(random.nextInt(4), 0)), false);
             node.open(random.nextBoolean(0.9));
             for (int i = random.nextInt(4); i > 0; i--) {
-                node.put(task++, random.nextBoolean(0.2) ? WEB : TaskGroup.of("other", 1), true);
+                node.put(task++, random.nextBoolean(0.2) ? WEB : new Tasks("other", 1).group(), true);
             }
             for (int i = random.nextInt(8); i > 0; i--) {
                 node.failed(WEB, 0);

@@ -68,19 +68,20 @@ final class SpreadPropertiesTest {
         RandomStream random = new RandomStream(seed);
         build(random, 12);
         int levels = random.nextInt(4);
-        TaskGroup group = TaskGroup.of("s", 1)
+        Tasks tasks = new Tasks("s", 1)
                 .reserving(Resources.of(1, 0))
                 .spread(List.of(LEVELS).subList(0, levels).toArray(String[]::new));
         if (random.nextInt(3) == 0) {
-            group = group.atMost(1 + random.nextInt(4));
+            tasks.atMost(1 + random.nextInt(4));
         }
         if (random.nextInt(3) == 0) {
-            group = group.constrained("node.labels.zone != v1");
+            tasks.constrained("node.labels.zone != v1");
         }
         if (random.nextInt(5) == 0) {
-            group = group.publishing(80);
+            tasks.publishing(80);
         }
-        TaskGroup before = TaskGroup.of("s", 0);
+        TaskGroup group = tasks.group();
+        TaskGroup before = new Tasks("s", 0).group();
         for (NodeInfo node : nodes) {
             node.open(random.nextInt(8) > 0);
             put(node, before, random.nextInt(3) == 0 ? random.nextInt(10) : 0);
@@ -112,7 +113,7 @@ final class SpreadPropertiesTest {
         forSeeds(300, seed -> {
             RandomStream random = new RandomStream(seed);
             build(random, 1);
-            schedule(TaskGroup.of("s", 1).spread(LEVELS), 1 + random.nextInt(60), random);
+            schedule(new Tasks("s", 1).spread(LEVELS).group(), 1 + random.nextInt(60), random);
             level(nodes, 0);
         });
     }

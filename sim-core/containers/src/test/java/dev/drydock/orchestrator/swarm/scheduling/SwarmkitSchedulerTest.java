@@ -59,11 +59,11 @@ final class SwarmkitSchedulerTest {
         for (int i = 1; i <= 5; i++) {
             node("id" + i);
         }
-        TaskGroup s1 = TaskGroup.of("service1", 1);
+        TaskGroup s1 = new Tasks("service1", 1).group();
         schedule(s1, 18, 0, seed);
         assertThat(counts("service1").stream().sorted().toList()).containsExactly(3, 3, 4, 4, 4);
 
-        schedule(TaskGroup.of("service2", 1), 2, 0, seed);
+        schedule(new Tasks("service2", 1).group(), 2, 0, seed);
         for (NodeInfo node : nodes) {
             assertThat(node.active("service2")).isEqualTo(node.active("service1") == 3 ? 1 : 0);
         }
@@ -80,7 +80,7 @@ final class SwarmkitSchedulerTest {
         for (int i = 2; i <= 5; i++) {
             node(MachineSpec.of("id" + i, Resources.NONE).labelled("az", "az2"));
         }
-        schedule(TaskGroup.of("service1", 1).spread("node.labels.az"), 8, 0, seed);
+        schedule(new Tasks("service1", 1).spread("node.labels.az").group(), 8, 0, seed);
         assertThat(counts("service1")).containsExactly(4, 1, 1, 1, 1);
     }
 
@@ -96,9 +96,10 @@ final class SwarmkitSchedulerTest {
                     .labelled("az", zones[i])
                     .labelled("rack", racks[i]));
         }
-        TaskGroup group = TaskGroup.of("service1", 1)
+        TaskGroup group = new Tasks("service1", 1)
                 .reserving(Resources.of(0, 200_000_000L))
-                .spread("node.labels.az", "node.labels.rack");
+                .spread("node.labels.az", "node.labels.rack")
+                .group();
         schedule(group, 12, 0, seed);
         List<Integer> counts = counts("service1");
         assertThat(counts.get(0)).isZero();
@@ -116,7 +117,8 @@ final class SwarmkitSchedulerTest {
     void schedulingEndsWhereRacksWereUneven(long seed) {
         node(MachineSpec.of("a1", Resources.NONE).labelled("az", "a").labelled("rack", "a1"));
         node(MachineSpec.of("b1", Resources.NONE).labelled("az", "b").labelled("rack", "b1"));
-        TaskGroup group = TaskGroup.of("s", 1).spread("node.labels.az", "node.labels.rack");
+        TaskGroup group =
+                new Tasks("s", 1).spread("node.labels.az", "node.labels.rack").group();
         schedule(group, 10);
         for (String name : List.of("a2", "a3", "b2", "b3")) {
             node(MachineSpec.of(name, Resources.NONE)
@@ -136,7 +138,7 @@ final class SwarmkitSchedulerTest {
         for (String zone : List.of("a", "b", "c")) {
             node(MachineSpec.of(zone, Resources.NONE).labelled("az", zone));
         }
-        TaskGroup group = TaskGroup.of("s", 1).spread("node.labels.az");
+        TaskGroup group = new Tasks("s", 1).spread("node.labels.az").group();
         for (long task = 101; task <= 109; task++) {
             nodes.getFirst().put(task, group, true);
         }
@@ -148,7 +150,7 @@ final class SwarmkitSchedulerTest {
     void otherPreferencesThanLabelsAreIgnored() {
         node("a");
         node("b");
-        schedule(TaskGroup.of("s", 1).spread("node.hostname", "node.id"), 4);
+        schedule(new Tasks("s", 1).spread("node.hostname", "node.id").group(), 4);
         assertThat(counts("s")).containsExactly(2, 2);
     }
 
@@ -157,7 +159,7 @@ final class SwarmkitSchedulerTest {
         node(MachineSpec.of("a", Resources.NONE).labelled("az", "az1"));
         node("b");
         node("c");
-        schedule(TaskGroup.of("s", 1).spread("node.labels.az"), 4);
+        schedule(new Tasks("s", 1).spread("node.labels.az").group(), 4);
         assertThat(counts("s")).containsExactly(2, 1, 1);
     }
 
@@ -165,18 +167,18 @@ final class SwarmkitSchedulerTest {
     @Test
     void nodesThatAreNotReadyTakeNothing() {
         node("a").open(false);
-        assertThat(schedule(TaskGroup.of("s", 1), 1))
+        assertThat(schedule(new Tasks("s", 1).group(), 1))
                 .isEqualTo(new Placement(List.of(-1), "no suitable node (1 node not available for new tasks)"));
         node("b").open(false);
-        assertThat(schedule(TaskGroup.of("s", 1), 1).explanation())
+        assertThat(schedule(new Tasks("s", 1).group(), 1).explanation())
                 .isEqualTo("no suitable node (2 nodes not available for new tasks)");
         nodes.get(1).open(true);
-        assertThat(schedule(TaskGroup.of("s", 1), 1).nodes()).containsExactly(1);
+        assertThat(schedule(new Tasks("s", 1).group(), 1).nodes()).containsExactly(1);
     }
 
     @Test
     void withoutAnyNodeThereIsNothingToExplain() {
-        assertThat(schedule(TaskGroup.of("s", 1), 1)).isEqualTo(new Placement(List.of(-1), "no suitable node"));
+        assertThat(schedule(new Tasks("s", 1).group(), 1)).isEqualTo(new Placement(List.of(-1), "no suitable node"));
     }
 
     /** TestSchedulerResourceConstraint: 2 cores and 2e9 bytes are requested. */
@@ -184,7 +186,8 @@ final class SwarmkitSchedulerTest {
     void onlyReservationsThatAreFreeCount() {
         node("underprovisioned", 1000, 1_000_000_000L);
         node("zero");
-        TaskGroup group = TaskGroup.of("s", 1).reserving(Resources.of(2000, 2_000_000_000L));
+        TaskGroup group =
+                new Tasks("s", 1).reserving(Resources.of(2000, 2_000_000_000L)).group();
         assertThat(schedule(group, 1).explanation()).isEqualTo("no suitable node (insufficient resources on 2 nodes)");
         node("fits", 4000, 8_000_000_000L);
         assertThat(schedule(group, 1).nodes()).containsExactly(2);
@@ -195,7 +198,8 @@ final class SwarmkitSchedulerTest {
     void fullNodesAreSkippedWhileOthersTakeTurns() {
         node("id1", 0, 1_000_000_000L);
         node("id2", 0, 100_000_000_000L);
-        TaskGroup group = TaskGroup.of("s", 1).reserving(Resources.of(0, 500_000_000L));
+        TaskGroup group =
+                new Tasks("s", 1).reserving(Resources.of(0, 500_000_000L)).group();
         schedule(group, 1);
         schedule(group, 3);
         assertThat(counts("s")).containsExactly(2, 2);
@@ -207,7 +211,8 @@ final class SwarmkitSchedulerTest {
     @Test
     void aTaskThatEndedGivesItsReservationBack() {
         node("id1", 1000, 1_000_000_000L);
-        TaskGroup group = TaskGroup.of("s", 1).reserving(Resources.of(0, 800_000_000L));
+        TaskGroup group =
+                new Tasks("s", 1).reserving(Resources.of(0, 800_000_000L)).group();
         assertThat(schedule(group, 1).nodes()).containsExactly(0);
         assertThat(schedule(group, 1).nodes()).containsExactly(-1);
         nodes.getFirst().remove(1);
@@ -217,14 +222,15 @@ final class SwarmkitSchedulerTest {
     @Test
     void aTaskThatIsNotWantedHoldsItsReservationUntilItEnds() {
         NodeInfo node = node("id1", 1000, 1_000_000_000L);
-        TaskGroup group = TaskGroup.of("s", 1).reserving(Resources.of(0, 800_000_000L));
+        TaskGroup group =
+                new Tasks("s", 1).reserving(Resources.of(0, 800_000_000L)).group();
         schedule(group, 1);
         node.put(1, group, false);
         assertThat(node.active("s")).isZero();
         assertThat(schedule(group, 1).nodes()).containsExactly(-1);
         node.remove(1);
-        assertThat(node.freeMemoryBytes()).isEqualTo(1_000_000_000L);
         assertThat(node.active()).isZero();
+        assertThat(schedule(group, 1).nodes()).containsExactly(0);
     }
 
     @Test
@@ -234,7 +240,8 @@ final class SwarmkitSchedulerTest {
         node(MachineSpec.of("id1", new Resources(4000, 1 << 30, 0, gpus)));
         var one = new java.util.TreeMap<String, Long>();
         one.put("gpu", 1L);
-        TaskGroup group = TaskGroup.of("s", 1).reserving(new Resources(0, 0, 0, one));
+        TaskGroup group =
+                new Tasks("s", 1).reserving(new Resources(0, 0, 0, one)).group();
         assertThat(schedule(group, 3).nodes()).containsExactly(0, 0, -1);
     }
 
@@ -243,7 +250,7 @@ final class SwarmkitSchedulerTest {
     void aTaskThatIsBoundToANodeGoesThereOrNowhere() {
         NodeInfo small = node("id1", 1000, 0);
         node("id2", 8000, 0);
-        TaskGroup group = TaskGroup.of("agent", 1).reserving(Resources.of(800, 0));
+        TaskGroup group = new Tasks("agent", 1).reserving(Resources.of(800, 0)).group();
         SwarmScheduler scheduler = new SwarmScheduler(nodes, new RandomStream(1));
         assertThat(scheduler.confirm(group, 1, small).nodes()).containsExactly(0);
         assertThat(scheduler.confirm(group, 2, small))
@@ -256,11 +263,11 @@ final class SwarmkitSchedulerTest {
     void aHostPortIsUsedOnceOnEachNode() {
         node("id1");
         node("id2");
-        TaskGroup group = TaskGroup.of("s", 1).publishing(58);
+        TaskGroup group = new Tasks("s", 1).publishing(58).group();
         Placement placed = schedule(group, 3);
         assertThat(placed.nodes().stream().sorted().toList()).containsExactly(-1, 0, 1);
         assertThat(placed.explanation()).isEqualTo("no suitable node (host-mode port already in use on 2 nodes)");
-        assertThat(schedule(TaskGroup.of("other", 1).publishing(58, 59), 1).nodes())
+        assertThat(schedule(new Tasks("other", 1).publishing(58, 59).group(), 1).nodes())
                 .containsExactly(-1);
         nodes.get(1).remove(placed.nodes().indexOf(1) + 1);
         assertThat(schedule(group, 1).nodes()).containsExactly(1);
@@ -270,12 +277,21 @@ final class SwarmkitSchedulerTest {
     void tcpAndUdpHavePortsOfTheirOwnAndAddressesDoNotCount() {
         node("id1");
         HostPort udp = new HostPort("", HostPort.Protocol.UDP, 53);
-        assertThat(schedule(TaskGroup.of("tcp", 1).publishing(53), 1).nodes()).containsExactly(0);
-        assertThat(schedule(TaskGroup.of("udp", 1).publishing(HostPorts.of(udp)), 1)
+        assertThat(schedule(new Tasks("tcp", 1).publishing(53).group(), 1).nodes())
+                .containsExactly(0);
+        assertThat(schedule(
+                                new Tasks("udp", 1)
+                                        .publishing(new HostPorts(List.of(udp)))
+                                        .group(),
+                                1)
                         .nodes())
                 .containsExactly(0);
         HostPort local = new HostPort("127.0.0.1", HostPort.Protocol.TCP, 53);
-        assertThat(schedule(TaskGroup.of("local", 1).publishing(HostPorts.of(local)), 1)
+        assertThat(schedule(
+                                new Tasks("local", 1)
+                                        .publishing(new HostPorts(List.of(local)))
+                                        .group(),
+                                1)
                         .nodes())
                 .containsExactly(-1);
     }
@@ -285,7 +301,7 @@ final class SwarmkitSchedulerTest {
     void atMostSoManyReplicasOnANode() {
         node("id1");
         node("id2");
-        TaskGroup group = TaskGroup.of("s", 1).atMost(1);
+        TaskGroup group = new Tasks("s", 1).atMost(1).group();
         Placement placed = schedule(group, 3);
         assertThat(placed.nodes().stream().sorted().toList()).containsExactly(-1, 0, 1);
         assertThat(placed.explanation()).isEqualTo("no suitable node (max replicas per node limit exceed)");
@@ -297,15 +313,20 @@ final class SwarmkitSchedulerTest {
         node(MachineSpec.of("linux", Resources.NONE));
         node(MachineSpec.of("windows", Resources.NONE).labelled("os", "windows").labelled("arch", "x86_64"));
         node(MachineSpec.of("arm", Resources.NONE).labelled("arch", "aarch64"));
-        assertThat(schedule(TaskGroup.of("a", 1).on("linux/amd64"), 2).nodes()).containsExactly(0, 0);
-        assertThat(schedule(TaskGroup.of("b", 1).on("linux/arm64/v8"), 1).nodes())
+        assertThat(schedule(new Tasks("a", 1).on("linux/amd64").group(), 2).nodes())
+                .containsExactly(0, 0);
+        assertThat(schedule(new Tasks("b", 1).on("linux/arm64/v8").group(), 1).nodes())
                 .containsExactly(2);
-        assertThat(schedule(TaskGroup.of("c", 1).on("windows/amd64"), 1).nodes())
+        assertThat(schedule(new Tasks("c", 1).on("windows/amd64").group(), 1).nodes())
                 .containsExactly(1);
-        assertThat(schedule(TaskGroup.of("d", 1).on("windows"), 1).nodes()).containsExactly(1);
-        assertThat(schedule(TaskGroup.of("e", 1).on("linux/s390x"), 1).explanation())
+        assertThat(schedule(new Tasks("d", 1).on("windows").group(), 1).nodes()).containsExactly(1);
+        assertThat(schedule(new Tasks("e", 1).on("linux/s390x").group(), 1).explanation())
                 .isEqualTo("no suitable node (unsupported platform on 3 nodes)");
-        assertThat(schedule(TaskGroup.of("f", 1).on("linux/s390x", "windows/x86_64"), 1)
+        assertThat(schedule(
+                                new Tasks("f", 1)
+                                        .on("linux/s390x", "windows/x86_64")
+                                        .group(),
+                                1)
                         .nodes())
                 .containsExactly(1);
     }
@@ -315,9 +336,9 @@ final class SwarmkitSchedulerTest {
     void aNodeWhereTasksFailIsTakenLast() {
         NodeInfo faulty = node("id1");
         node("id2");
-        TaskGroup busy = TaskGroup.of("busy", 1);
-        schedule(busy.constrained("node.id == id2"), 1);
-        TaskGroup group = TaskGroup.of("s", 1);
+        TaskGroup busy = new Tasks("busy", 1).group();
+        schedule(new Tasks("busy", 1).constrained("node.id == id2").group(), 1);
+        TaskGroup group = new Tasks("s", 1).group();
         for (int failures = 0; failures < 5; failures++) {
             assertThat(schedule(group, 1, failures, 1).nodes()).containsExactly(0);
             faulty.remove(lastTask);
@@ -326,8 +347,8 @@ final class SwarmkitSchedulerTest {
         for (int i = 0; i < 3; i++) {
             assertThat(schedule(group, 1, 10, 1).nodes()).containsExactly(1);
         }
-        assertThat(schedule(TaskGroup.of("other", 1), 1, 10, 1).nodes()).containsExactly(0);
-        assertThat(schedule(TaskGroup.of("s", 2), 1, 10, 1).nodes()).containsExactly(0);
+        assertThat(schedule(new Tasks("other", 1).group(), 1, 10, 1).nodes()).containsExactly(0);
+        assertThat(schedule(new Tasks("s", 2).group(), 1, 10, 1).nodes()).containsExactly(0);
         assertThat(schedule(group, 1, 5 * MINUTE + 5, 1).nodes()).containsExactly(0);
     }
 
@@ -336,7 +357,7 @@ final class SwarmkitSchedulerTest {
         node("a", 100, 100).open(false);
         node("b", 100, 100);
         node("c", 100, 100);
-        TaskGroup group = TaskGroup.of("s", 1).reserving(Resources.of(200, 0));
+        TaskGroup group = new Tasks("s", 1).reserving(Resources.of(200, 0)).group();
         assertThat(schedule(group, 1).explanation())
                 .isEqualTo("no suitable node (insufficient resources on 2 nodes; 1 node not available for new tasks)");
     }
@@ -345,7 +366,7 @@ final class SwarmkitSchedulerTest {
     void looksTellWhatRefusedOrRanked() {
         node("a", 100, 100);
         node("b", 1000, 100);
-        TaskGroup group = TaskGroup.of("s", 1).reserving(Resources.of(200, 0));
+        TaskGroup group = new Tasks("s", 1).reserving(Resources.of(200, 0)).group();
         schedule(group, 2);
         List<Look> looks = new SwarmScheduler(nodes, new RandomStream(1)).looks(group, 0);
         assertThat(looks.get(0).refusedBy()).isEqualTo("insufficient resources on 1 node");

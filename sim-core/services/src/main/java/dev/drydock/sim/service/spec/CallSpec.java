@@ -52,10 +52,6 @@ public record CallSpec(
         need = checked(need, count);
     }
 
-    public CallSpec(String service, int count, int need) {
-        this(service, count, Optional.of(need), Optional.empty(), Optional.empty(), Optional.empty());
-    }
-
     /** Returns true if it calls the consensus group. That is known only for the services of a {@link ServicesSpec}. */
     public boolean toGroup() {
         return operations.isPresent();

@@ -44,16 +44,6 @@ public record FanOutSpec(
         need = CallSpec.checked(need, count);
     }
 
-    /** Creates a fan-out that leaves the work to its service. */
-    public FanOutSpec(int count, Optional<Integer> need, Spread spread, boolean cancel) {
-        this(count, need, spread, cancel, Optional.empty());
-    }
-
-    /** Servers keep working when their answers are no longer needed. */
-    public FanOutSpec(int count, int need, Spread spread) {
-        this(count, Optional.of(need), spread, false);
-    }
-
     /** Returns the number of successful answers that a request needs. */
     public int needed() {
         return need.orElse(count);

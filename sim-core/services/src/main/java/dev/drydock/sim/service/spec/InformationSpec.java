@@ -53,14 +53,4 @@ public record InformationSpec(
             throw new IllegalArgumentException("the age of information must have a finite mean");
         }
     }
-
-    /** A bulletin board to which all servers report together, at this interval. */
-    public static InformationSpec board(long refreshNanos) {
-        return new InformationSpec(Optional.of(refreshNanos), false, Optional.empty(), 0, Optional.empty());
-    }
-
-    /** Information is this old at each choice. */
-    public static InformationSpec aged(Distribution age) {
-        return new InformationSpec(Optional.empty(), false, Optional.empty(), 0, Optional.of(age));
-    }
 }

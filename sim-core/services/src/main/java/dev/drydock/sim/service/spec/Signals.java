@@ -38,9 +38,4 @@ public record Signals(
     public Signals {
         Bounds.check(Signals.class, information, probes, idleReports, loadWindowNanos);
     }
-
-    /** Returns the same with this information. */
-    public Signals with(InformationSpec other) {
-        return new Signals(other, probes, idleReports, loadWindowNanos);
-    }
 }

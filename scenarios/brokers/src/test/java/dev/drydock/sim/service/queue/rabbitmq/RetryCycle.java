@@ -72,8 +72,8 @@ record RetryCycle(boolean rejects) {
                         unconsumed),
                 queue("parked", plain, unconsumed));
         Simulation simulation = new Simulation(1);
-        Services services =
-                new Services(simulation, new ServicesSpec(queues, new MeasureSpec(SECOND, 0, SECOND, false)));
+        Services services = new Services(
+                simulation, new ServicesSpec(queues, new MeasureSpec(SECOND, 0, SECOND, false)), null, null);
         services.start();
         simulation.runUntil(SECOND);
         services.markEnd();
