@@ -8,6 +8,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.core.domain.properties.HasName.AndFullName.Predicates.fullNameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
@@ -18,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -28,6 +30,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import dev.drydock.api.ApiFile;
 import dev.drydock.check.schedule.contract.Finding;
 import dev.drydock.protocol.ProtocolProvider;
 import dev.drydock.record.Expectation;
@@ -38,6 +41,9 @@ import dev.drydock.stats.TrimmedMean;
 import dev.drydock.verdict.Margin;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -347,6 +353,53 @@ class ArchitectureTest {
             .should()
             .callConstructorWhere(target(owner(type(Verdict.class).or(type(Expectation.class)))))
             .because("nothing holds without evidence: use Verdict.held, broken or notChecked, and Expectation.of");
+
+    /** Test helpers, and what is called by name: by JMH, TeaVM, rewritten code, another class loader or a page. */
+    private static final DescribedPredicate<JavaClass> CALLED_FROM_OUTSIDE = in(List.of(
+                    "testing", "bench", "lab.jdk", "spark"))
+            .or(nameMatching("dev.drydock.(jvm.rewrite.Hooks|jvm.grpc.channel.SimulatedChannels|scenario.LoopEnd"
+                    + "|turns.OwnIterations|turns.Fixtures|cli.view.RecordedRun)"));
+
+    @ArchTest
+    static void everyMemberIsReachedWithoutTests(JavaClasses classes) throws IOException {
+        Set<String> api = ApiFile.classes();
+        UnreachedMembers unreached = new UnreachedMembers(classes, type -> api.contains(type.getName()));
+        unreached.keep(member -> CALLED_FROM_OUTSIDE.test(member.getOwner()) || isWireFactory(member));
+        Path file = Path.of("src/test/resources/only-for-tests.txt");
+        List<String> listed = Files.readAllLines(file).stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .toList();
+        assertThat(listed).as("lines of %s", file).hasSizeLessThanOrEqualTo(40);
+        List<String> stale = new ArrayList<>(listed);
+        stale.removeAll(unreached.stream().map(UnreachedMembers::name).toList());
+
+        unreached.keep(member -> listed.contains(UnreachedMembers.name(member)));
+
+        assertThat(unreached.stream()
+                        .filter(member -> !member.getModifiers().contains(JavaModifier.ABSTRACT))
+                        .filter(member -> !isGeneratedBuilder(member.getOwner(), classes))
+                        .map(UnreachedMembers::name)
+                        .sorted())
+                .as(
+                        "No command, provider or public API reaches these. Delete them, move them to the tests, or list them in %s",
+                        file)
+                .isEmpty();
+        assertThat(stale)
+                .as("These are gone or in use. Remove them from %s", file)
+                .isEmpty();
+    }
+
+    /** {@code live.wire} finds this method by reflection, to rebuild a value from its parts. */
+    private static boolean isWireFactory(JavaCodeUnit member) {
+        return UnreachedMembers.name(member).endsWith(".of(Parts)");
+    }
+
+    private static boolean isGeneratedBuilder(JavaClass type, JavaClasses classes) {
+        String built = type.getName().replaceFirst("Builder([$].*)?$", "");
+        return !built.equals(type.getName())
+                && classes.contain(built)
+                && classes.get(built).isRecord();
+    }
 
     /** The last bit of these depends on the platform; what else {@link Math} has is exact. */
     private static final String INEXACT = "java.lang.(StrictMath.*|Math.("

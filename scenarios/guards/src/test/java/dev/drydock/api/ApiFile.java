@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** The file {@code api.txt}: a heading for each class of the public API, and below it a line for each member. */
-final class ApiFile {
+public final class ApiFile {
     static final Path PATH = Path.of("src/test/resources/api.txt");
     static final String INDENT = "  ";
 
@@ -31,7 +31,7 @@ final class ApiFile {
     }
 
     /** Returns the binary names of the classes. */
-    static Set<String> classes() throws IOException {
+    public static Set<String> classes() throws IOException {
         return recorded().keySet().stream()
                 .map(heading -> heading.substring(heading.indexOf(' ') + 1))
                 .collect(Collectors.toCollection(TreeSet::new));
