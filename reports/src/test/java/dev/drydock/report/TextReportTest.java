@@ -24,17 +24,19 @@ class TextReportTest {
         verdicts.set(
                 0, Verdict.broken(verdicts.getFirst().name(), "a stale read").expected());
 
-        assertThat(RunOutcome.sentence(run.withVariants(List.of(new VariantRecord(
-                        variant.settings(),
-                        variant.traceHash(),
-                        variant.trialsDone(),
-                        variant.summary(),
-                        verdicts,
-                        variant.expectations(),
-                        variant.trials(),
-                        variant.latencies(),
-                        variant.known(),
-                        variant.durationNanos())))))
+        assertThat(RunOutcome.sentence(
+                        run.withVariants(List.of(new VariantRecord(
+                                variant.settings(),
+                                variant.traceHash(),
+                                variant.trialsDone(),
+                                variant.summary(),
+                                verdicts,
+                                variant.expectations(),
+                                variant.trials(),
+                                variant.latencies(),
+                                variant.known(),
+                                variant.durationNanos()))),
+                        true))
                 .endsWith("1 check failed as expected; all 4 other checks held.");
     }
 

@@ -50,13 +50,8 @@ public final class RunOutcome {
 
     /**
      * Summary such as {@code 3 of 4 expectations were met; all 7 checks held.}, or {@code after 7 of 20 trials. So far
-     * ...}
+     * ...}. Unless it is alone, it leaves losses and a growing backlog to the answer above it.
      */
-    public static String sentence(RunRecord run) {
-        return sentence(run, true);
-    }
-
-    /** Like the other method; unless it is alone, it leaves losses and a growing backlog to the answer above it. */
     public static String sentence(RunRecord run, boolean alone) {
         String judged = run.interrupted()
                 ? Interrupted.when(run) + "; so far: " + judged(Variants.begun(run)) + "."

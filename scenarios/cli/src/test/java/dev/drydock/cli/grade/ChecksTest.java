@@ -11,6 +11,7 @@ import dev.drydock.course.grade.examine.Examiner;
 import dev.drydock.course.grade.results.GradeTable;
 import dev.drydock.course.grade.session.GradeFolder;
 import dev.drydock.course.grade.session.Grader;
+import dev.drydock.course.grade.submission.HandIn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,10 @@ final class ChecksTest {
     private Grade grade(Optional<Long> seed, String... checks) throws IOException {
         Points points = Points.read(Labs.points(folder, "", checks));
         return new Grader(points, points.checks(), seed, true, Examiner::new)
-                .grade("student", folder, new GradeFolder(points, folder.resolve("build"), warning -> {}), soFar -> {});
+                .grade(
+                        HandIn.of("student", folder),
+                        new GradeFolder(points, folder.resolve("build"), warning -> {}),
+                        soFar -> {});
     }
 
     private List<Outcome> outcomes(String... checks) throws IOException {

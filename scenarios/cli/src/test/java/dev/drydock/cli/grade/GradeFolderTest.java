@@ -9,9 +9,11 @@ import dev.drydock.course.grade.Points;
 import dev.drydock.course.grade.examine.Examiner;
 import dev.drydock.course.grade.session.GradeFolder;
 import dev.drydock.course.grade.session.Grader;
+import dev.drydock.course.grade.submission.HandIn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,7 +41,8 @@ final class GradeFolderTest {
 
     private Grade grade() {
         GradeFolder build = new GradeFolder(points, folder.resolve("build"), warning -> {});
-        return new Grader(points, Examiner::new).grade("student", folder, build, soFar -> {});
+        return new Grader(points, points.checks(), Optional.empty(), false, Examiner::new)
+                .grade(HandIn.of("student", folder), build, soFar -> {});
     }
 
     @ParameterizedTest

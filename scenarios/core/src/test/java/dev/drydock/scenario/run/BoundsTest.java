@@ -140,7 +140,7 @@ class BoundsTest {
         RunRecord run = run(TWO + OVERLOADED, "front.errors < 1%");
 
         assertThat(RunOutcome.word(run)).isEqualTo("Passed.");
-        assertThat(RunOutcome.sentence(run)).endsWith("There is no steady state in api.");
+        assertThat(RunOutcome.sentence(run, true)).endsWith("There is no steady state in api.");
         assertThat(run.warnings()).isEmpty();
     }
 
@@ -150,11 +150,11 @@ class BoundsTest {
         String met = "errors < " + (100 * mean + 0.02) + "%";
         String missed = "errors < " + (100 * mean - 0.02) + "%";
 
-        assertThat(RunOutcome.sentence(run(TIMES_OUT, met)))
+        assertThat(RunOutcome.sentence(run(TIMES_OUT, met), true))
                 .contains("Too close to be sure: " + met + " measured", "--trials");
-        assertThat(RunOutcome.sentence(run(TIMES_OUT, missed))).contains("Too close to be sure: " + missed);
-        assertThat(RunOutcome.sentence(run(TIMES_OUT, "errors < 10%"))).doesNotContain("close");
-        assertThat(RunOutcome.sentence(run(TIMES_OUT, missed + ", goodput > 1000/s")))
+        assertThat(RunOutcome.sentence(run(TIMES_OUT, missed), true)).contains("Too close to be sure: " + missed);
+        assertThat(RunOutcome.sentence(run(TIMES_OUT, "errors < 10%"), true)).doesNotContain("close");
+        assertThat(RunOutcome.sentence(run(TIMES_OUT, missed + ", goodput > 1000/s"), true))
                 .doesNotContain("close");
     }
 }

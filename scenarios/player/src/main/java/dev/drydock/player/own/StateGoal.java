@@ -26,11 +26,11 @@ public final class StateGoal<S> {
     private static final StateView NOTHING = StateView.of(List.of());
 
     private final ThreadLocal<Reading<S>> readings;
-    private final String claim;
 
     private StateGoal(Supplier<Reading<S>> reading) {
         readings = ThreadLocal.withInitial(reading);
-        claim = readings.get().condition.claim();
+        // Reads the goal now, so that an invalid one is refused before the search starts.
+        readings.set(reading.get());
     }
 
     /**
@@ -62,11 +62,6 @@ public final class StateGoal<S> {
         reading.states = states;
         reading.roles = roles;
         return reading.condition.holds();
-    }
-
-    /** Returns the condition in plain words, such as {@code n1 is leader}. */
-    public String claim() {
-        return claim;
     }
 
     private static InputException refused(String word) {

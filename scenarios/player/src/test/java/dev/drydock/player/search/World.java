@@ -1,6 +1,7 @@
 package dev.drydock.player.search;
 
 import dev.drydock.check.explore.Explorer;
+import dev.drydock.check.schedule.ClientStyle;
 import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.PlainGroups;
 import dev.drydock.player.own.GroupOptions;
@@ -41,6 +42,6 @@ record World<S, M extends Message, O extends Record>(ProtocolSpec<S, M, O> spec,
     /** Returns a group whose nodes are down. */
     Group<S, M> group() {
         return PlainGroups.open(
-                bounds.get(Bound.MEMBERS), 0, spec.create(), spec.provider().invariants());
+                bounds.get(Bound.MEMBERS), 0, spec.create(), spec.provider().invariants(), ClientStyle.LOG_OF_WORDS);
     }
 }

@@ -68,12 +68,11 @@ public final class ClientLaws {
     private transient boolean refusedRead;
     private transient boolean skims;
 
-    /** Starts to watch a run, and reports each violation as a law and a sentence. */
-    public ClientLaws(BiConsumer<String, String> violations, boolean isLog) {
-        this(violations, isLog, false);
-    }
-
-    /** @param staleReads whether reads stay out of the histories, and need only keep {@link #WRITTEN} */
+    /**
+     * Starts to watch a run, and reports each violation as an invariant and a sentence.
+     *
+     * @param staleReads whether reads stay out of the histories, and need only keep {@link #WRITTEN}
+     */
     public ClientLaws(BiConsumer<String, String> violations, boolean isLog, boolean staleReads) {
         this.staleReads = staleReads;
         this.violations = violations;

@@ -22,12 +22,6 @@ public final class PlainGroups {
         }
     }
 
-    /** Returns a group of a {@linkplain ClientStyle#LOG_OF_WORDS log of words}. */
-    public static <S, M extends Message> Group<S, M> open(
-            int members, int spares, Protocol<S, M> protocol, List<Invariant<S>> invariants) {
-        return open(members, spares, protocol, invariants, ClientStyle.LOG_OF_WORDS);
-    }
-
     /** Returns a group whose nodes are all down, with its spares added. */
     public static <S, M extends Message> Group<S, M> open(
             int members, int spares, Protocol<S, M> protocol, List<Invariant<S>> invariants, ClientStyle style) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.drydock.check.explore.Counters.Added;
 import dev.drydock.check.explore.Counters.Count;
 import dev.drydock.check.schedule.Action;
+import dev.drydock.check.schedule.ClientStyle;
 import dev.drydock.check.schedule.FairEnding;
 import dev.drydock.check.schedule.PlainGroups;
 import dev.drydock.check.schedule.Reducer;
@@ -222,7 +223,9 @@ class ExplorerTest {
         List<Action> twice =
                 List.of(new Action.StartAll(), timeout, timeout, new Action.OneMessage(Action.Fate.DELIVER, 1, 2, 2));
         Reducer reducer = new Reducer(
-                (members, spares) -> PlainGroups.open(2, 0, repeating, List.of(Counters.atMost(0))), "At Most");
+                (members, spares) ->
+                        PlainGroups.open(2, 0, repeating, List.of(Counters.atMost(0)), ClientStyle.LOG_OF_WORDS),
+                "At Most");
         assertThat(reducer.reduce(2, 0, twice).failure().commands()).containsOnlyOnce("timeout n1 add");
     }
 
@@ -239,7 +242,7 @@ class ExplorerTest {
                 return super.step(state, input, effects);
             }
         };
-        assertThat(FairEnding.acknowledgesWrite(PlainGroups.open(1, 0, slow, List.of())))
+        assertThat(FairEnding.acknowledgesWrite(PlainGroups.open(1, 0, slow, List.of(), ClientStyle.LOG_OF_WORDS)))
                 .isTrue();
     }
 

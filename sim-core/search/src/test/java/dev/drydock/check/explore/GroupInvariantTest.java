@@ -141,7 +141,9 @@ class GroupInvariantTest {
         List<Event> events = new ArrayList<>(List.of(new Action.StartAll(), new Action.Timeout(1, Counters.Timer.ADD)));
         events.addAll(Collections.nCopies(400, new Action.Mend()));
         events.add(new Action.Timeout(2, Counters.Timer.ADD));
-        Reducer reducer = new Reducer((members, spares) -> PlainGroups.open(3, 0, new Counters.Plain(), law), "Never");
+        Reducer reducer = new Reducer(
+                (members, spares) -> PlainGroups.open(3, 0, new Counters.Plain(), law, ClientStyle.LOG_OF_WORDS),
+                "Never");
         assertThat(reducer.reduce(3, 0, events).failure().steps()).isEqualTo(2);
     }
 

@@ -23,7 +23,7 @@ class ClientHistoryTest {
     private static final Reply REDIRECTED = new Reply.NotLeader(Optional.empty());
 
     private final List<String> violations = new ArrayList<>();
-    private ClientLaws laws = new ClientLaws(this::broken, false);
+    private ClientLaws laws = new ClientLaws(this::broken, false, false);
     private int clients;
 
     @Test
@@ -57,7 +57,7 @@ class ClientHistoryTest {
     @Test
     void aWriteThatWasTurnedAwayMustNotBeRead() {
         for (Reply no : List.of(REFUSED, REDIRECTED)) {
-            laws = new ClientLaws(this::broken, false);
+            laws = new ClientLaws(this::broken, false, false);
             laws.replied(ask(Word.write("a")).id(), no);
             read("a");
         }
@@ -87,7 +87,7 @@ class ClientHistoryTest {
 
     @Test
     void aLogMustNotApplyWhatItRefusesEvenIfNobodyReads() {
-        laws = new ClientLaws(this::broken, true);
+        laws = new ClientLaws(this::broken, true, false);
         ClientRequest first = ask(Word.write("a"));
         laws.replied(first.id(), REFUSED);
         laws.applying(first);
@@ -103,7 +103,7 @@ class ClientHistoryTest {
 
     @Test
     void aLogThatAcknowledgesAWriteItselfMustStillShowIt() {
-        laws = new ClientLaws(this::broken, true);
+        laws = new ClientLaws(this::broken, true, false);
         write("a");
         laws.answered(ask(Word.read()), new Ledger.Count(0, "nothing"));
         assertThat(violations).singleElement().asString().startsWith("Linearizable Reads: missed write");
@@ -148,7 +148,7 @@ class ClientHistoryTest {
 
     @Test
     void aLogNamesTheClientTheKeyAndTheWriteThatItMissed() {
-        laws = new ClientLaws(this::broken, true);
+        laws = new ClientLaws(this::broken, true, false);
         ClientRequest write = ask(new KeyValueCommand.Put("x", "x:a"));
         laws.applied(new NodeId(1), "x", List.of("x:a"), 0);
         laws.answered(write, new Ledger.Count(1, "done"));
@@ -191,7 +191,7 @@ class ClientHistoryTest {
     @Test
     void skimmingALongHistoryFindsRecentAndOldValuesThatAreStale() {
         for (String stale : new String[] {"w598", "w1", null}) {
-            laws = new ClientLaws(this::broken, false);
+            laws = new ClientLaws(this::broken, false, false);
             laws.skimLongHistories();
             violations.clear();
             for (int number = 0; number < 600; number++) {

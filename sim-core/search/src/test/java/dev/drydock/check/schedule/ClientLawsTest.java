@@ -16,7 +16,7 @@ class ClientLawsTest {
     private static final NodeId N2 = new NodeId(2);
 
     private final List<String> violations = new ArrayList<>();
-    private final ClientLaws laws = new ClientLaws(this::broken, true);
+    private final ClientLaws laws = new ClientLaws(this::broken, true, false);
 
     @Test
     void aWriteThatTakesEffectBeforeOneThatWasAcknowledgedEarlierIsWrong() {

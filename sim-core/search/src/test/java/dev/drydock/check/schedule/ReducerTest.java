@@ -148,7 +148,9 @@ class ReducerTest {
 
     private static List<String> reducedCounting(Event... events) {
         return new Reducer(
-                        (members, spares) -> PlainGroups.open(2, 0, new Counting(), List.of()), "IllegalStateException")
+                        (members, spares) ->
+                                PlainGroups.open(2, 0, new Counting(), List.of(), ClientStyle.LOG_OF_WORDS),
+                        "IllegalStateException")
                 .reduce(2, 0, List.of(events))
                 .failure()
                 .commands();

@@ -44,19 +44,9 @@ public record Grader(
         boolean playsSaved,
         Function<Examination.Job, Examination> examinations) {
 
-    /** Creates a grader that runs all checks without a seed of the teacher's. */
-    public Grader(Points points, Function<Examination.Job, Examination> examinations) {
-        this(points, points.checks(), Optional.empty(), false, examinations);
-    }
-
     /** Returns the grade of a submission whose grading has not begun. */
     public Grade waiting(HandIn handIn) {
         return new Progress(handIn, grade -> {}).report();
-    }
-
-    /** Grades a folder or a single file, like the other method. */
-    public Grade grade(String name, Path root, GradeFolder build, Consumer<Grade> soFar) {
-        return grade(HandIn.of(name, root), build, soFar);
     }
 
     /**
