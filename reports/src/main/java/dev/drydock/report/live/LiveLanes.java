@@ -4,6 +4,7 @@ import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
 import static j2html.TagCreator.h3;
 
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TrialRecord;
@@ -17,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Timelines of the first trials of both runs, one above the other on a common axis: node states and faults. */
 final class LiveLanes {
@@ -105,8 +105,7 @@ final class LiveLanes {
      * @param spoken what readers who cannot see the bars need to know
      */
     private static DivTag row(String name, DomContent bars, List<String> spoken) {
-        String all = spoken.stream().limit(MOST_SPOKEN).collect(Collectors.joining("; "));
-        int more = spoken.size() - MOST_SPOKEN;
+
         return div(
                         TagCreator.span(name).withClass("twin-name"),
                         div(bars)
@@ -114,9 +113,7 @@ final class LiveLanes {
                                 .attr("role", "img")
                                 .attr(
                                         "aria-label",
-                                        spoken.isEmpty()
-                                                ? "follower"
-                                                : more > 0 ? all + "; and " + more + " more" : all))
+                                        spoken.isEmpty() ? "follower" : ListText.first(spoken, MOST_SPOKEN, "; ")))
                 .withClass("twin-row");
     }
 

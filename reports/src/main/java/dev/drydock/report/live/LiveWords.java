@@ -1,6 +1,7 @@
 package dev.drydock.report.live;
 
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveComparison.Agreement;
 import dev.drydock.record.LiveComparison.Basis;
@@ -163,9 +164,7 @@ final class LiveWords {
         if (outside.isEmpty()) {
             return opening + ".";
         }
-        String more = outside.size() > MOST_NAMED ? "; and " + (outside.size() - MOST_NAMED) + " more" : "";
-        return opening + "; outside the tolerance: "
-                + String.join("; ", outside.subList(0, Math.min(MOST_NAMED, outside.size()))) + more + ".";
+        return opening + "; outside the tolerance: " + ListText.first(outside, MOST_NAMED, "; ") + ".";
     }
 
     /** Summarises how the pairs of a ranking came out live. */

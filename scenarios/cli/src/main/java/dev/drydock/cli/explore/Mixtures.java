@@ -5,6 +5,7 @@ import dev.drydock.check.explore.Widened;
 import dev.drydock.protocol.SearchBounds;
 import dev.drydock.protocol.SearchBounds.Bound;
 import dev.drydock.protocol.SearchBounds.Switch;
+import dev.drydock.protocol.text.ListText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -134,9 +135,6 @@ record Mixtures(
     }
 
     private static String joined(List<Kind> kinds, String word) {
-        List<String> names = kinds.stream().map(Kind::name).toList();
-        return names.size() == 1
-                ? names.getFirst()
-                : String.join(", ", names.subList(0, names.size() - 1)) + " " + word + " " + names.getLast();
+        return ListText.of(kinds.stream().map(Kind::name).toList(), word);
     }
 }

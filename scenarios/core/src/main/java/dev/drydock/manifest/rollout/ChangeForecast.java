@@ -4,6 +4,7 @@ import dev.drydock.manifest.Target;
 import dev.drydock.manifest.change.Consequence;
 import dev.drydock.manifest.change.DeployEffect;
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.report.RolloutText;
 import dev.drydock.report.block.Listing;
 import dev.drydock.report.block.Screen;
@@ -162,25 +163,20 @@ public record ChangeForecast(
     private static String reasons(Consequence each, int room, int width) {
         List<String> keys = each.keys();
         if (!each.note().isEmpty()) {
-            String text = keys.isEmpty() ? each.note() : listed(keys, 1) + ": " + each.note();
+            String text = keys.isEmpty() ? each.note() : ListText.first(keys, 1, ", ") + ": " + each.note();
             String below = INDENT.repeat(2);
             return text.length() <= room
                     ? text
-                    : (keys.isEmpty() ? "" : listed(keys, 1) + ":") + "\n" + below
+                    : (keys.isEmpty() ? "" : ListText.first(keys, 1, ", ") + ":") + "\n" + below
                             + TextStyle.wrap(each.note(), width - below.length(), below);
         }
         for (int shown = keys.size(); shown > 1; shown--) {
-            String text = listed(keys, shown);
+            String text = ListText.first(keys, shown, ", ");
             if (text.length() <= room) {
                 return text;
             }
         }
-        return keys.isEmpty() ? "" : listed(keys, 1);
-    }
-
-    private static String listed(List<String> keys, int shown) {
-        String more = shown < keys.size() ? " and " + (keys.size() - shown) + " more" : "";
-        return String.join(", ", keys.subList(0, shown)) + more;
+        return ListText.first(keys, 1, ", ");
     }
 
     private static int width(List<String> texts) {

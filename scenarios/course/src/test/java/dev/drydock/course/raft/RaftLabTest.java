@@ -110,7 +110,8 @@ class RaftLabTest {
                 $ expect progress
                 """.formatted(afterWrite));
 
-        assertThat(grading.replay("Progress after faults", script).reason()).contains("still fails", says);
+        // The search of this check passes, so the script decides.
+        assertThat(grading.replay("Follow the leader", script).reason()).contains("still fails", says);
     }
 
     private static <S, M extends Message, O extends Record> ProtocolContract<S, M, O> withoutOwnInvariants(

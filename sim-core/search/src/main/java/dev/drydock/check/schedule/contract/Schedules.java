@@ -16,6 +16,7 @@ import dev.drydock.check.schedule.guided.Strategy;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.protocol.text.ThrowSite;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -278,8 +279,6 @@ final class Schedules<S, M extends Message, O extends Record> {
 
     private static String groups(List<Integer> sizes) {
         List<String> words = sizes.stream().sorted().map(String::valueOf).toList();
-        return words.size() == 1
-                ? "a group of " + words.getFirst()
-                : "groups of " + String.join(", ", words.subList(0, words.size() - 1)) + " and " + words.getLast();
+        return (words.size() == 1 ? "a group of " : "groups of ") + ListText.of(words, "and");
     }
 }
