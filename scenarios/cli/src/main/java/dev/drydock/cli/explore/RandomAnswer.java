@@ -2,6 +2,8 @@ package dev.drydock.cli.explore;
 
 import dev.drydock.check.explore.Sampling;
 import dev.drydock.check.explore.StoryBounds;
+import dev.drydock.check.schedule.Failure;
+import dev.drydock.check.schedule.FairEnding;
 import dev.drydock.check.schedule.Reduction;
 import dev.drydock.check.schedule.Transcript;
 import dev.drydock.check.schedule.guided.Coverage;
@@ -106,6 +108,9 @@ record RandomAnswer(Subject<?, ?, ?> subject, Sampling.Result result, long wante
     private Optional<String> completeSearch() {
         return result.found()
                 .filter(any -> !result.limits().faults().contains(Fault.CLOCK_JUMP))
+                // A complete search has no quiet ending.
+                .filter(found -> !found.failure().law().equals(FairEnding.LAW)
+                        || found.failure().stuck() != Failure.Stuck.NONE)
                 .flatMap(found -> StoryBounds.of(
                         found.failure(), subject.spec().provider().searchBounds()))
                 .map(new SearchCommands(subject)::complete);

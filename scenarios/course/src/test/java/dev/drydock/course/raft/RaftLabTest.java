@@ -71,10 +71,15 @@ class RaftLabTest {
         assertThat(lackOfProgress(contract.withoutRaftLaws())).isEmpty();
     }
 
-    @Test
-    void aQuietEndingNeedsOnlyAMajority() throws IOException {
-        assertStalls(
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
                 "crash n3",
+                "deliver\n$ timeout n1 heartbeat\n$ deliver\n$ crash n1\n$ crash n3\n$ start n3\n$ timeout n2 election"
+            })
+    void aQuietEndingNeedsOnlyAMajority(String faults) throws IOException {
+        assertStalls(
+                faults,
                 "a follower does not apply",
                 "private void replicateTo(int peer) {",
                 "private void replicateTo(int peer) { if (matchIndex[peer] == log.lastIndex() && peers.stream().anyMatch(p -> matchIndex[p] == 0)) {"

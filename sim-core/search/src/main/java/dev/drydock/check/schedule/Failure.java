@@ -36,7 +36,7 @@ public record Failure(String law, String violation, int members, int spares, Lis
 
     /** What a group that makes no progress leaves unanswered. */
     public enum Stuck {
-        /** It breaks another law, or throws an exception. */
+        /** It breaks another invariant, throws an exception, or stalls only while clients are silent. */
         NONE,
         WRITES,
         READS,

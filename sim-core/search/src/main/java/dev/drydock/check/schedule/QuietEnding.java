@@ -62,7 +62,9 @@ public final class QuietEnding {
     }
 
     private static Optional<String> stall(Group<?, ?> group, FairSteps run) {
-        return run.waitsFor(() -> isReached(group))
+        // Without a leader nothing is owed, but one may still be elected.
+        return run.waitsFor(() -> group.leader().isPresent() && isReached(group))
+                        || group.leader().isEmpty()
                 ? Optional.empty()
                 : Optional.of(owesAnswer(group) ? UNANSWERED : UNAPPLIED);
     }
@@ -99,7 +101,6 @@ public final class QuietEnding {
     }
 
     private static Optional<Breach> breach(String how) {
-        return Optional.of(
-                new Breach(FairEnding.LAW, "if clients send nothing from here on, " + how, Failure.Stuck.WRITES));
+        return Optional.of(new Breach(FairEnding.LAW, "if clients send nothing from here on, " + how));
     }
 }
