@@ -116,6 +116,7 @@ class LintClaimsTest {
         String old = WEB
                 + "---\n{ apiVersion: v1, kind: Secret, metadata: { name: s }, immutable: true, data: { k: YQ== } }";
         assertThat(files.change(1, old, old.replace("YQ", "Yg"))).contains("the change of Secret/s is refused");
+        assertThat(files.change(old, old.replace("YQ==", "\"YQ==\\n\""))).doesNotContain("refused");
         String mutable = old.replace("immutable: true,", "");
         assertThat(files.change(1, old, mutable)).contains("is refused");
         assertThat(files.change(mutable, old.replace("YQ", "Yg"))).doesNotContain("refused");

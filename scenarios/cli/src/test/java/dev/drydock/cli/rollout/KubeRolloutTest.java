@@ -78,7 +78,8 @@ class KubeRolloutTest {
 
     @Test
     void aDrainFailsLikeItsScenarioIfPodsAreNeverReady() throws IOException {
-        Done done = rollout(0, "--drain=m1", "--now=ready: 40m");
+        assertThat(rollout(0, "--drain=m1", "--now=ready: 40m").status()).isZero();
+        Done done = rollout(0, "--drain=m1", "--now=ready: 1h");
         assertThat(done.status()).isOne();
         assertThat(done.out()).contains("web never had all replicas");
     }

@@ -55,7 +55,12 @@ final class Inventory {
                 boolean immutable =
                         value.under("immutable").flatMap(YamlScalars::canonical).equals(Optional.of("true"));
                 dataObjects.put(
-                        key, new DataObject(namespace, kind + "/" + name, immutable, immutable ? hash(value) : 0));
+                        key,
+                        new DataObject(
+                                namespace,
+                                kind + "/" + name,
+                                immutable,
+                                immutable ? hash(value, kind.equals("Secret")) : 0));
             }
             case "v1 PersistentVolumeClaim" -> classOfClaim.put(key, storageClass(value));
             // A claim binds to a volume of its class even if no object defines that class.
@@ -97,7 +102,7 @@ final class Inventory {
     }
 
     /** Hashes the values as the API server stores them: in no order, and with {@code stringData} encoded. */
-    private static long hash(YamlValue object) {
+    private static long hash(YamlValue object, boolean isSecret) {
         Map<String, String> values = new TreeMap<>();
         for (String field : List.of("data", "binaryData", "stringData")) {
             object.under(field)
@@ -107,7 +112,9 @@ final class Inventory {
                                 key,
                                 field.equals("stringData")
                                         ? Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))
-                                        : text);
+                                        : isSecret || field.equals("binaryData")
+                                                ? text.replaceAll("[\r\n]", "")
+                                                : text);
                     }));
         }
         long hash = 0;

@@ -121,7 +121,7 @@ public final class DeploymentRun extends Entity implements Part, EndState, Conta
             routes.put(workload.name(), listeners);
             orchestrator.route(workload.name(), replicas -> listeners.forEach(each -> each.routed(replicas)));
         }
-        wait = new ReplicaWait(own, meters);
+        wait = new ReplicaWait(own, meters, spec.workloads());
         locations = new ReplicaLocations(machines, meters);
         changes = new ChangeProgress(spec, orchestrator, engine, course);
         upgrades = new MachineUpgrades(spec.upgrades().stream()

@@ -34,6 +34,16 @@ public final class PossibleCommands {
         return List.of("write", "read", "cas", "administer").contains(command.getFirst());
     }
 
+    /** True if a command fires a timer that the protocol cannot have. Only an enum shows all of its timers. */
+    static boolean namesUnknownTimer(Group<?, ?> group, List<String> command) {
+        return command.getFirst().equals("timeout")
+                && command.size() > 2
+                && !group.words().timers().isEmpty()
+                && group.words().timers().stream()
+                        .allMatch(each ->
+                                each instanceof Enum && !Transcript.of(each).equals(command.get(2)));
+    }
+
     /** Returns why a command would do nothing, or lacks its message or timer; empty if it is possible. */
     static String whyImpossible(Group<?, ?> group, List<String> command) {
         String objection = Channels.objection(group, command);

@@ -34,6 +34,7 @@ public final class RegressionJudge {
     private boolean lastSkipped;
     private boolean madeProgress;
     private String failure = "";
+    private String unknownTimer = "";
 
     /** @param invariant as the script names it; also {@code Progress}, or the simple name of an exception */
     public RegressionJudge(String invariant) {
@@ -49,6 +50,9 @@ public final class RegressionJudge {
             lastSkipped = !obstacle.isEmpty();
             if (lastSkipped) {
                 skips.add(new Skip(line, command, obstacle));
+                if (PossibleCommands.namesUnknownTimer(group, words)) {
+                    unknownTimer = words.get(2);
+                }
             }
         }
         // A request to a node that is down is lost, but later clients keep their numbers.
@@ -93,6 +97,9 @@ public final class RegressionJudge {
         boolean startSuffices = madeProgress || (ofException && !PossibleCommands.all(group, false));
         if (!failure.isEmpty()) {
             return Verdict.broken(invariant, skips.isEmpty() ? failure : failure + " " + played());
+        } else if (!unknownTimer.isEmpty()) {
+            return Verdict.notChecked(
+                    invariant, "The protocol has no timer '" + unknownTimer + "'; correct its name, or search again.");
         } else if (ofProgress && !madeProgress) {
             return Verdict.notChecked(invariant, "A script about Progress must end with '$ expect progress'.");
         } else if (!ofProgress && !ofException && known.stream().noneMatch(invariant::equalsIgnoreCase)) {

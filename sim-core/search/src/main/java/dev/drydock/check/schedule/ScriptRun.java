@@ -28,9 +28,9 @@ final class ScriptRun {
             if (line.startsWith("$ ")) {
                 heading = false;
                 perform(number, line.substring(2).strip());
-            } else if (heading && judge == null && line.startsWith(Failure.REGRESSION)) {
+            } else if (heading && judge == null && line.startsWith(Failure.REGRESSION.strip())) {
                 judge = new RegressionJudge(
-                        line.substring(Failure.REGRESSION.length()).strip());
+                        line.substring(Failure.REGRESSION.strip().length()).strip());
             }
         }
         violations.addAll(0, script.group().violations());
@@ -53,9 +53,13 @@ final class ScriptRun {
             return;
         } else if (isRegression() && command.equals(Failure.PROGRESS)) {
 
-            script.group().transcribe(line -> {});
-            FairEnding.inAnyEnding(script.group(), this::copy)
+            // The ending must not change what later commands meet.
+            Group<?, ?> ended = copy();
+            FairEnding.inAnyEnding(ended, this::copy)
                     .ifPresentOrElse(breach -> violations.add(breach.text()), () -> judge.met(command));
+            if (script.group().isSound()) {
+                violations.addAll(ended.violations());
+            }
             return;
         }
         try {

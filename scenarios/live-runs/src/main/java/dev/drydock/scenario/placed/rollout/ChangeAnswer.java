@@ -201,7 +201,7 @@ public record ChangeAnswer(ChangeResult result) {
             case STUCK -> "is stuck" + where;
             case REFUSED -> "is refused" + where;
             case CRASHING -> "brings pods that become ready and then fail";
-            case UNDECIDED -> "had not ended" + where + " when the time was up";
+            case UNDECIDED -> "was still waiting for pods" + where + " when the time was up";
         };
     }
 
