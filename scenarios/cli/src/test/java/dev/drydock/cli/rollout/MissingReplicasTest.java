@@ -51,8 +51,10 @@ class MissingReplicasTest {
                 .contains("missing because without a readinessProbe")
                 .doesNotContain("maxUnavailable");
         assertThat(rollout(manifest("{ type: Recreate }", PROBE))).contains("missing because the strategy Recreate");
-        assertThat(rollout(manifest(SURGE, PROBE))).doesNotContain("because");
-        assertThat(rollout(manifest(SURGE, PROBE), "--now=preStop: 5s")).contains(WHOLE);
+        assertThat(rollout(manifest(SURGE, PROBE))).contains("75 %", "missing because without a preStop hook");
+        assertThat(rollout(manifest(SURGE, PROBE), "--now=preStop: 5s"))
+                .contains(WHOLE)
+                .doesNotContain("because");
     }
 
     @Test
@@ -81,5 +83,17 @@ class MissingReplicasTest {
                 .contains(" kubernetes unfinished ", "120.000 s update api", "update api at 120 s")
                 .containsOnlyOnce("keeps crashing")
                 .doesNotContain("missing because");
+    }
+
+    @Test
+    void anErrorNamesItsOptionAndAdvisesOnce() throws IOException {
+        Path path = Files.writeString(folder.resolve("api.yaml"), manifest(SURGE, PROBE));
+        assertThat(Done.drydock("rollout", path, "--update", "api", "--for", "0s")
+                        .err())
+                .startsWith("--for 0s: ");
+        assertThat(Done.drydock("rollout", path, "--update", "api", "--for", "1–2m")
+                        .err())
+                .contains("1..2m")
+                .doesNotContain("typographic");
     }
 }

@@ -180,8 +180,21 @@ record MissingReplicas(String orchestrator, WorkloadSpec workload, double missin
                 || (workload.kind() != WorkloadSpec.Kind.GLOBAL && Math.round(missing * replicas()) > stopped.count());
         if (unprobed && beyond) {
             reasons.add("without a " + probe + " a new one counts as ready as soon as it runs");
+        } else if (reasons.isEmpty()
+                && workload.kube().filter(this::stopsBeforeRouting).isPresent()) {
+            reasons.add("without a preStop hook an old one stops before kube-proxy routes to its replacement");
         }
         return reasons.isEmpty() ? Optional.empty() : Optional.of(start + String.join(", and ", reasons) + ".");
+    }
+
+    /** Routes lag behind readiness, which explains as many missing pods as are replaced at once. */
+    private boolean stopsBeforeRouting(KubeTerms terms) {
+        return orchestrator.equals("kubernetes")
+                && workload.kind() == WorkloadSpec.Kind.REPLICATED
+                && Math.round(missing * replicas())
+                        <= terms.rollout().maxSurge().roundedUp(replicas())
+                && workload.containers().stream()
+                        .allMatch(each -> terms.container(each.name()).preStopNanos() == 0);
     }
 
     private boolean isReadyTooEarly() {
