@@ -1,5 +1,6 @@
 package dev.drydock.cli.explore;
 
+import dev.drydock.check.schedule.guided.Coverage;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Action;
 import dev.drydock.record.Checks;
@@ -218,24 +219,22 @@ final class GuestAnswer {
 
     /** Returns why finding nothing says too little; empty if it is what was asked for. */
     private Optional<String> gap() {
-        String check = WorkloadCheck.nameFor(world.kind());
-        Optional<Watch.Reason> early = watch.reason()
-                .filter(reason -> schedules < wanted && (reason != Watch.Reason.TIME || wanted < Long.MAX_VALUE));
-        if (early.isPresent()) {
-            return Optional.of("Stopped early: " + watch.words(early.get()));
-        } else if (schedules == 0) {
-            return Optional.of("Not checked: no schedule has run");
-        } else if (check.equals(Checks.LINEARIZABLE) && (writes == 0 || reads == 0)) {
-            return Optional.of("Not checked: no " + (writes == 0 ? "write was acknowledged" : "read was answered"));
-        }
-        return Optional.of("Not checked: no schedule decided the check " + check)
-                .filter(any -> !held.containsKey(check));
+        Coverage tried = Coverage.of(schedules, writes, reads);
+        return watch.earlyStop(schedules, wanted)
+                .map(reason -> "Stopped early: " + watch.words(reason))
+                .or(() -> tried.gap(check().equals(Checks.LINEARIZABLE)).map(gap -> RandomAnswer.words(gap, tried)))
+                .or(() -> Optional.of("Not checked: no schedule decided the check " + check()))
+                .filter(any -> status() == Verdict.Status.UNDECIDED);
+    }
+
+    private String check() {
+        return WorkloadCheck.nameFor(world.kind());
     }
 
     private Verdict.Status status() {
-        return broken.isPresent()
-                ? Verdict.Status.BROKEN
-                : gap().isPresent() ? Verdict.Status.UNDECIDED : Verdict.Status.HELD;
+        boolean isComplete = watch.earlyStop(schedules, wanted).isEmpty() && held.containsKey(check());
+        return Coverage.of(schedules, writes, reads)
+                .status(broken.isPresent(), check().equals(Checks.LINEARIZABLE), isComplete);
     }
 
     private String headline() {

@@ -180,16 +180,14 @@ record RandomAnswer(Subject<?, ?, ?> subject, Sampling.Result result, long wante
     }
 
     private Optional<Watch.Reason> earlyStop() {
-        return watch.reason()
-                .filter(reason ->
-                        tried().schedules() < wanted && (reason != Watch.Reason.TIME || wanted < Long.MAX_VALUE));
+        return watch.earlyStop(tried().schedules(), wanted);
     }
 
-    private String words(Coverage.Gap gap) {
+    static String words(Coverage.Gap gap, Coverage tried) {
         return switch (gap) {
             case NO_SCHEDULE -> "Not checked: no schedule has run";
             case HALTS ->
-                "Undecided: nodes halted " + CountText.grouped(tried().halts(), "time")
+                "Undecided: nodes halted " + CountText.grouped(tried.halts(), "time")
                         + " although their journals were intact";
             case NO_WRITE -> "Not checked: no write was acknowledged";
             case NO_READ -> "Not checked: no read was answered";
@@ -203,7 +201,7 @@ record RandomAnswer(Subject<?, ?, ?> subject, Sampling.Result result, long wante
         }
         Optional<String> gap = earlyStop()
                 .map(reason -> "Stopped early: " + watch.words(reason))
-                .or(() -> tried().gap(hasClients()).map(this::words));
+                .or(() -> tried().gap(hasClients()).map(found -> words(found, tried())));
         String more = tried().stillFindsStates() ? ", and new states were still turning up." : ".";
         return gap.map(why -> why + ". ").orElse("") + "No violation in " + schedules()
                 + (gap.isEmpty() ? ". That is no proof: others may have one" + more : ".");

@@ -106,4 +106,9 @@ final class Watch {
         err.flush();
         shown = now;
     }
+
+    /** Returns why fewer schedules ran than were asked for. The time limit is the normal end of an unlimited search. */
+    Optional<Reason> earlyStop(long schedules, long wanted) {
+        return reason().filter(why -> schedules < wanted && (why != Reason.TIME || wanted < Long.MAX_VALUE));
+    }
 }

@@ -32,8 +32,7 @@ public final class Sampling {
     public record Result(long seed, Limits limits, Coverage tried, Optional<Reduction> found, boolean isStress) {
         /** Returns the verdict. It holds if all schedules that were asked for ran, with no failure and no gap. */
         public Verdict.Status status(boolean hasClients, boolean stoppedEarly) {
-            boolean proves = !stoppedEarly && tried.gap(hasClients).isEmpty();
-            return found.isPresent() ? Verdict.Status.BROKEN : proves ? Verdict.Status.HELD : Verdict.Status.UNDECIDED;
+            return tried.status(found.isPresent(), hasClients, !stoppedEarly);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.drydock.check.schedule.guided;
 import dev.drydock.check.schedule.ClientLaws;
 import dev.drydock.check.schedule.FairEnding;
 import dev.drydock.check.schedule.Group;
+import dev.drydock.record.Verdict;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -70,6 +71,16 @@ public record Coverage(
         return (hasClients ? Stream.of(Gap.values()) : Stream.of(Gap.NO_SCHEDULE, Gap.HALTS))
                 .filter(this::has)
                 .findFirst();
+    }
+
+    /**
+     * Returns the verdict of the schedules. It holds if the search is complete, with no failure and no gap.
+     *
+     * @param isComplete whether all schedules that were asked for ran, and their check was decided
+     */
+    public Verdict.Status status(boolean hasFailed, boolean hasClients, boolean isComplete) {
+        boolean proves = isComplete && gap(hasClients).isEmpty();
+        return hasFailed ? Verdict.Status.BROKEN : proves ? Verdict.Status.HELD : Verdict.Status.UNDECIDED;
     }
 
     /** Returns those of the search's own invariants that the schedules could have broken. */
