@@ -4,6 +4,7 @@ import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
 import dev.drydock.record.Column;
+import dev.drydock.record.Ending;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
@@ -212,7 +213,8 @@ public record RolloutText(RunRecord record, List<String> workloads, List<String>
                 .collect(Collectors.joining());
         return new UpdateVerdict(variant, workloads)
                 .failure()
-                .map(said -> detail.replace("; " + said.explained(), "").replace(" (" + said.reason() + ")", ""))
+                .map(said -> detail.replace(Ending.SEPARATOR + said.explained(), "")
+                        .replace(Ending.aside(said.reason()), ""))
                 .orElse(detail);
     }
 }

@@ -16,6 +16,9 @@ import java.util.Arrays;
  * finish the request sooner.
  */
 public final class Outstanding implements SteadyMetric {
+    /** The unit of a balancer's own count. Plug-ins pass these words too, and the player rewords them. */
+    public static final String UNIT = "of its own requests";
+
     private final int itself;
     private Servers servers = Servers.alike(0);
     private int[] outstanding = {};
@@ -55,7 +58,7 @@ public final class Outstanding implements SteadyMetric {
 
     @Override
     public void show(int server, Context context) {
-        context.looksAt(server, outstanding[server], "of its own requests");
+        context.looksAt(server, outstanding[server], UNIT);
     }
 
     /** Returns the number of attempts under way at a server. */

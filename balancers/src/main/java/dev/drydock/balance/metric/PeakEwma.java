@@ -67,7 +67,7 @@ public final class PeakEwma implements LoadMetric {
     @Override
     public void show(int server, Context context) {
         if (costs[server] == 0) {
-            context.looksAt(server, pending[server], "of its own requests and no recent answer");
+            context.looksAt(server, pending[server], Outstanding.UNIT + " and no recent answer");
         } else {
             context.looksAt(server, load(server, pending[server]) / MILLISECOND, "ms expected");
         }

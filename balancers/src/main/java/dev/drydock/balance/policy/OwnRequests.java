@@ -1,5 +1,6 @@
 package dev.drydock.balance.policy;
 
+import dev.drydock.balance.metric.Outstanding;
 import dev.drydock.protocol.balance.Context;
 import dev.drydock.protocol.balance.Servers;
 
@@ -40,7 +41,7 @@ public final class OwnRequests {
 
     /** Shows people who watch a choice the number of requests outstanding at a server. */
     public void show(int server, Context context) {
-        context.looksAt(server, held[server], "of its own requests");
+        context.looksAt(server, held[server], Outstanding.UNIT);
     }
 
     /** Returns the number of requests outstanding at all servers that may be chosen. */

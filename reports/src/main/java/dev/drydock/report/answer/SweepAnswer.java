@@ -165,7 +165,7 @@ final class SweepAnswer {
                 && labels.stream()
                         .allMatch(label -> label.startsWith(key + "= ")
                                 && label.lastIndexOf(" = ") < key.length()
-                                && !label.matches(".* = \\d.* and .*"));
+                                && !label.matches(".* = \\d.*" + SettingWords.AND + ".*"));
 
         List<String> all = new ArrayList<>();
         for (int i = 0; i < results.size(); i++) {

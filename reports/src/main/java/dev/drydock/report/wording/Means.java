@@ -16,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 
 /**
  * Means over trials for tables: marked if some trials ended before the measured time did, and with the number of trials
@@ -42,8 +41,6 @@ public final class Means {
         {RISING, "grows with the length of the run"},
         {"  " + AT_LEAST, "lower bound"}
     };
-
-    private static final Pattern SOME_TRIALS = Pattern.compile("\\([\\d,]+ of [\\d,]+\\)");
 
     private Means() {}
 
@@ -97,7 +94,7 @@ public final class Means {
                 + mean
                 + (Overload.affects(summary.measure(), variant) ? RISING : "")
                 + (LeftOut.of(summary.measure(), variant).isPresent() ? LeftOutWords.SIGN : "")
-                + (values < variant.trialsDone() ? " (" + of(values, variant.trialsDone()) + ")" : "");
+                + (values < variant.trialsDone() ? " " + someTrials(values, variant.trialsDone()) : "");
     }
 
     /**
@@ -142,7 +139,7 @@ public final class Means {
                 parts.add(symbol[0].strip() + " " + symbol[1]);
             }
         }
-        if (SOME_TRIALS.matcher(tables).find()) {
+        if (tables.replaceAll("\\d[\\d,]*", "0").contains(someTrials(0, 0))) {
             parts.add("in brackets: trials with a value");
         }
         return String.join("; ", parts);
@@ -231,5 +228,9 @@ public final class Means {
 
     private static String of(int some, int all) {
         return Quantities.count((long) some) + " of " + Quantities.count((long) all);
+    }
+
+    private static String someTrials(int some, int all) {
+        return "(" + of(some, all) + ")";
     }
 }

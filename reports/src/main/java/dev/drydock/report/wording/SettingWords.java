@@ -14,6 +14,9 @@ import java.util.stream.Collectors;
 
 /** Names a set of variants by the settings that they have and no other variant does. */
 public final class SettingWords {
+    /** Separates two settings. */
+    public static final String AND = " and ";
+
     private static final int MOST_VALUES = 3;
 
     private final RunRecord run;
@@ -58,7 +61,7 @@ public final class SettingWords {
                     && count(variant -> variant.settings().entrySet().containsAll(common.entrySet())
                                     && values.contains(value(variant, key)))
                             == some.size()) {
-                return Optional.of((common.isEmpty() ? "" : settings(common) + " and ") + alternatives(key, values));
+                return Optional.of((common.isEmpty() ? "" : settings(common) + AND) + alternatives(key, values));
             }
         }
         return Optional.empty();
@@ -104,6 +107,6 @@ public final class SettingWords {
         return settings.entrySet().stream()
                 .filter(setting -> !implied.contains(setting.getKey()))
                 .map(setting -> VariantNames.named(run, setting.getKey(), setting.getValue()))
-                .collect(Collectors.joining(" and "));
+                .collect(Collectors.joining(AND));
     }
 }

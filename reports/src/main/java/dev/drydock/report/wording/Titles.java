@@ -1,7 +1,9 @@
 package dev.drydock.report.wording;
 
 import dev.drydock.record.Measures;
+import dev.drydock.record.Traits;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Titles within sentences, and titles of times that have a distribution. */
 public final class Titles {
@@ -17,7 +19,7 @@ public final class Titles {
     /** Title of a kind of time, such as {@code Sojourn time} for {@code sojourn}, prefixed by its service if it has one. */
     public static String ofTime(String name) {
         return Measures.named(name + ".mean")
-                .map(mean -> mean.title().replaceFirst(", mean$", ""))
+                .map(mean -> mean.title().replaceFirst(Pattern.quote(Traits.titleSuffix("mean")) + "$", ""))
                 .orElse(name);
     }
 

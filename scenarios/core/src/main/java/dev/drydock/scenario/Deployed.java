@@ -43,6 +43,9 @@ public record Deployed(
         List<Chosen> orchestrators,
         Map<String, ContainerValues> values,
         List<Asked> changes) {
+    /** Precedes the valid names in the error about an unknown machine. */
+    public static final String KNOWN_MACHINES = "; the machines are ";
+
     public Deployed {
         orchestrators = List.copyOf(orchestrators);
         values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
@@ -394,7 +397,7 @@ public record Deployed(
                 return i;
             }
         }
-        throw new IllegalArgumentException("there is no machine '" + machine + "'; the machines are "
+        throw new IllegalArgumentException("there is no machine '" + machine + "'" + KNOWN_MACHINES
                 + String.join(
                         ", ", machines.stream().map(MachineSpec::name).limit(10).toList())
                 + (machines.size() > 10 ? ", ..." : ""));

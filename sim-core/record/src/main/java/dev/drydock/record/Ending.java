@@ -27,6 +27,8 @@ public record Ending(
 
         @Json(value = "The reason without what to do about it.", required = false)
         String cause) {
+    /** Separates statements, and a cause from its advice. */
+    public static final String SEPARATOR = "; ";
 
     /** How a part is left, the worst first. */
     public enum State {
@@ -65,7 +67,7 @@ public record Ending(
 
     /** Returns this ending with what to do about its cause. */
     public Ending advising(String advice) {
-        return new Ending(subject, state, fails, text, cause + "; " + advice, trials, cause);
+        return new Ending(subject, state, fails, text, cause + SEPARATOR + advice, trials, cause);
     }
 
     /** Returns true if the other leaves the same part in the same state. */
@@ -80,6 +82,11 @@ public record Ending(
 
     /** Returns the text, followed by the reason in parentheses. */
     public String explained() {
-        return reason.isEmpty() ? text : text + " (" + reason + ")";
+        return text + aside(reason);
+    }
+
+    /** Returns a reason as it follows a statement; empty if there is none. */
+    public static String aside(String reason) {
+        return reason.isEmpty() ? "" : " (" + reason + ")";
     }
 }

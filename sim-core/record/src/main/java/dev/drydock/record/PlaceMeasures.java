@@ -9,6 +9,9 @@ import java.util.stream.Stream;
  * Trials have them if clients are at 2 to {@value #MOST_PLACES} places.
  */
 public final class PlaceMeasures {
+    /** Ends a clause about lost operations. Their place goes before it. */
+    public static final String GIVEN_UP = " were given up";
+
     /** The largest number of places that get measures. */
     public static final int MOST_PLACES = 32;
 
@@ -74,8 +77,8 @@ public final class PlaceMeasures {
                 TraitsBuilder.builder(all)
                         .title(all.title() + "," + from)
                         .phrase(all.phrase() + from)
-                        .clause(all.clause().replace(" were ", from + " were "))
-                        .ifZero(all.ifZero().replace(" were ", from + " were "))
+                        .clause(all.clause().replace(GIVEN_UP, from + GIVEN_UP))
+                        .ifZero(all.ifZero().replace(GIVEN_UP, from + GIVEN_UP))
                         .leavesOut(all.leavesOut().isEmpty() ? "" : name(place, all.leavesOut()))
                         .group("Latency by place")
                         .rank(0)

@@ -68,4 +68,9 @@ public record Traits(
                 abbreviation || title.isEmpty() ? title : Character.toLowerCase(title.charAt(0)) + title.substring(1);
         return new Traits(title, phrase, "", "", "", "", "", "Other", Kind.PLAIN, 0, 0, 0, 0, false, "");
     }
+
+    /** Returns what follows the title of a time for one of its statistics, such as {@code p99}. */
+    public static String titleSuffix(String figure) {
+        return ", " + figure.replace("p999", "p99.9");
+    }
 }

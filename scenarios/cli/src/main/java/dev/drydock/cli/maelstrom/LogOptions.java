@@ -1,6 +1,7 @@
 package dev.drydock.cli.maelstrom;
 
 import dev.drydock.record.TraceEvent;
+import dev.drydock.sim.workload.Destination;
 import java.util.Optional;
 import java.util.function.Predicate;
 import picocli.CommandLine.Option;
@@ -28,7 +29,7 @@ final class LogOptions {
             case DELIVER -> received || isClient(event.peer());
             // A lost message of a client has no JSON: no node saw it.
             case DROP -> sent && !isClient(event.node()) && !isClient(event.peer());
-            case REPLY -> event.detail().startsWith("connection ");
+            case REPLY -> event.detail().startsWith(Destination.CLOSED);
             default -> false;
         };
     }

@@ -1,5 +1,6 @@
 package dev.drydock.cli.play;
 
+import dev.drydock.check.schedule.Breach;
 import dev.drydock.player.story.Attempt;
 import dev.drydock.player.story.Regression;
 import dev.drydock.player.story.Story;
@@ -52,7 +53,7 @@ final class StoryText {
         String brief = verdict.outcome().sentence() + " " + broken.get().brief() + "." + skipped;
         Part last = pages.removeLast();
         List<String> say = last.say().stream()
-                .filter(paragraph -> !paragraph.startsWith(verdict.law() + ": "))
+                .filter(paragraph -> !paragraph.startsWith(new Breach(verdict.law(), "").text()))
                 .map(paragraph -> paragraph.equals(verdict.text()) ? brief : paragraph)
                 .toList();
         pages.add(new Part(last.position(), last.frame(), say, last.question(), last.picture()));

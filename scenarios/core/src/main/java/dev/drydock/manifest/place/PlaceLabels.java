@@ -114,8 +114,9 @@ final class PlaceLabels {
         }
         List<String> notes = new ArrayList<>();
         pending.forEach((label, workloads) -> notes.add("Not placed: " + String.join(", ", workloads)
-                + ". No machine has the label " + label + "; add it to your Nodes, or use --machines '3,labels="
-                + label.inBraces().replace("'", "\"") + "'."));
+                + ". No machine has the label " + label + "; add it to your Nodes, or "
+                + OptionPhrase.MACHINES.text.replace(
+                        "%s", "3,labels=" + label.inBraces().replace("'", "\"")) + "."));
         return notes;
     }
 }

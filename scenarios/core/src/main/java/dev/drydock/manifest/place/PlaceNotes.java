@@ -26,7 +26,9 @@ import java.util.stream.Collectors;
 /** Notes on placements of containers that do not all state their needs. */
 public final class PlaceNotes {
     private static final Pattern LABEL = Pattern.compile("\\s*node\\.labels\\.(\\S+?)\\s*==\\s*(\\S+)\\s*");
-    private static final String EXAMPLE = "--each 0.25,256MiB";
+    private static final String NEEDS = "0.25,256MiB";
+    private static final String EXAMPLE = "--each " + NEEDS;
+    private static final String ASSUMES = OptionPhrase.ASSUMES.text.replace("%s", NEEDS);
 
     private PlaceNotes() {}
 
@@ -56,7 +58,7 @@ public final class PlaceNotes {
                     + amounts(
                             assumed.get().amounts().cpuMillis(),
                             assumed.get().amounts().memoryBytes())
-                    + " (--each), or its limits if they are lower, unless the file states its needs.");
+                    + OptionPhrase.EACH.text + ", or its limits if they are lower, unless the file states its needs.");
         } else if (assumed.isEmpty()) {
             Set<String> limited = new TreeSet<>(limits);
             List<String> silent = AssumedNeeds.silent(input.cases().getFirst().deployment()).stream()
@@ -64,8 +66,8 @@ public final class PlaceNotes {
                     .toList();
             if (!silent.isEmpty() && !nothingIsKnown(input.cases())) {
                 notes.add("The files do not state what " + WorkloadNames.of(silent)
-                        + (silent.size() == 1 ? " needs, so it counts" : " need, so they count") + " as 0; " + EXAMPLE
-                        + " assumes an amount for each container.");
+                        + (silent.size() == 1 ? " needs, so it counts" : " need, so they count") + " as 0; " + ASSUMES
+                        + " an amount for each container.");
             }
         }
         return notes;
@@ -86,11 +88,11 @@ public final class PlaceNotes {
         return results.stream()
                 .filter(each -> !explained && each.layout().pending() > 0)
                 .findFirst()
-                .map(each -> "To see why " + each.unit() + "s are pending, add "
+                .map(each -> "To see why " + each.unit() + "s are pending, "
                         + (results.stream().anyMatch(other -> !other.policy().equals(each.policy()))
-                                ? "--policy " + each.policy() + " "
-                                : "")
-                        + "--explain.");
+                                ? OptionPhrase.POLICY.text + " " + each.policy()
+                                : "add")
+                        + " --explain.");
     }
 
     /** Lists labels that constraints of pending Swarm services require and no machine has. */
@@ -111,8 +113,10 @@ public final class PlaceNotes {
                                 .noneMatch(machine -> label.value()
                                         .equalsIgnoreCase(machine.labels().get(label.key()))))
                         .forEach(label -> notes.add("Pending: " + workload.name() + ". No machine has the label "
-                                + label + "; to add it, use --machines '3,labels="
-                                + label.inBraces().replace("'", "\"") + "'."));
+                                + label + "; to add it, "
+                                + OptionPhrase.MACHINES.text.replace(
+                                        "%s", "3,labels=" + label.inBraces().replace("'", "\""))
+                                + "."));
             }
         }
         return List.copyOf(notes);
@@ -121,7 +125,7 @@ public final class PlaceNotes {
     /** Explains that the limits of some workloads count as requests. */
     private static String limitsAsRequests(List<String> workloads, boolean others) {
         return LimitsAsRequests.note(workloads)
-                + (others ? "; all others count only reservations. " + EXAMPLE + " assumes an amount." : ".");
+                + (others ? "; all others count only reservations. " + ASSUMES + " an amount." : ".");
     }
 
     /**

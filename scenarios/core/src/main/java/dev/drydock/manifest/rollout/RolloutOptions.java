@@ -2,10 +2,13 @@ package dev.drydock.manifest.rollout;
 
 import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Imported;
+import dev.drydock.record.course.Completeness;
+import dev.drydock.scenario.Deployed;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.scenario.text.Mistake;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.scenario.text.Unknown;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,13 +78,16 @@ public record RolloutOptions(
         orchestrators.ifPresent(given -> options.put("nodes.orchestrator", "--orchestrator " + given));
         options.put("nodes.containers", now.isEmpty() ? change : "--now " + String.join(" --now ", now));
         options.put("nodes.changes", with.isEmpty() ? change : "--with " + String.join(" --with ", with));
+        // Errors in the specification of a trial have no key of their own.
+        String about = mistake.message().contains(Completeness.NO_DURATION)
+                ? "duration"
+                : mistake.message().contains(Deployed.KNOWN_MACHINES) ? "machines" : "";
         String option = options.entrySet().stream()
-                .filter(each -> mistake.path().startsWith(each.getKey())
-                        || mistake.message().contains("the " + each.getKey() + " "))
+                .filter(each -> mistake.path().startsWith(each.getKey()) || about.equals(each.getKey()))
                 .map(Map.Entry::getValue)
                 .findFirst()
                 .orElse(change);
         // The command has no --plugin.
-        return new Mistake(option, 0, 0, 1, "", mistake.message().replaceFirst(" \\(--plugin .*", ""), "");
+        return new Mistake(option, 0, 0, 1, "", mistake.message().replace(Unknown.PLUGIN_HINT, ""), "");
     }
 }

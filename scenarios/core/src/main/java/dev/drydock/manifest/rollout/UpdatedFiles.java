@@ -4,6 +4,7 @@ import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.Target;
 import dev.drydock.manifest.files.Manifests;
+import dev.drydock.manifest.place.OptionPhrase;
 import dev.drydock.protocol.InputException;
 import dev.drydock.scenario.text.Nearest;
 import dev.drydock.sim.orchestration.WorkloadSpec;
@@ -42,7 +43,8 @@ public record UpdatedFiles(List<Path> files, String asked, boolean forSwarm, Imp
                         "'" + workload + "' belongs to a profile that is not enabled: name it with --profile");
             }
             throw new InputException(imported.explaining("unknown workload '" + workload
-                    + "' in --update; the files have " + (names.isEmpty() ? "none" : listed(imported))
+                    + "'" + OptionPhrase.UPDATE.text + "; the files have "
+                    + (names.isEmpty() ? "none" : listed(imported))
                     + Nearest.to(workload, names)
                             .map(near -> "; did you mean '" + near + "'?")
                             .orElse("")));

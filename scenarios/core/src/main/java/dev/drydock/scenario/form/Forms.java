@@ -5,6 +5,7 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.record.UnitTable;
 import dev.drydock.scenario.text.Nearest;
 import dev.drydock.scenario.text.Unclear;
+import dev.drydock.scenario.text.Unknown;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
@@ -110,7 +111,7 @@ public final class Forms {
 
     /** The name of something that plugins can add. */
     public static Form<String> pluggable(String what, List<String> names) {
-        return word(what, names, " (--plugin JAR adds your own)");
+        return word(what, names, Unknown.PLUGIN_HINT);
     }
 
     private static Form<String> word(String what, List<String> words, String advice) {

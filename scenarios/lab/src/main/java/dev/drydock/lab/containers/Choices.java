@@ -36,13 +36,4 @@ record Choices(JsonObject given) {
                 1,
                 ImportOptions.DEFAULT);
     }
-
-    /** Names choices where a sentence names options of the command line. */
-    static String named(String sentence) {
-        return sentence.replaceAll("use --machines '([^']*)'", "choose the machines $1")
-                .replaceAll("--each ([^ ]+) assumes", "needs of $1 assume")
-                .replace("add --policy", "run drydock place with --policy")
-                .replace(" in --update", "")
-                .replace(" (--each)", "");
-    }
 }

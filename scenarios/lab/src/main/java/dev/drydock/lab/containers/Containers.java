@@ -7,6 +7,7 @@ import dev.drydock.manifest.files.Manifests;
 import dev.drydock.manifest.lint.LintJson;
 import dev.drydock.manifest.lint.LintText;
 import dev.drydock.manifest.lint.LintedFiles;
+import dev.drydock.manifest.place.OptionPhrase;
 import dev.drydock.manifest.place.PlaceChoices;
 import dev.drydock.manifest.place.PlaceInput;
 import dev.drydock.manifest.place.Placements;
@@ -124,7 +125,9 @@ public final class Containers {
             PlaceInput input = PlaceInput.read(files.read(), asked, protocols).getFirst();
             Placements placements = Placements.of(input, asked, protocols);
             Map<String, Object> answer = JsonTree.of(placements.json());
-            answer.put("notes", placements.notes().stream().map(Choices::named).toList());
+            answer.put(
+                    "notes",
+                    placements.notes().stream().map(OptionPhrase::onPage).toList());
             answer.put("html", new BlockHtml().of(placements.blocks(List.of())).render());
             return answer;
         });
@@ -230,6 +233,7 @@ public final class Containers {
     }
 
     private static Map<String, Object> error(String file, int line, int column, String key, String message) {
-        return JsonMap.of("file", file, "line", line, "column", column, "key", key, "message", Choices.named(message));
+        return JsonMap.of(
+                "file", file, "line", line, "column", column, "key", key, "message", OptionPhrase.onPage(message));
     }
 }

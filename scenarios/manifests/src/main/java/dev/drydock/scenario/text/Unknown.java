@@ -4,6 +4,9 @@ import java.util.Collection;
 
 /** Suggestions for unknown names of policies and protocols. */
 public final class Unknown {
+    /** Ends an error about a name that a plug-in could add. */
+    public static final String PLUGIN_HINT = " (--plugin JAR adds your own)";
+
     private Unknown() {}
 
     /**
@@ -13,7 +16,6 @@ public final class Unknown {
      */
     public static String question(String name, Collection<String> known, String list) {
         String question = Nearest.question(name, known);
-        return (question.isEmpty() ? "; drydock list " + list + " shows all" : question)
-                + " (--plugin JAR adds your own)";
+        return (question.isEmpty() ? "; drydock list " + list + " shows all" : question) + PLUGIN_HINT;
     }
 }

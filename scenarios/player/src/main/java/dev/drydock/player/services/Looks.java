@@ -1,5 +1,6 @@
 package dev.drydock.player.services;
 
+import dev.drydock.balance.metric.Outstanding;
 import dev.drydock.engine.balance.Decision;
 import java.util.Arrays;
 
@@ -96,6 +97,6 @@ final class Looks {
 
     /** Returns {@link #seen} with its unit. Beside the name of a server, "its own" would seem to mean the server's. */
     String text(int row) {
-        return Figures.count(seen(row), unit(row).replace("of its own requests", "requests from this balancer"));
+        return Figures.count(seen(row), unit(row).replace(Outstanding.UNIT, "requests from this balancer"));
     }
 }

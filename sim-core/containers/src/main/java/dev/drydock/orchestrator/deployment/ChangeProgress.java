@@ -148,9 +148,19 @@ final class ChangeProgress {
         return all;
     }
 
+    /** Returns true if {@link #missing} names this obstacle. */
+    boolean names(Obstacle obstacle) {
+        return asked.stream()
+                .filter(each -> !moving.contains(each))
+                .flatMap(each -> obstacle(each.change()).stream())
+                .anyMatch(each -> each.passing().equals(obstacle.passing()));
+    }
+
     private String unfinished(Asked each) {
         return each.text() + " at " + TimeText.seconds(each.atNanos()) + " was not finished at the end: " + state(each)
-                + obstacle(each.change()).map(found -> " (" + found + ")").orElse("");
+                + obstacle(each.change())
+                        .map(found -> Ending.aside(found.toString()))
+                        .orElse("");
     }
 
     private Optional<Obstacle> obstacle(Change change) {

@@ -355,37 +355,31 @@ public final class DeploymentRun extends Entity implements Part, EndState, Conta
 
     private List<String> missingNow() {
         List<String> all = new ArrayList<>();
-        List<String> ofChanges = changes.missing();
+
         for (int i = 0; i < meters.size(); i++) {
             String workload = spec.workloads().get(i).name();
             Optional<Obstacle> deadlock = orchestrator.deadlock(workload);
             if (deadlock.isPresent()) {
                 all.add(0, workload + " is stuck: " + deadlock.get());
             } else {
-                meters.get(i)
-                        .missing()
-                        .map(each -> explained(workload, each, ofChanges))
-                        .ifPresent(all::add);
+                meters.get(i).missing().map(each -> explained(workload, each)).ifPresent(all::add);
             }
         }
-        all.addAll(ofChanges);
+        all.addAll(changes.missing());
         all.addAll(upgrades.missing());
         all.addAll(faults.tooLate());
         return all;
     }
 
     /** Adds the reason to the statement that a workload never had all its replicas. */
-    private String explained(String workload, String statement, List<String> ofChanges) {
+    private String explained(String workload, String statement) {
         Optional<UnmetNeed> need = checks == null ? Optional.empty() : checks.unmet(workload);
         if (need.isPresent()) {
             return workload + " " + need.get().phrase() + " (" + statement + ")";
         }
-        String why = orchestrator.obstacle(workload).map(Obstacle::toString).orElse(course.lastRemark(workload));
-        return why.isEmpty() || isReasonOfAny(why, ofChanges) ? statement : statement + " (" + why + ")";
-    }
-
-    private static boolean isReasonOfAny(String reason, List<String> sentences) {
-        return sentences.stream().anyMatch(sentence -> sentence.contains(reason));
+        Optional<Obstacle> obstacle = orchestrator.obstacle(workload);
+        String why = obstacle.map(Obstacle::toString).orElse(course.lastRemark(workload));
+        return obstacle.filter(changes::names).isPresent() ? statement : statement + Ending.aside(why);
     }
 
     /** Returns what the names of the measures of a workload begin with. */

@@ -139,7 +139,7 @@ record WorkloadEnding(
     private Ending obstructed(State state, boolean fails, String text) {
         Ending ending = Ending.of(
                 name(), state, fails, text, obstacle.map(Obstacle::reason).orElse(""));
-        return obstacle.map(found -> ending.advising("try: " + found.command())).orElse(ending);
+        return obstacle.map(found -> ending.advising(found.advice())).orElse(ending);
     }
 
     /** Returns the ending of a workload that lacks replicas, or whose new version has yet to fail. */

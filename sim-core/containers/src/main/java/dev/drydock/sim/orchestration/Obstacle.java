@@ -1,5 +1,7 @@
 package dev.drydock.sim.orchestration;
 
+import dev.drydock.record.Ending;
+
 /**
  * The reason why an orchestrator cannot do what an operator wants.
  *
@@ -20,6 +22,11 @@ public record Obstacle(String reason, String command, boolean lasts) {
 
     @Override
     public String toString() {
-        return reason + "; try: " + command;
+        return reason + Ending.SEPARATOR + advice();
+    }
+
+    /** Returns the command as advice. */
+    public String advice() {
+        return "try: " + command;
     }
 }

@@ -1,5 +1,6 @@
 package dev.drydock.sim.measure;
 
+import dev.drydock.record.course.Completeness;
 import dev.drydock.record.course.Window;
 
 /**
@@ -17,7 +18,7 @@ public record MeasureSpec(
 
     public MeasureSpec {
         if (durationNanos < 1) {
-            throw new IllegalArgumentException("the duration must be above 0");
+            throw new IllegalArgumentException(Completeness.NO_DURATION);
         }
         if (warmupNanos < 0 || warmupNanos >= durationNanos) {
             throw new IllegalArgumentException("the warm-up must be at least 0 and shorter than the duration");

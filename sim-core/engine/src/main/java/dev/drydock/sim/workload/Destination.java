@@ -21,6 +21,9 @@ import java.util.function.ObjIntConsumer;
 
 /** One group or shard as its clients see it: what they know of its leader, and the way of their requests and its replies. */
 public final class Destination implements Network.Receiver, RequestObserver {
+    /** Begins the traced reply of a connection that was reset or refused. */
+    public static final String CLOSED = "connection ";
+
     /** What its nodes have done for clients. */
     public final RequestCounts counts;
 
@@ -189,8 +192,7 @@ public final class Destination implements Network.Receiver, RequestObserver {
     /** Called when a process learns that its connection to a node was reset or refused. */
     void heardClosed(ClientProcess process, int from, boolean reset) {
         if (tracing.on()) {
-            tracing.tell(
-                    What.REPLY, name(process), "n" + (from + 1), reset ? "connection reset" : "connection refused");
+            tracing.tell(What.REPLY, name(process), "n" + (from + 1), CLOSED + (reset ? "reset" : "refused"));
         }
     }
 

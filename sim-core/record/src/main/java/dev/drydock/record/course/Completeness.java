@@ -16,6 +16,9 @@ import java.util.List;
  * is then left whole, apart from what the scenario itself keeps away.
  */
 public final class Completeness {
+    /** The error for a trial in which nothing could happen. */
+    public static final String NO_DURATION = "the duration must be above 0";
+
     /** The name of the verdict. */
     public static final String NAME = Checks.COMPLETE;
 
@@ -41,7 +44,7 @@ public final class Completeness {
         }
 
         return Verdict.broken(
-                NAME, ListText.first(missing, MOST_LISTED, "; "), Violation.ofMissing(missing.getFirst()));
+                NAME, ListText.first(missing, MOST_LISTED, Ending.SEPARATOR), Violation.ofMissing(missing.getFirst()));
     }
 
     /**

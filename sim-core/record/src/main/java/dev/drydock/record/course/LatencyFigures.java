@@ -49,9 +49,7 @@ final class LatencyFigures {
         String time = title.substring(0, 1).toLowerCase(Locale.ROOT) + title.substring(1);
         return figures.stream()
                 .map(figure -> Measure.time(
-                                name + "." + figure,
-                                title + ", " + figure.replace("p999", "p99.9"),
-                                beginning(figure) + what)
+                                name + "." + figure, title + Traits.titleSuffix(figure), beginning(figure) + what)
                         .phrased(phrase(figure) + time)
                         .tolerating(tolerance(figure))
                         .with(traits -> traits.group(LATENCY)

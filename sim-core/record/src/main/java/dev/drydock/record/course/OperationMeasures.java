@@ -3,6 +3,7 @@ package dev.drydock.record.course;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measure.Better;
 import dev.drydock.record.Measures;
+import dev.drydock.record.PlaceMeasures;
 import dev.drydock.record.Traits;
 import java.util.List;
 import java.util.stream.Stream;
@@ -73,8 +74,8 @@ public final class OperationMeasures {
                         "Given-up " + what,
                         "Share of " + what + " that clients gave up without an answer.")
                 .phrased("share of " + what + " that were given up")
-                .stated("%s of the " + what + " were given up")
-                .with(traits -> traits.kind(Traits.Kind.LOSS).ifZero("no " + what + " were given up"));
+                .stated("%s of the " + what + PlaceMeasures.GIVEN_UP)
+                .with(traits -> traits.kind(Traits.Kind.LOSS).ifZero("no " + what + PlaceMeasures.GIVEN_UP));
     }
 
     private static List<Measure> availabilityMeasures() {

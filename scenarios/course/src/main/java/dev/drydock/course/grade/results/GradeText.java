@@ -161,7 +161,7 @@ public record GradeText(Feedback feedback) {
     private static String cause(Mark mark) {
         return mark.outcome()
                 .reason()
-                .replaceFirst("(?s).*?(\\w+(?:Exception|Error))\\b.*?( at \\S+\\.java:\\d+\\)).*", "$1$2");
+                .replaceFirst("(?s).*?(\\w+(?:Exception|Error))\\b.*?( \\S+\\.java:\\d+\\)).*", "$1$2");
     }
 
     /** Returns the total in a sentence. */
