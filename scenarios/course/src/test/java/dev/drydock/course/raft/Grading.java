@@ -65,9 +65,6 @@ final class Grading {
         return check(name, Optional.empty());
     }
 
-    Outcome replay(String name, Path saved) {
-        return examiner.examine(POINTS.named(List.of(name)).getFirst(), Optional.empty(), Optional.of(saved));
-    }
 
     /** Returns each check that does not pass, with its reason. */
     List<String> losses(Optional<Long> seed) {

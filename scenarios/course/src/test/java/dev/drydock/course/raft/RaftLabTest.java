@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drydock.check.schedule.contract.ProtocolContract;
 import dev.drydock.course.grade.Check;
 import dev.drydock.course.grade.Outcome;
+import dev.drydock.player.homework.RegressionCheck;
+import dev.drydock.player.story.Lesson;
 import dev.drydock.protocol.ForwardingProvider;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.Message;
 import dev.drydock.protocol.ProtocolProvider;
+import dev.drydock.scenario.Protocols;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,16 +74,16 @@ class RaftLabTest {
         assertThat(lackOfProgress(contract.withoutRaftLaws())).isEmpty();
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "crash n3",
-                "deliver\n$ timeout n1 heartbeat\n$ deliver\n$ crash n1\n$ crash n3\n$ start n3\n$ timeout n2 election"
-            })
-    void aQuietEndingNeedsOnlyAMajority(String faults) throws IOException {
+    @Test
+void aQuietEndingWaitsForALeader() throws IOException {
+ assertStalls("deliver\n$ timeout n1 heartbeat\n$ deliver\n$ crash n1\n$ crash n3\n$ start n3\n$ timeout n2 election", "a follower does not apply",
+  "log.from(prev + 1), commitIndex", "log.from(prev + 1), log.lastTerm() == currentTerm ? commitIndex : 0");
+}
+
+@Test
+void aQuietEndingNeedsOnlyAMajority() throws IOException {
         assertStalls(
-                faults,
-                "a follower does not apply",
+                "crash n3", "a follower does not apply",
                 "private void replicateTo(int peer) {",
                 "private void replicateTo(int peer) { if (matchIndex[peer] == log.lastIndex() && peers.stream().anyMatch(p -> matchIndex[p] == 0)) {"
                         + " send(peer, new AppendEntries(currentTerm, id, 0, 0, List.of(), 0)); return; }");
@@ -101,8 +104,8 @@ class RaftLabTest {
     }
 
     private void assertStalls(String afterWrite, String says, String... edits) throws IOException {
-        Grading grading = new Grading(Grading.edited(edits), folder);
-        Path script = Files.writeString(folder.resolve("stall.txt"), """
+        assertThat(new Grading(Grading.edited(edits), folder).isBuilt()).isTrue();
+Lesson script = Lesson.read( """
                 # title: A stall
                 # regression: Progress
                 $ protocol lab-raft
@@ -115,8 +118,7 @@ class RaftLabTest {
                 $ expect progress
                 """.formatted(afterWrite));
 
-        // The search of this check passes, so the script decides.
-        assertThat(grading.replay("Follow the leader", script).reason()).contains("still fails", says);
+        assertThat(RegressionCheck.of(Protocols.with(List.of(folder.resolve("build/classes"))), script, name -> null).reason()).contains(says);
     }
 
     private static <S, M extends Message, O extends Record> ProtocolContract<S, M, O> withoutOwnInvariants(
