@@ -868,6 +868,14 @@
       </properties>
     </profile>
     <profile>
+      <!-- Adds the example that runs two versions of Kafka's Raft. -->
+      <id>kraft</id>
+      <modules>
+        <module>scenarios/examples/kraft</module>
+        <module>scenarios/examples/kraft/old</module>
+      </modules>
+    </profile>
+    <profile>
       <!-- Javadoc beside each jar, for a Maven repository. -->
       <id>javadoc</id>
       <build>

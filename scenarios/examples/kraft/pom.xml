@@ -1,0 +1,14 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.drydock</groupId>
+    <artifactId>drydock-kraft-parent</artifactId>
+    <version>0.5.0</version>
+    <relativePath>parent-pom.xml</relativePath>
+  </parent>
+  <artifactId>drydock-kraft</artifactId>
+  <name>Drydock: KRaft as a guest</name>
+</project>
