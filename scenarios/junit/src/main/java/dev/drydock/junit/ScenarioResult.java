@@ -6,11 +6,13 @@ import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
+import dev.drydock.report.wording.Setup;
 import dev.drydock.scenario.ExpectParser;
 import dev.drydock.verdict.Variants;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -72,10 +74,9 @@ public final class ScenarioResult {
      * @throws IllegalArgumentException if there is no such measure, or if no trial has a value
      */
     public MeasureSummary measure(String measure) {
-        String name = variant.summary().stream()
-                        .anyMatch(summary -> summary.measure().name().equals(measure))
-                ? measure
-                : ExpectParser.measure(measure).name();
+        Predicate<String> exists = each -> Variants.summary(variant, each).isPresent();
+String recorded = Setup.of(run).measure(measure, exists);
+String name = exists.test(recorded) ? recorded : ExpectParser.measure(measure).name();
         return Variants.summary(variant, name)
                 .orElseThrow(() -> new IllegalArgumentException("no trial of this scenario has a value for " + measure
                         + "; there are values for "

@@ -27,6 +27,7 @@ import dev.drydock.report.live.LiveAnswer;
 import dev.drydock.report.live.LiveResults;
 import dev.drydock.report.live.LiveText;
 import dev.drydock.report.text.TextStyle;
+import dev.drydock.report.wording.Setup;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.form.Forms;
 import dev.drydock.scenario.text.Nearest;
@@ -151,7 +152,7 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
         known.addAll(here);
         Tolerances all = Tolerances.DEFAULT;
         for (Map.Entry<String, String> each : tolerances.entrySet()) {
-            String name = Measures.recorded(each.getKey(), known::contains);
+            String name = Setup.of(measured).measure(each.getKey(), known::contains);
             if (!known.contains(name)) {
                 throw new InputException("--tolerance: unknown measure '" + name + "'"
                         + (Nearest.question(name, known).isEmpty()

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code rollout}, {@code lint} and {@code place} say about volumes, quotas, limit ranges and ports that stop pods. */
 class BlockedUpdatesTest {
@@ -48,6 +50,21 @@ class BlockedUpdatesTest {
         assertThat(update(file)).contains("web: updated");
         assertThat(said(0, "lint", file)).contains("no problems");
     }
+
+@ParameterizedTest
+@CsvSource(delimiter = '|', textBlock = """
+            0 | 1 | 1500m | priority: 0
+            1 | 1 | 1500m | affinity: { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [ { topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: db } } } ] } }
+            1 | 2 | 3     | priority: 0
+            0 | 2 | 3     | priorityClassName: system-cluster-critical
+            """)
+void lintAgreesWithRolloutOnRoomForANewPod(int status, int others, String cpu, String rule) throws IOException {
+ String db = web("replicas: " + others + "\nstrategy: { rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }", "", "resources: { requests: { cpu: " + cpu + " } }").replace("web", "db");
+ Path file = files.write("a.yaml", db + "\n---\n" + web("replicas: 2", rule, "resources: { requests: { cpu: 1 } }"));
+
+ assertThat(said(status, "lint", file, "--machines", "2,4,8GiB").contains("update-cannot-proceed")).isEqualTo(status == 1);
+ said(status, "rollout", file, "--machines", "2,4,8GiB", "--update=web", "--trials=1", "--no-cure");
+}
 
     @Test
     void replicasCannotShareAVolumeAcrossMachines() throws IOException {

@@ -76,7 +76,7 @@ class PairedRunsTest {
         assertThat(measure(done, "sojourn.p99").path("result").asString()).isEqualTo("different");
         assertThat(done.status()).isEqualTo(1);
 
-        Done mended = drydock("compare", after, before, "--json", "--measure", "latency.p99");
+        Done mended = drydock("compare", after, before, "--json", "--measure", "api.latency.p99");
 
         assertThat(measure(mended, "sojourn.p99").path("result").asString()).isEqualTo("different");
         assertThat(mended.status()).isZero();

@@ -2,7 +2,6 @@ package dev.drydock.scenario.pair;
 
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.Measure;
-import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.pair.Change;
 import dev.drydock.report.wording.Setup;
@@ -34,7 +33,7 @@ public record ScenarioPair(RunRecord a, RunRecord b) {
                 .distinct()
                 .toList();
         List<String> measures = written.stream()
-                .map(name -> Measures.recorded(name, known::contains))
+                .map(name -> Setup.of(a).measure(name, known::contains))
                 .toList();
         for (String name : measures) {
             if (!known.contains(name)) {

@@ -1,5 +1,6 @@
 package dev.drydock.scenario.run;
 
+import dev.drydock.protocol.InputException;
 import dev.drydock.record.RunRecord;
 import dev.drydock.scenario.Expect;
 import dev.drydock.scenario.Scenario;
@@ -37,6 +38,11 @@ public final class PointRuns {
     public Loaded load(List<Setting> more) {
         return loader.loadWithWholeKeys(base.text(), all(more));
     }
+
+/** Completes a short key as {@code --set} does; one that fits no place or several stays as it is. */
+public String wholeKey(String key) {
+ try { return loader.completed(base.text(), all(List.of(Setting.parse(key + "=1")))).getLast().path(); } catch (InputException unclear) { return key; }
+}
 
     /** Returns a scenario as maps, lists and values, with every key. */
     public Object printed(Scenario scenario) {

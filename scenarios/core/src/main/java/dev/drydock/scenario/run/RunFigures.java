@@ -2,13 +2,13 @@ package dev.drydock.scenario.run;
 
 import dev.drydock.record.FigureOptions;
 import dev.drydock.record.Measure;
-import dev.drydock.record.Measures;
 import dev.drydock.record.NumericKey;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.RunRecordBuilder;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.figure.Labels;
+import dev.drydock.report.wording.Setup;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.form.Form;
 import dev.drydock.scenario.form.KeyLabels;
@@ -103,7 +103,7 @@ public final class RunFigures {
         document.complain();
         List<Measure> measures = Variants.measures(run);
         List<String> names = measures.stream().map(Measure::name).toList();
-        UnaryOperator<String> recorded = name -> Measures.recorded(name, names::contains);
+        UnaryOperator<String> recorded = name -> Setup.of(run).measure(name, names::contains);
         new FigureCheck(
                         names,
                         name -> measures.stream()

@@ -89,8 +89,8 @@ public final class BoundarySearch {
     public BoundarySearch(ScenarioRun searched, Goal goal) {
         Scenario scenario = searched.loaded().scenario();
         this.searched = searched;
-        this.goal = goal;
         this.runs = new PointRuns(searched);
+this.goal = new Goal(goal.conditions(), runs.wholeKey(goal.key()), goal.range());
         this.expects = goal.expects(scenario, searched.protocols().measures());
         this.looks = Looks.of(scenario.measure());
         this.lines = lines();

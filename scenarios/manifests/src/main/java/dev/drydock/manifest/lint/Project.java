@@ -7,6 +7,7 @@ import dev.drydock.manifest.Target;
 import dev.drydock.orchestrator.kube.KubernetesFactory;
 import dev.drydock.orchestrator.kube.KubernetesPlacement;
 import dev.drydock.orchestrator.kube.Luck;
+import dev.drydock.orchestrator.kube.SurgeRoom;
 import dev.drydock.orchestrator.kube.api.KubernetesOptions;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.scenario.text.ScenarioText;
@@ -33,6 +34,7 @@ public final class Project {
     private final Optional<Target> target;
     private final boolean forSwarm;
     private Luck luck;
+private SurgeRoom room;
     private final Map<String, WorkloadSpec> byName = new HashMap<>();
     private final Set<String> routed = new HashSet<>();
 
@@ -61,9 +63,13 @@ public final class Project {
             KubernetesPlacement placement =
                     new KubernetesPlacement(new KubernetesFactory(KubernetesOptions.DEFAULT, imported.budgets()), 1);
             luck = Luck.of(placement, admitted, placement.place(machines, admitted, Course.SILENT));
+room = new SurgeRoom(luck.races().getFirst(), admitted);
         }
         return Optional.ofNullable(luck);
     }
+
+/** The room for updates beside what is {@link #placed}. */
+Optional<SurgeRoom> room() { return placed().map(any -> room); }
 
     private static WorkloadSpec admitted(WorkloadSpec workload) {
         KubeTerms terms = workload.kube().orElse(KubeTerms.DEFAULT);

@@ -34,7 +34,7 @@ final class QuorumInOneZone implements LintRule {
         if (project.isForCompose()) {
             return;
         }
-        TrialPlacement trial = new TrialPlacement(project.machines()).place(project.workloads());
+        TrialPlacement trial = TrialPlacement.of(project);
         new QuorumGroups(project).all().forEach(group -> check(group, trial, project, report));
     }
 

@@ -73,7 +73,8 @@ final class TrialPlacement {
         return this;
     }
 
-    private Map<String, Integer> refusals(WorkloadSpec workload) {
+    /** Words why the machines take no further replica, with their number for each reason. */
+Map<String, Integer> refusals(WorkloadSpec workload) {
         Map<String, Integer> reasons = new TreeMap<>();
         hosts.stream()
                 .filter(host -> workload.kind() != WorkloadSpec.Kind.GLOBAL || host.count(workload) == 0)

@@ -79,8 +79,7 @@ final class UpdateCannotProceed implements LintRule {
         if (!ports.isEmpty()) {
             return Optional.of("the old one occupies port " + ports.getFirst());
         }
-        return Optional.of(new TrialPlacement(project.machines())
-                        .place(project.workloads())
+        return Optional.of(TrialPlacement.of(project)
                         .beside(workload))
                 .filter(result -> result.pending() > 0)
                 .map(result -> "not every machine can run it (" + result.explained() + ")");
@@ -158,11 +157,13 @@ final class UpdateCannotProceed implements LintRule {
         if (project.machines().isEmpty()) {
             return "";
         }
-        TrialPlacement trial = new TrialPlacement(project.machines()).place(project.workloads());
+        TrialPlacement trial = TrialPlacement.of(project);
         if (trial.result(workload).pending() > 0) {
             return "";
         }
-        TrialPlacement.Result more = trial.place(workload, 1);
+        if (project.room().isPresent()) {
+return project.room().get().fits(workload.name()) ? "" : new TrialPlacement.Result(List.of(), 1, trial.refusals(workload)).explained(); }
+TrialPlacement.Result more = trial.place(workload, 1);
         return more.pending() > 0 ? more.explained() : "";
     }
 }
