@@ -3,7 +3,6 @@ package dev.example.kraft;
 import dev.drydock.protocol.Bytes;
 import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.Start;
-import dev.drydock.protocol.guest.Host;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -30,7 +30,7 @@ import org.apache.kafka.snapshot.RawSnapshotWriter;
 abstract class JournalLog implements RaftLog {
     private static final TopicPartition PARTITION = new TopicPartition("__cluster_metadata", 0);
 
-    private final Host host;
+    private final Consumer<JournalRecord> journal;
     private final boolean flushes;
     private final List<Stored> unflushed = new ArrayList<>();
     private final NavigableMap<Long, Stored.Appended> batchesByEnd = new TreeMap<>();
@@ -38,8 +38,8 @@ abstract class JournalLog implements RaftLog {
     private OffsetAndEpoch base = new OffsetAndEpoch(0, 0);
     private long committed;
 
-    JournalLog(KraftOptions options, Start start, Host host) {
-        this.host = host;
+    JournalLog(KraftOptions options, Start start, Consumer<JournalRecord> journal) {
+        this.journal = journal;
         this.flushes = options.flush();
         for (JournalRecord record : start.journal()) {
             if (record instanceof Stored change) {
@@ -72,15 +72,11 @@ abstract class JournalLog implements RaftLog {
         unflushed.add(change);
     }
 
-    private void sync() {
-        unflushed.forEach(host::persist);
-        unflushed.clear();
-    }
 
     @Override
     public void flush(boolean closing) {
         if (flushes) {
-            sync();
+            unflushed.forEach(journal); unflushed.clear();
         }
     }
 
@@ -183,8 +179,8 @@ abstract class JournalLog implements RaftLog {
             return Optional.empty();
         }
         return Optional.of(new SnapshotDraft(id, snapshot -> {
-            write(snapshot);
-            sync();
+            // It has a file of its own, so the log is not flushed with it.
+apply(snapshot); journal.accept(snapshot);
         }));
     }
 

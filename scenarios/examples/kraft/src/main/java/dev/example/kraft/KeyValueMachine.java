@@ -35,7 +35,7 @@ final class KeyValueMachine implements Shim.Listener {
     private LeaderAndEpoch leader = LeaderAndEpoch.UNKNOWN;
     private OffsetAndEpoch applied = new OffsetAndEpoch(0, 0);
     private OffsetAndEpoch lastSnapshot = applied;
-    /** Covers every record ever applied, so two nodes that disagreed once differ for ever. */
+    /** Covers every record ever applied, so two nodes that disagreed differ until one loads the other's snapshot. */
     private int hash;
 
     KeyValueMachine(KraftOptions options, Start start, Host host, Shim kraft) {

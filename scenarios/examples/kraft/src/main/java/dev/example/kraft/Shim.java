@@ -62,7 +62,7 @@ final class Shim {
                 QuorumConfig.QUORUM_LINGER_MS_CONFIG, options.lingerMs());
         time = new HostTime(host);
         transport = new Channel(host);
-        log = new Log(options, start, host);
+        log = new Log(options, start, transport);
         client = Internals.newClient(
                 OptionalInt.of(self),
                 new Uuid(1, self),
@@ -82,7 +82,7 @@ final class Shim {
                 HostLogger.context(host),
                 new Random(host.seed()),
                 new QuorumConfig(new AbstractConfig(QuorumConfig.CONFIG_DEF, settings, false)));
-        client.initialize(voters, new Votes(start, host), new Metrics(time), ignored -> {});
+        client.initialize(voters, new Votes(start, transport), new Metrics(time), ignored -> {});
     }
 
     long append(int epoch, Bytes record) {
@@ -154,8 +154,7 @@ final class Shim {
     }
 
     private static final class Log extends JournalLog {
-        Log(KraftOptions options, Start start, Host host) {
-            super(options, start, host);
+        Log(KraftOptions options, Start start, Transport transport) { super(options, start, transport::persist);
         }
 
         @Override
@@ -174,7 +173,7 @@ final class Shim {
         }
     }
 
-    private record Votes(Start start, Host host) implements QuorumStateStore {
+    private record Votes(Start start, Transport transport) implements QuorumStateStore {
         @Override
         public Optional<ElectionState> readElectionState() {
             return Election.recover(start);
@@ -183,7 +182,7 @@ final class Shim {
         /** Keeps only what Kafka's file format does. */
         @Override
         public void writeElectionState(ElectionState state, KRaftVersion version) {
-            host.persist(new Election(
+            transport.persist(new Election(
                     ElectionState.fromQuorumStateData(state.toQuorumStateData(version.quorumStateVersion()))));
         }
 

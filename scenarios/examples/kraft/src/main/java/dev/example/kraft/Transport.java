@@ -1,5 +1,6 @@
 package dev.example.kraft;
 
+import dev.drydock.protocol.JournalRecord;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.guest.Host;
 import java.util.ArrayList;
@@ -45,6 +46,9 @@ class Transport {
         unsent.clear();
     }
 
+/** Writes to the journal. The requests so far leave first, because a flush must hold back only later ones. */
+final void persist(JournalRecord record) { sendRequests(); host.persist(record); }
+
     /** Drops a response to an earlier boot, as TCP would. Its number could match a new request. */
     final void receive(Packet response) {
         if (response.connection() == host.seed() && waiting.containsKey(response.call())) {
@@ -57,7 +61,7 @@ class Transport {
         response.thenAccept(ready -> host.send(to, request.response(ready))).exceptionally(thrown -> {
             // The future would swallow it.
             host.execute(() -> {
-                throw new IllegalStateException("cannot answer " + request.title(), thrown);
+                throw new IllegalStateException("cannot answer " + request.title() + ": " + thrown.getMessage(), thrown);
             });
             return null;
         });

@@ -50,13 +50,13 @@ final class Shim {
                 options.lingerMs());
         time = new HostTime(host);
         transport = new Channel(host);
-        log = new Log(options, start, host);
+        log = new Log(options, start, transport);
         client = Internals.newClient(
                 new CommandCodec(),
                 transport,
                 new Inbox(host, turn),
                 log,
-                new Votes(start, host),
+                new Votes(start, transport),
                 new BatchMemoryPool(5, KafkaRaftClient.MAX_BATCH_SIZE_BYTES),
                 time,
                 new Metrics(time),
@@ -121,8 +121,7 @@ final class Shim {
     }
 
     private static final class Log extends JournalLog {
-        Log(KraftOptions options, Start start, Host host) {
-            super(options, start, host);
+        Log(KraftOptions options, Start start, Transport transport) { super(options, start, transport::persist);
         }
 
         @Override
@@ -141,7 +140,7 @@ final class Shim {
         }
     }
 
-    private record Votes(Start start, Host host) implements QuorumStateStore {
+    private record Votes(Start start, Transport transport) implements QuorumStateStore {
         @Override
         public ElectionState readElectionState() {
             return Election.recover(start).orElse(null);
@@ -149,7 +148,7 @@ final class Shim {
 
         @Override
         public void writeElectionState(ElectionState state) {
-            host.persist(new Election(state));
+            transport.persist(new Election(state));
         }
 
         @Override
