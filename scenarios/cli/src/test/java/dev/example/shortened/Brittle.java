@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.helpers.NOPLogger;
 
 /** A library that logs, and fails in a chosen way. Only n1 serves clients. */
 public final class Brittle implements GuestProvider<Brittle.Options> {
@@ -63,6 +64,8 @@ public final class Brittle implements GuestProvider<Brittle.Options> {
         LOG.info("{} begins {}", start.self(), new Booted());
         LOG.atWarn().setCause(new IllegalStateException("why")).log("fluent {}", new int[] {1, 2});
         LOG.debug("hidden");
+// Libraries cast a logger to their backend's class, to set its level.
+((NOPLogger) LOG).info("hidden");
         pass(options, start.journal().isEmpty() ? "start" : "restart");
         host.persist(new Booted());
         host.note(new Note.RoleChanged(Role.LEADER, options.term()));

@@ -192,7 +192,7 @@ class RewritingTest {
                 "reference",
                 "bound reference",
                 "override",
-                "latch",
+                "quietly", "interrupted", "latch",
                 "semaphore",
                 "barrier",
                 "phaser",

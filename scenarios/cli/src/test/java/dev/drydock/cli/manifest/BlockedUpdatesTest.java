@@ -55,8 +55,8 @@ class BlockedUpdatesTest {
 @CsvSource(delimiter = '|', textBlock = """
             0 | 1 | 1500m | priority: 0
             1 | 1 | 1500m | affinity: { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [ { topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: db } } } ] } }
-            1 | 2 | 3     | priority: 0
-            0 | 2 | 3     | priorityClassName: system-cluster-critical
+            1 | 6 | 1     | priority: 0
+            0 | 6 | 1     | priorityClassName: system-cluster-critical
             """)
 void lintAgreesWithRolloutOnRoomForANewPod(int status, int others, String cpu, String rule) throws IOException {
  String db = web("replicas: " + others + "\nstrategy: { rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }", "", "resources: { requests: { cpu: " + cpu + " } }").replace("web", "db");

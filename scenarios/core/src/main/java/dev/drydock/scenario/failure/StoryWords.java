@@ -90,7 +90,7 @@ final class StoryWords {
             words.lines.add(new Line(
                     words.settled,
                     failing.trial().thrown.isPresent()
-                            ? "A node throws an exception."
+                            ? "A node's step ends with an exception."
                             : "A second node becomes leader of the same term."));
         }
         return words.steps();

@@ -40,7 +40,7 @@ final class RewrittenGuest implements Guest {
         return new InputException(
                 subject + " " + escape.getMessage()
                         + ", which the simulator cannot control. Let the library use its Host"
-                        + " instead; if that cannot change a trial, return false from isRewritten() in the provider",
+                        + " instead, such as host.schedule for a wait; if the call can neither block nor change a trial, return false from isRewritten() in the provider",
                 escape);
     }
 

@@ -1,5 +1,6 @@
 package dev.drydock.jvm.rewrite;
 
+import java.io.Serializable;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -8,15 +9,20 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Copies what an SLF4J logger gets, from the level INFO on, to the log of the current process. As a proxy, it fits any version.
  * The levels are enabled even if no log is kept, so that the library runs the same code in every run of a trial.
  */
-public record LibraryLogger(String name, Object real) implements InvocationHandler {
+public record LibraryLogger(String name, Object real) implements InvocationHandler, Serializable {
     private static final Set<String> LEVELS = Set.of("info", "warn", "error");
     private static final Set<String> ENABLED = Set.of("isInfoEnabled", "isWarnEnabled", "isErrorEnabled");
     private static final int MOST_CAUSES = 10;
+
+/** A placeholder. One backslash before it makes it text, and two stand for one. */
+private static final Pattern PLACE = Pattern.compile("(\\\\{0,2})\\{}");
 
     /** Wraps what {@code LoggerFactory.getLogger} has returned for a class or a name. */
     public static Object of(Object key, Object real) throws ClassNotFoundException {
@@ -24,6 +30,11 @@ public record LibraryLogger(String name, Object real) implements InvocationHandl
         String name = key instanceof Class<?> owner ? owner.getName() : String.valueOf(key);
         return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, new LibraryLogger(name, real));
     }
+
+/** Returns the real logger of a wrapped one, for a cast to a class of the backend; any other object as it is. */
+public static Object unwrapped(Object any) {
+ return any instanceof Proxy && Proxy.getInvocationHandler(any) instanceof LibraryLogger logger ? logger.real : any;
+}
 
     @Override
     @SuppressWarnings("ReferenceEquality") // A proxy equals only itself.
@@ -53,7 +64,7 @@ public record LibraryLogger(String name, Object real) implements InvocationHandl
                 ? (Object[]) arguments[start + 1]
                 : Arrays.copyOfRange(arguments, start + 1, arguments.length);
         try {
-            return process.observer().call(() -> filled(pattern, new ArrayList<>(Arrays.asList(values))));
+            return process.observer().call(() -> filled(pattern, values == null ? List.of() : new ArrayList<>(Arrays.asList(values))));
         } catch (RuntimeException | AssertionError | StackOverflowError | LinkageError | Escape failed) {
             return pattern + " (its arguments cannot be printed)";
         }
@@ -62,12 +73,17 @@ public record LibraryLogger(String name, Object real) implements InvocationHandl
     private static String filled(String pattern, List<Object> values) {
         Throwable thrown =
                 !values.isEmpty() && values.getLast() instanceof Throwable ? (Throwable) values.removeLast() : null;
-        String[] parts = pattern.split("(?<!\\\\)\\{}", values.size() + 1);
-        StringBuilder text = new StringBuilder(parts[0]);
-        for (int i = 1; i < parts.length; i++) {
-            String inBrackets = Arrays.deepToString(new Object[] {values.get(i - 1)});
-            text.append(inBrackets, 1, inBrackets.length() - 1).append(parts[i]);
-        }
+        Matcher place = PLACE.matcher(pattern);
+StringBuilder text = new StringBuilder();
+while (!values.isEmpty() && place.find()) {
+ String slashes = place.group(1);
+ place.appendReplacement(text, "");
+ if (slashes.length() == 1) { text.append("{}"); } else {
+  String inBrackets = Arrays.deepToString(new Object[] {values.removeFirst()});
+  text.append(slashes, 0, slashes.length() / 2).append(inBrackets, 1, inBrackets.length() - 1);
+ }
+}
+place.appendTail(text);
         for (int depth = 0; thrown != null && depth < MOST_CAUSES; depth++, thrown = thrown.getCause()) {
             text.append(depth == 0 ? "\n" : "\nCaused by: ").append(thrown);
             Arrays.stream(thrown.getStackTrace())

@@ -54,8 +54,8 @@ final class MethodRewriter extends MethodVisitor {
     @Override
     public void visitTypeInsn(int opcode, String type) {
         if (opcode == Opcodes.NEW) {
-            created.add(type);
-        }
+            created.add(type); } else if (opcode != Opcodes.ANEWARRAY && type.endsWith("Logger") && !type.equals("org/slf4j/Logger")) {
+super.visitMethodInsn(Opcodes.INVOKESTATIC, Type.getInternalName(LibraryLogger.class), "unwrapped", "(Ljava/lang/Object;)Ljava/lang/Object;", false); }
         super.visitTypeInsn(opcode, type);
     }
 

@@ -35,7 +35,7 @@ final class Copies implements Protocol<Copies.State, Copies.CopiesMessage> {
         READS_ANYWHERE,
         /** The other nodes append everything they receive, whatever their log contains. */
         TRUSTING,
-        /** A node throws an exception if it receives the same entries twice. */
+        /** A node's step ends with an exception if it receives the same entries twice. */
         NERVOUS
     }
 

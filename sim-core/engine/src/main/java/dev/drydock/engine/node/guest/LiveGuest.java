@@ -91,7 +91,7 @@ final class LiveGuest implements Host, ClientTrace, GuestLog {
     }
 
     StateView view() {
-        return guest.view();
+        try { return guest.view(); } catch (Throwable thrown) { throw explained(thrown); }
     }
 
     Optional<String> reached() {
@@ -114,7 +114,7 @@ final class LiveGuest implements Host, ClientTrace, GuestLog {
         if (!closed) {
             closed = true;
             if (guest != null) {
-                guest.close();
+                try { guest.close(); } catch (Throwable thrown) { throw explained(thrown); }
             }
         }
     }
