@@ -67,7 +67,7 @@ public final class UpdateAnswer {
         Optional<String> broken = Failure.of(run).stream()
                 .filter(each -> run.variants().get(each.variant()).settings().equals(variant.settings()))
                 .findFirst()
-                .map(Failure::gist);
+                .map(each -> each.failed() > 0 ? each.gist() : "misses the expectation " + each.what());
         if (broken.isPresent()) {
             return (hasEnded(verdict) ? times(verdict) + ", but " : "") + broken.get();
         }

@@ -44,11 +44,18 @@ public final class Setup {
         return services().stream().filter(name -> !prefixed.contains(name)).findFirst();
     }
 
-/** Returns the recorded name of a measure, like {@link Measures#recorded}. People may also put the {@link #entry} in front. */
-public String measure(String written, Predicate<String> exists) {
- Stream<String> bare = entry().filter(name -> written.startsWith(name + ".")).map(name -> written.substring(name.length() + 1)).stream();
- return Stream.concat(Stream.of(written), bare).map(name -> Measures.recorded(name, exists)).filter(exists).findFirst().orElse(written);
-}
+    /** Returns the recorded name of a measure, like {@link Measures#recorded}. People may also put the {@link #entry} in front. */
+    public String measure(String written, Predicate<String> exists) {
+        Stream<String> bare = entry()
+                .filter(name -> written.startsWith(name + "."))
+                .map(name -> written.substring(name.length() + 1))
+                .stream();
+        return Stream.concat(Stream.of(written), bare)
+                .map(name -> Measures.recorded(name, exists))
+                .filter(exists)
+                .findFirst()
+                .orElse(written);
+    }
 
     /** Returns words such as {@code Raft with 5 nodes; api balanced by round-robin}; may be empty. */
     public String subject() {

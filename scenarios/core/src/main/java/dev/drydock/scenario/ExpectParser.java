@@ -117,9 +117,15 @@ public final class ExpectParser {
         return measure(text, Measures.catalogue());
     }
 
+    /** Returns the name of a measure that may be written as a call: {@code write.p99} for {@code p99(write)}. */
+    public static String plain(String text) {
+        Matcher call = CALL.matcher(text);
+        return call.matches() ? call.group(2) + "." + call.group(1) : text;
+    }
+
     private static Measure measure(String text, MeasureCatalogue measures) {
         Matcher call = CALL.matcher(text);
-        String name = text;
+        String name = plain(text);
         if (call.matches()) {
             String time = call.group(2).substring(call.group(2).lastIndexOf('.') + 1);
             if (!call.group(2).startsWith("from.")
@@ -127,7 +133,6 @@ public final class ExpectParser {
                 require("figure", call.group(1), Measures.LATENCY_FIGURES);
                 require("kind of operation", call.group(2), Measures.OPERATION_KINDS);
             }
-            name = call.group(2) + "." + call.group(1);
         }
         Optional<Measure> measure = measures.meant(name);
         if (measure.isPresent()) {

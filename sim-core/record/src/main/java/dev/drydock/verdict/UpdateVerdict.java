@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 
 /**
  * Decides whether updates or a drain succeed: they finish in every trial, the orchestrator never calls them
- * failed, the workloads are whole afterwards, and no check of the run fails.
+ * failed, the workloads are whole afterwards, and no check or expectation of the run fails.
  *
  * @param workloads those that are updated; for a drain, all
  * @param trial the only one whose status is asked for; empty for all of the variant
@@ -47,7 +47,10 @@ public record UpdateVerdict(VariantRecord variant, List<String> workloads, Optio
 
     /** Returns undecided if nothing has failed so far, but the trials end too early to tell. */
     public Status status() {
-        if (failure().isPresent() || brokenCheck().isPresent() || late().isPresent()) {
+        if (failure().isPresent()
+                || brokenCheck().isPresent()
+                || late().isPresent()
+                || variant.expectations().stream().anyMatch(each -> each.status() == Status.BROKEN)) {
             return Status.BROKEN;
         }
         return open().isPresent() ? Status.UNDECIDED : Status.HELD;

@@ -51,20 +51,26 @@ class BlockedUpdatesTest {
         assertThat(said(0, "lint", file)).contains("no problems");
     }
 
-@ParameterizedTest
-@CsvSource(delimiter = '|', textBlock = """
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             0 | 1 | 1500m | priority: 0
             1 | 1 | 1500m | affinity: { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [ { topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: db } } } ] } }
             1 | 6 | 1     | priority: 0
             0 | 6 | 1     | priorityClassName: system-cluster-critical
             """)
-void lintAgreesWithRolloutOnRoomForANewPod(int status, int others, String cpu, String rule) throws IOException {
- String db = web("replicas: " + others + "\nstrategy: { rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }", "", "resources: { requests: { cpu: " + cpu + " } }").replace("web", "db");
- Path file = files.write("a.yaml", db + "\n---\n" + web("replicas: 2", rule, "resources: { requests: { cpu: 1 } }"));
+    void lintAgreesWithRolloutOnRoomForANewPod(int status, int others, String cpu, String rule) throws IOException {
+        String db = web(
+                        "replicas: " + others + "\nstrategy: { rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }",
+                        "",
+                        "resources: { requests: { cpu: " + cpu + " } }")
+                .replace("web", "db");
+        Path file =
+                files.write("a.yaml", db + "\n---\n" + web("replicas: 2", rule, "resources: { requests: { cpu: 1 } }"));
 
- assertThat(said(status, "lint", file, "--machines", "2,4,8GiB").contains("update-cannot-proceed")).isEqualTo(status == 1);
- said(status, "rollout", file, "--machines", "2,4,8GiB", "--update=web", "--trials=1", "--no-cure");
-}
+        assertThat(said(status, "lint", file, "--machines", "2,4,8GiB").contains("update-cannot-proceed"))
+                .isEqualTo(status == 1);
+        said(status, "rollout", file, "--machines", "2,4,8GiB", "--update=web", "--trials=1", "--no-cure");
+    }
 
     @Test
     void replicasCannotShareAVolumeAcrossMachines() throws IOException {

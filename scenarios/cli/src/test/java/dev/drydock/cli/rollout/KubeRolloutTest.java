@@ -92,6 +92,13 @@ class KubeRolloutTest {
     }
 
     @Test
+    void aBrokenExpectationFailsAnUpdate() throws IOException {
+        assertThat(rollout(3, "--update=web", "--for=3m", "--no-cure", "--set=expect=[web.rollout < 1ms]")
+                        .status())
+                .isOne();
+    }
+
+    @Test
     void wrongOptionsAreNamed() throws IOException {
         assertThat(rollout(3, "--drain=m9").err()).contains("--drain m9: there is no machine 'm9'");
         assertThat(rollout(3, "--drain=m1", "--update=web").err()).contains("remove --update");

@@ -5,6 +5,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.report.pair.Change;
 import dev.drydock.report.wording.Setup;
+import dev.drydock.scenario.ExpectParser;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.Nearest;
 import dev.drydock.scenario.text.ScenarioText;
@@ -33,7 +34,7 @@ public record ScenarioPair(RunRecord a, RunRecord b) {
                 .distinct()
                 .toList();
         List<String> measures = written.stream()
-                .map(name -> Setup.of(a).measure(name, known::contains))
+                .map(name -> Setup.of(a).measure(ExpectParser.plain(name), known::contains))
                 .toList();
         for (String name : measures) {
             if (!known.contains(name)) {

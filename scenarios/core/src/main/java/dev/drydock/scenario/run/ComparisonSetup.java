@@ -7,6 +7,7 @@ import dev.drydock.record.Measures;
 import dev.drydock.record.ShardMeasures;
 import dev.drydock.record.VariantNames;
 import dev.drydock.scenario.EntryMeasures;
+import dev.drydock.scenario.ExpectParser;
 import dev.drydock.scenario.MeasuredPlaces;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
@@ -171,7 +172,8 @@ final class ComparisonSetup {
         return ofPoints.contains(key) ? ofPoints : List.of(key);
     }
 
-    private String checked(String wanted, Scenario scenario) {
+    private String checked(String written, Scenario scenario) {
+        String wanted = ExpectParser.plain(written);
         List<String> names =
                 protocols.measures().all().stream().map(Measure::name).toList();
         Measure known = protocols

@@ -39,10 +39,16 @@ public final class PointRuns {
         return loader.loadWithWholeKeys(base.text(), all(more));
     }
 
-/** Completes a short key as {@code --set} does; one that fits no place or several stays as it is. */
-public String wholeKey(String key) {
- try { return loader.completed(base.text(), all(List.of(Setting.parse(key + "=1")))).getLast().path(); } catch (InputException unclear) { return key; }
-}
+    /** Completes a short key as {@code --set} does; one that fits no place or several stays as it is. */
+    public String wholeKey(String key) {
+        try {
+            return loader.completed(base.text(), all(List.of(Setting.parse(key + "=1"))))
+                    .getLast()
+                    .path();
+        } catch (InputException unclear) {
+            return key;
+        }
+    }
 
     /** Returns a scenario as maps, lists and values, with every key. */
     public Object printed(Scenario scenario) {

@@ -90,7 +90,7 @@ public final class BoundarySearch {
         Scenario scenario = searched.loaded().scenario();
         this.searched = searched;
         this.runs = new PointRuns(searched);
-this.goal = new Goal(goal.conditions(), runs.wholeKey(goal.key()), goal.range());
+        this.goal = new Goal(goal.conditions(), runs.wholeKey(goal.key()), goal.range());
         this.expects = goal.expects(scenario, searched.protocols().measures());
         this.looks = Looks.of(scenario.measure());
         this.lines = lines();

@@ -4,10 +4,18 @@ import dev.drydock.orchestrator.kube.scheduling.NodeDemands;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.sim.orchestration.KubeTerms;
+import dev.drydock.sim.orchestration.KubeTermsBuilder;
 import dev.drydock.sim.orchestration.WorkloadSpec;
+import dev.drydock.sim.orchestration.WorkloadSpecBuilder;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds replicas that stay pending on the available machines. */
 final class DoesNotFit implements LintRule {
+    /** An autoscaler's max is often a large number that means no limit. */
+    private static final int MOST_TRIED = 5_000;
+
     @Override
     public String name() {
         return "does-not-fit";
@@ -34,7 +42,7 @@ final class DoesNotFit implements LintRule {
         if (project.machines().isEmpty() || project.isForCompose()) {
             return;
         }
-        TrialPlacement trial = TrialPlacement.of(project);
+        TrialPlacement trial = new TrialPlacement(project.layout(), project);
         for (WorkloadSpec workload : project.workloads()) {
             TrialPlacement.Result result = trial.result(workload);
             if (result.pending() > 0) {
@@ -65,13 +73,27 @@ final class DoesNotFit implements LintRule {
     }
 
     private static void atMost(WorkloadSpec workload, int most, Project project, Report report) {
-        TrialPlacement.Result result = new TrialPlacement(project.machines()).place(workload, most);
+        KubeTerms terms = workload.kube().orElseThrow();
+        WorkloadSpec largest = WorkloadSpecBuilder.builder(workload)
+                .replicas(Math.min(most, MOST_TRIED))
+                .kube(Optional.of(KubeTermsBuilder.builder(terms)
+                        .autoscaler(Optional.empty())
+                        .build()))
+                .build();
+        // Pods that must run beside others cannot be tried alone.
+        boolean alone = terms.affinity().requiredPods().isEmpty();
+        List<WorkloadSpec> tried = Stream.concat(
+                        project.workloads().stream().filter(each -> !alone && !each.equals(workload)),
+                        Stream.of(largest))
+                .toList();
+        TrialPlacement.Result result = new TrialPlacement(project.layout(tried), project).result(workload);
         if (most > workload.replicas() && result.pending() > 0) {
             report.add(
                     workload,
                     "autoscaler/spec/maxReplicas",
-                    "of the " + most + " replicas that its autoscaler can create, " + result.pending()
-                            + " stay pending even when nothing else runs: " + result.explained(),
+                    "of the " + most + " replicas that its autoscaler can create, "
+                            + (most - result.machines().size()) + " stay pending"
+                            + (alone ? " even when nothing else runs: " : ": ") + result.explained(),
                     "maxReplicas: " + Math.max(1, result.machines().size()) + ", or more machines");
         }
     }

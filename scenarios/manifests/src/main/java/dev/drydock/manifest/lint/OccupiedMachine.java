@@ -10,7 +10,6 @@ import java.util.Optional;
 
 /** A machine and the workloads placed on it in a trial placement. */
 final class OccupiedMachine {
-    static final String THERE = "it is there already";
 
     private final MachineSpec machine;
     private final Map<String, String> labels;
@@ -59,14 +58,6 @@ final class OccupiedMachine {
 
     int count(WorkloadSpec workload) {
         return counts.getOrDefault(workload.name(), 0);
-    }
-
-    /** The used share of the resource with the highest usage. */
-    double use() {
-        Resources capacity = machine.capacity();
-        return Math.max(
-                (double) used.cpuMillis() / Math.max(1, capacity.cpuMillis()),
-                (double) used.memoryBytes() / Math.max(1, capacity.memoryBytes()));
     }
 
     /** Names a resource that is insufficient; empty if there is none. */

@@ -9,6 +9,10 @@ import dev.drydock.orchestrator.kube.KubernetesPlacement;
 import dev.drydock.orchestrator.kube.Luck;
 import dev.drydock.orchestrator.kube.SurgeRoom;
 import dev.drydock.orchestrator.kube.api.KubernetesOptions;
+import dev.drydock.orchestrator.placement.ContainerLayout;
+import dev.drydock.orchestrator.swarm.SwarmFactory;
+import dev.drydock.orchestrator.swarm.SwarmPlacement;
+import dev.drydock.orchestrator.swarm.SwarmSpec;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.sim.orchestration.Claim;
@@ -18,6 +22,7 @@ import dev.drydock.sim.orchestration.DisruptionBudget;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTermsBuilder;
 import dev.drydock.sim.orchestration.SwarmTerms;
+import dev.drydock.sim.orchestration.SwarmTermsBuilder;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,7 +39,8 @@ public final class Project {
     private final Optional<Target> target;
     private final boolean forSwarm;
     private Luck luck;
-private SurgeRoom room;
+    private ContainerLayout layout;
+    private SurgeRoom room;
     private final Map<String, WorkloadSpec> byName = new HashMap<>();
     private final Set<String> routed = new HashSet<>();
 
@@ -60,16 +66,52 @@ private SurgeRoom room;
         if (luck == null && isKubernetes() && !machines.isEmpty()) {
             List<WorkloadSpec> admitted =
                     workloads().stream().map(Project::admitted).toList();
-            KubernetesPlacement placement =
-                    new KubernetesPlacement(new KubernetesFactory(KubernetesOptions.DEFAULT, imported.budgets()), 1);
-            luck = Luck.of(placement, admitted, placement.place(machines, admitted, Course.SILENT));
-room = new SurgeRoom(luck.races().getFirst(), admitted);
+            luck = Luck.of(kubernetes(), admitted, layout());
+            room = new SurgeRoom(layout(), admitted);
         }
         return Optional.ofNullable(luck);
     }
 
-/** The room for updates beside what is {@link #placed}. */
-Optional<SurgeRoom> room() { return placed().map(any -> room); }
+    /** The room for updates beside what is {@link #placed}. */
+    Optional<SurgeRoom> room() {
+        return placed().map(any -> room);
+    }
+
+    /** Where the orchestrator puts all workloads. */
+    ContainerLayout layout() {
+        if (layout == null) {
+            layout = layout(workloads());
+        }
+        return layout;
+    }
+
+    /** Where the orchestrator puts these workloads; nowhere without machines. */
+    ContainerLayout layout(List<WorkloadSpec> some) {
+        if (machines.isEmpty()) {
+            return new ContainerLayout(machines, List.of());
+        }
+        return isKubernetes()
+                ? kubernetes()
+                        .place(machines, some.stream().map(Project::admitted).toList(), Course.SILENT)
+                : new SwarmPlacement(new SwarmFactory(SwarmSpec.DEFAULTS), 1)
+                        .place(machines, some.stream().map(Project::decidable).toList(), Course.SILENT);
+    }
+
+    private KubernetesPlacement kubernetes() {
+        return new KubernetesPlacement(new KubernetesFactory(KubernetesOptions.DEFAULT, imported.budgets()), 1);
+    }
+
+    /** The given machines have names and labels, but their ids, roles and platforms are only assumed. */
+    private static WorkloadSpec decidable(WorkloadSpec service) {
+        return service.swarm()
+                .map(terms -> service.under(SwarmTermsBuilder.builder(terms)
+                        .platforms(List.of())
+                        .constraints(terms.constraints().stream()
+                                .filter(each -> each.contains("labels.") || each.contains("node.hostname"))
+                                .toList())
+                        .build()))
+                .orElse(service);
+    }
 
     private static WorkloadSpec admitted(WorkloadSpec workload) {
         KubeTerms terms = workload.kube().orElse(KubeTerms.DEFAULT);
@@ -147,7 +189,7 @@ Optional<SurgeRoom> room() { return placed().map(any -> room); }
     /** The number of pods of a workload; for a DaemonSet those that can be placed, or 1 if the machines are unknown. */
     int pods(WorkloadSpec workload) {
         return workload.kind() == WorkloadSpec.Kind.GLOBAL && !machines.isEmpty()
-                ? new TrialPlacement(machines).place(workload, 1).machines().size()
+                ? new TrialPlacement(layout(), this).result(workload).machines().size()
                 : workload.replicas();
     }
 

@@ -1,5 +1,6 @@
 package dev.drydock.manifest.lint;
 
+import dev.drydock.orchestrator.placement.BlastRadius;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.List;
@@ -34,7 +35,7 @@ final class QuorumInOneZone implements LintRule {
         if (project.isForCompose()) {
             return;
         }
-        TrialPlacement trial = TrialPlacement.of(project);
+        TrialPlacement trial = new TrialPlacement(project.layout(), project);
         new QuorumGroups(project).all().forEach(group -> check(group, trial, project, report));
     }
 
@@ -54,7 +55,7 @@ final class QuorumInOneZone implements LintRule {
                 : "deploy.placement.preferences: [ { spread: node.labels.zone } ]";
         boolean known = !zones.isEmpty() && !zones.containsKey("");
         Optional<String> lost = zones.keySet().stream()
-                .filter(zone -> known && 2 * zones.get(zone) > members)
+                .filter(zone -> known && BlastRadius.losesMajority(members, members, zones.get(zone)))
                 .findFirst();
         if (lost.isPresent()) {
             report.add(
@@ -62,7 +63,7 @@ final class QuorumInOneZone implements LintRule {
                     path,
                     zones.get(lost.get()) + " of " + named(group, members) + " would be in zone '" + lost.get()
                             + "': if it fails, the group loses its majority",
-                    instead);
+                    members % 2 == 0 ? "an odd number of members, and " + instead : instead);
         } else if (known
                 ? hasRoom(members, project) && group.stream().noneMatch(QuorumInOneZone::isSpread)
                 : group.stream().noneMatch(QuorumInOneZone::isApart)) {
@@ -84,11 +85,11 @@ final class QuorumInOneZone implements LintRule {
                                 ", ", group.stream().map(WorkloadSpec::name).toList());
     }
 
-    /** True if some zone has enough machines for a majority, so that it may be placed there by chance. */
+    /** True if some zone has so many machines that its failure may cost the majority, by chance. */
     private static boolean hasRoom(int members, Project project) {
         Map<String, Integer> machines = new TreeMap<>();
         project.machines().forEach(machine -> machines.merge(machine.zone(), 1, Integer::sum));
-        return machines.values().stream().anyMatch(count -> 2 * count > members);
+        return machines.values().stream().anyMatch(count -> BlastRadius.losesMajority(members, members, count));
     }
 
     private static boolean isSpread(WorkloadSpec workload) {

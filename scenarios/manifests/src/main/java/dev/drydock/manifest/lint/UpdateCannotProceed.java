@@ -79,7 +79,14 @@ final class UpdateCannotProceed implements LintRule {
         if (!ports.isEmpty()) {
             return Optional.of("the old one occupies port " + ports.getFirst());
         }
-        return Optional.of(TrialPlacement.of(project)
+        int lowest = project.kube(workload)
+                .filter(KubeTerms::preempts)
+                .map(KubeTerms::priority)
+                .orElse(Integer.MIN_VALUE);
+        return Optional.of(new TrialPlacement(
+                                project.layout(),
+                                project,
+                                each -> each.kube().map(KubeTerms::priority).orElse(0) >= lowest)
                         .beside(workload))
                 .filter(result -> result.pending() > 0)
                 .map(result -> "not every machine can run it (" + result.explained() + ")");
@@ -157,13 +164,11 @@ final class UpdateCannotProceed implements LintRule {
         if (project.machines().isEmpty()) {
             return "";
         }
-        TrialPlacement trial = TrialPlacement.of(project);
+        TrialPlacement trial = new TrialPlacement(project.layout(), project);
         if (trial.result(workload).pending() > 0) {
             return "";
         }
-        if (project.room().isPresent()) {
-return project.room().get().fits(workload.name()) ? "" : new TrialPlacement.Result(List.of(), 1, trial.refusals(workload)).explained(); }
-TrialPlacement.Result more = trial.place(workload, 1);
-        return more.pending() > 0 ? more.explained() : "";
+        boolean fits = project.room().map(room -> room.fits(workload.name())).orElseGet(() -> trial.takes(workload));
+        return fits ? "" : new TrialPlacement.Result(List.of(), 1, trial.refusals(workload)).explained();
     }
 }

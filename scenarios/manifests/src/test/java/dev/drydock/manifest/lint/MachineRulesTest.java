@@ -58,6 +58,21 @@ class MachineRulesTest {
     }
 
     @Test
+    void aGlobalServiceNeedsRoomToo() {
+        lints.finds(
+                new DoesNotFit(),
+                service("mode: global, resources: { reservations: { cpus: '50' } }", ""),
+                machines(2, 0),
+                4,
+                "2 of 2 replicas stay pending");
+    }
+
+    @Test
+    void whatTheMachinesDoNotSayIsNoError() {
+        lints.passes(new DoesNotFit(), service("placement: { constraints: [node.id == abc] }", ""), machines(2, 0));
+    }
+
+    @Test
     void whatKeepsReplicasAway() {
         lints.finds(
                 new DoesNotFit(),

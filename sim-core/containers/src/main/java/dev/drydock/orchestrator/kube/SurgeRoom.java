@@ -8,7 +8,6 @@ import dev.drydock.orchestrator.kube.scheduling.PlacedPod;
 import dev.drydock.orchestrator.kube.scheduling.PodClass;
 import dev.drydock.orchestrator.placement.ContainerLayout;
 import dev.drydock.sim.Simulation;
-import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import dev.drydock.sim.orchestration.WorkloadSpec.Kind;
 import java.util.List;
@@ -36,7 +35,8 @@ public final class SurgeRoom {
     /** Returns true if a node takes a new pod of a Deployment, if need be in place of pods with a lower priority. */
     public boolean fits(String deployment) {
         PodClass pod = SchedulerPlacer.kind(deployment, Kind.REPLICATED, 2, templates.get(deployment));
-        return fits(pod, Integer.MIN_VALUE) || (pod.terms().preempts() && fits(pod, pod.terms().priority()));
+        return fits(pod, Integer.MIN_VALUE)
+                || (pod.terms().preempts() && fits(pod, pod.terms().priority()));
     }
 
     private boolean fits(PodClass pod, int lowest) {

@@ -88,13 +88,17 @@ public final class BlastRadius {
                 down.add(workload.name());
             }
             boolean group = isGroup(workload) || groups.contains(workload.name());
-            int majority = workload.replicas() / 2 + 1;
-            if (group && gone > 0 && left < majority && left + gone >= majority) {
+            if (group && losesMajority(workload.replicas(), left + gone, gone)) {
                 quorumLost.add(workload.name());
             }
         }
         double[] shares = shares(domain, layout);
         return new Loss(domain, shares[0], shares[1], lost, down, quorumLost, unplaceable(domain, layout, workloads));
+    }
+
+    /** Returns true if the running members of a group are a majority, but are none without those that are gone. */
+    public static boolean losesMajority(int members, int running, int gone) {
+        return 2 * running > members && 2 * (running - gone) <= members;
     }
 
     private static double[] shares(Domain domain, ContainerLayout layout) {
