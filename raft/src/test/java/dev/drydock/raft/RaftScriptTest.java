@@ -28,10 +28,10 @@ class RaftScriptTest {
         ScriptFile.verify(new RaftWords(), script);
     }
 
-@Test
-void anExpectationOfProgressLeavesTheGroupAsItWas(@TempDir Path folder) throws IOException {
- // After an election, one of these timers would be set.
- Path script = Files.writeString(folder.resolve("script.txt"), """
+    @Test
+    void anExpectationOfProgressLeavesTheGroupAsItWas(@TempDir Path folder) throws IOException {
+        // After an election, one of these timers would be set.
+        Path script = Files.writeString(folder.resolve("script.txt"), """
                 # regression: Election Safety
                 $ group 3
                 $ start
@@ -41,6 +41,6 @@ void anExpectationOfProgressLeavesTheGroupAsItWas(@TempDir Path folder) throws I
                 $ timeout n3 heartbeat
                 """);
 
- assertThatThrownBy(() -> ScriptFile.verify(new RaftWords(), script)).hasMessageContaining("3 of 3 commands");
-}
+        assertThatThrownBy(() -> ScriptFile.verify(new RaftWords(), script)).hasMessageContaining("3 of 3 commands");
+    }
 }

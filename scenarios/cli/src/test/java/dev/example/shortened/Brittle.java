@@ -64,8 +64,8 @@ public final class Brittle implements GuestProvider<Brittle.Options> {
         LOG.info("{} begins {}", start.self(), new Booted());
         LOG.atWarn().setCause(new IllegalStateException("why")).log("fluent {}", new int[] {1, 2});
         LOG.debug("hidden");
-// Libraries cast a logger to their backend's class, to set its level.
-((NOPLogger) LOG).info("hidden");
+        // Libraries cast a logger to their backend's class, to set its level.
+        ((NOPLogger) LOG).info("hidden");
         pass(options, start.journal().isEmpty() ? "start" : "restart");
         host.persist(new Booted());
         host.note(new Note.RoleChanged(Role.LEADER, options.term()));

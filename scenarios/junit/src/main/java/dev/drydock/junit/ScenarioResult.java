@@ -75,8 +75,9 @@ public final class ScenarioResult {
      */
     public MeasureSummary measure(String measure) {
         Predicate<String> exists = each -> Variants.summary(variant, each).isPresent();
-String recorded = Setup.of(run).measure(measure, exists);
-String name = exists.test(recorded) ? recorded : ExpectParser.measure(measure).name();
+        String recorded = Setup.of(run).measure(measure, exists);
+        String name =
+                exists.test(recorded) ? recorded : ExpectParser.measure(measure).name();
         return Variants.summary(variant, name)
                 .orElseThrow(() -> new IllegalArgumentException("no trial of this scenario has a value for " + measure
                         + "; there are values for "

@@ -63,10 +63,24 @@ public final class Blocking implements BiConsumer<String, Boolean> {
             case "reference" -> Stream.of(future).map(CompletableFuture::join).toList();
             case "bound reference" -> ((Callable<String>) future::get).call();
             case "override" -> new Lazy(ready).join();
-            case "quietly" -> { var task = ForkJoinTask.adapt(() -> {}); if (ready) { task.quietlyInvoke(); } yield task.quietlyJoin(1, NANOSECONDS); }
-case "interrupted" -> { if (ready) { Thread.currentThread().interrupt(); }
- try { yield new ArrayBlockingQueue<String>(1).take(); } catch (InterruptedException expected) { yield ""; } }
-case "latch" -> new CountDownLatch(ready ? 0 : 1).await(1, NANOSECONDS);
+            case "quietly" -> {
+                var task = ForkJoinTask.adapt(() -> {});
+                if (ready) {
+                    task.quietlyInvoke();
+                }
+                yield task.quietlyJoin(1, NANOSECONDS);
+            }
+            case "interrupted" -> {
+                if (ready) {
+                    Thread.currentThread().interrupt();
+                }
+                try {
+                    yield new ArrayBlockingQueue<String>(1).take();
+                } catch (InterruptedException expected) {
+                    yield "";
+                }
+            }
+            case "latch" -> new CountDownLatch(ready ? 0 : 1).await(1, NANOSECONDS);
             case "semaphore" -> new Semaphore(2).tryAcquire(ready ? 2 : 3, 1, NANOSECONDS);
             case "barrier" -> new CyclicBarrier(ready ? 1 : 2).await();
             case "phaser" -> new Phaser(ready ? 1 : 2).arriveAndAwaitAdvance();

@@ -184,6 +184,13 @@ class GuestStoryTest {
         run(two);
         assertThat(storyThatFails("Election Safety").faults()).isEmpty();
 
+        assertThat(run(Files.readString(out().file("failure.yaml"))
+                                .replace("term: 1", "term: 0")
+                                .replace("expect: [invariants]", ""))
+                        .status())
+                .as("after the repair")
+                .isZero();
+
         assertThat(run(two.replace("count: 2", "count: 1").replace("crash: n2", "pause: n1"))
                         .out())
                 .containsPattern("invariants +Election Safety: 1 term with one leader");

@@ -65,7 +65,6 @@ final class Grading {
         return check(name, Optional.empty());
     }
 
-
     /** Returns each check that does not pass, with its reason. */
     List<String> losses(Optional<Long> seed) {
         List<String> losses = new ArrayList<>();

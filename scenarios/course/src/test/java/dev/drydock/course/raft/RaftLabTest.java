@@ -75,15 +75,19 @@ class RaftLabTest {
     }
 
     @Test
-void aQuietEndingWaitsForALeader() throws IOException {
- assertStalls("deliver\n$ timeout n1 heartbeat\n$ deliver\n$ crash n1\n$ crash n3\n$ start n3\n$ timeout n2 election", "a follower does not apply",
-  "log.from(prev + 1), commitIndex", "log.from(prev + 1), log.lastTerm() == currentTerm ? commitIndex : 0");
-}
-
-@Test
-void aQuietEndingNeedsOnlyAMajority() throws IOException {
+    void aQuietEndingWaitsForALeader() throws IOException {
         assertStalls(
-                "crash n3", "a follower does not apply",
+                "deliver\n$ timeout n1 heartbeat\n$ deliver\n$ crash n1\n$ crash n3\n$ start n3\n$ timeout n2 election",
+                "a follower does not apply",
+                "log.from(prev + 1), commitIndex",
+                "log.from(prev + 1), log.lastTerm() == currentTerm ? commitIndex : 0");
+    }
+
+    @Test
+    void aQuietEndingNeedsOnlyAMajority() throws IOException {
+        assertStalls(
+                "crash n3",
+                "a follower does not apply",
                 "private void replicateTo(int peer) {",
                 "private void replicateTo(int peer) { if (matchIndex[peer] == log.lastIndex() && peers.stream().anyMatch(p -> matchIndex[p] == 0)) {"
                         + " send(peer, new AppendEntries(currentTerm, id, 0, 0, List.of(), 0)); return; }");
@@ -105,7 +109,7 @@ void aQuietEndingNeedsOnlyAMajority() throws IOException {
 
     private void assertStalls(String afterWrite, String says, String... edits) throws IOException {
         assertThat(new Grading(Grading.edited(edits), folder).isBuilt()).isTrue();
-Lesson script = Lesson.read( """
+        Lesson script = Lesson.read("""
                 # title: A stall
                 # regression: Progress
                 $ protocol lab-raft
@@ -118,7 +122,9 @@ Lesson script = Lesson.read( """
                 $ expect progress
                 """.formatted(afterWrite));
 
-        assertThat(RegressionCheck.of(Protocols.with(List.of(folder.resolve("build/classes"))), script, name -> null).reason()).contains(says);
+        assertThat(RegressionCheck.of(Protocols.with(List.of(folder.resolve("build/classes"))), script, name -> null)
+                        .reason())
+                .contains(says);
     }
 
     private static <S, M extends Message, O extends Record> ProtocolContract<S, M, O> withoutOwnInvariants(

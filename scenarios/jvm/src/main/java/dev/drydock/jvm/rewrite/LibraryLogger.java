@@ -21,8 +21,8 @@ public record LibraryLogger(String name, Object real) implements InvocationHandl
     private static final Set<String> ENABLED = Set.of("isInfoEnabled", "isWarnEnabled", "isErrorEnabled");
     private static final int MOST_CAUSES = 10;
 
-/** A placeholder. One backslash before it makes it text, and two stand for one. */
-private static final Pattern PLACE = Pattern.compile("(\\\\{0,2})\\{}");
+    /** A placeholder. One backslash before it makes it text, and two stand for one. */
+    private static final Pattern PLACE = Pattern.compile("(\\\\{0,2})\\{}");
 
     /** Wraps what {@code LoggerFactory.getLogger} has returned for a class or a name. */
     public static Object of(Object key, Object real) throws ClassNotFoundException {
@@ -31,10 +31,12 @@ private static final Pattern PLACE = Pattern.compile("(\\\\{0,2})\\{}");
         return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, new LibraryLogger(name, real));
     }
 
-/** Returns the real logger of a wrapped one, for a cast to a class of the backend; any other object as it is. */
-public static Object unwrapped(Object any) {
- return any instanceof Proxy && Proxy.getInvocationHandler(any) instanceof LibraryLogger logger ? logger.real : any;
-}
+    /** Returns the real logger of a wrapped one, for a cast to a class of the backend; any other object as it is. */
+    public static Object unwrapped(Object any) {
+        return any instanceof Proxy && Proxy.getInvocationHandler(any) instanceof LibraryLogger logger
+                ? logger.real
+                : any;
+    }
 
     @Override
     @SuppressWarnings("ReferenceEquality") // A proxy equals only itself.
@@ -64,8 +66,11 @@ public static Object unwrapped(Object any) {
                 ? (Object[]) arguments[start + 1]
                 : Arrays.copyOfRange(arguments, start + 1, arguments.length);
         try {
-            return process.observer().call(() -> filled(pattern, values == null ? List.of() : new ArrayList<>(Arrays.asList(values))));
-        } catch (RuntimeException | AssertionError | StackOverflowError | LinkageError | Escape failed) {
+            return process.observer()
+                    .call(() -> filled(pattern, values == null ? List.of() : new ArrayList<>(Arrays.asList(values))));
+        } catch (OutOfMemoryError full) {
+            throw full;
+        } catch (Throwable failed) {
             return pattern + " (its arguments cannot be printed)";
         }
     }
@@ -74,16 +79,18 @@ public static Object unwrapped(Object any) {
         Throwable thrown =
                 !values.isEmpty() && values.getLast() instanceof Throwable ? (Throwable) values.removeLast() : null;
         Matcher place = PLACE.matcher(pattern);
-StringBuilder text = new StringBuilder();
-while (!values.isEmpty() && place.find()) {
- String slashes = place.group(1);
- place.appendReplacement(text, "");
- if (slashes.length() == 1) { text.append("{}"); } else {
-  String inBrackets = Arrays.deepToString(new Object[] {values.removeFirst()});
-  text.append(slashes, 0, slashes.length() / 2).append(inBrackets, 1, inBrackets.length() - 1);
- }
-}
-place.appendTail(text);
+        StringBuilder text = new StringBuilder();
+        while (!values.isEmpty() && place.find()) {
+            String slashes = place.group(1);
+            place.appendReplacement(text, "");
+            if (slashes.length() == 1) {
+                text.append("{}");
+            } else {
+                String inBrackets = Arrays.deepToString(new Object[] {values.removeFirst()});
+                text.append(slashes, 0, slashes.length() / 2).append(inBrackets, 1, inBrackets.length() - 1);
+            }
+        }
+        place.appendTail(text);
         for (int depth = 0; thrown != null && depth < MOST_CAUSES; depth++, thrown = thrown.getCause()) {
             text.append(depth == 0 ? "\n" : "\nCaused by: ").append(thrown);
             Arrays.stream(thrown.getStackTrace())

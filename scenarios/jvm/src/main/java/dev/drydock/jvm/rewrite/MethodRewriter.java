@@ -54,9 +54,23 @@ final class MethodRewriter extends MethodVisitor {
     @Override
     public void visitTypeInsn(int opcode, String type) {
         if (opcode == Opcodes.NEW) {
-            created.add(type); } else if (opcode != Opcodes.ANEWARRAY && type.endsWith("Logger") && !type.equals("org/slf4j/Logger")) {
-super.visitMethodInsn(Opcodes.INVOKESTATIC, Type.getInternalName(LibraryLogger.class), "unwrapped", "(Ljava/lang/Object;)Ljava/lang/Object;", false); }
+            created.add(type);
+        } else if (opcode != Opcodes.ANEWARRAY && isOfLogBackend(opcode, type)) {
+            super.visitMethodInsn(
+                    Opcodes.INVOKESTATIC,
+                    Type.getInternalName(LibraryLogger.class),
+                    "unwrapped",
+                    "(Ljava/lang/Object;)Ljava/lang/Object;",
+                    false);
+        }
         super.visitTypeInsn(opcode, type);
+    }
+
+    /** Code that finds none of SLF4J's further interfaces uses the plain one, whose lines are kept. */
+    private static boolean isOfLogBackend(int opcode, String type) {
+        return type.endsWith("Logger")
+                && !type.equals("org/slf4j/Logger")
+                && (opcode == Opcodes.CHECKCAST || !type.startsWith("org/slf4j/spi/"));
     }
 
     @Override

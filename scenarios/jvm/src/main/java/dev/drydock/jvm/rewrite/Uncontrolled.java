@@ -29,7 +29,7 @@ final class Uncontrolled {
             new Kind(
                     "waits in real time",
                     "java/lang/Thread\\.sleep",
-                    "java/lang/Object\\.wait", "java/lang/ref/ReferenceQueue\\.remove",
+                    "java/lang/Object\\.wait",
                     CONCURRENT + "TimeUnit\\.(sleep|timedWait|timedJoin)",
                     CONCURRENT + "locks/(LockSupport\\.park|Condition\\.await)"),
             new Kind(

@@ -28,8 +28,9 @@ public final class Waits {
     /** Parallel trials may share a lock in a static field, and hold it for a moment. */
     private static final int LOCK_SECONDS = 5;
 
-/** The methods that wait even on an interrupted thread. */
-private static final Pattern DEAF = Pattern.compile("(\\w*Uninterruptibly|(lock|readLock|writeLock|\\w*waitAdvance))\\(.*|join\\(\\)L.*|quietlyJoin\\(\\)V");
+    /** The methods that wait even on an interrupted thread. */
+    private static final Pattern DEAF = Pattern.compile(
+            "(\\w*Uninterruptibly|(lock|readLock|writeLock|\\w*waitAdvance))\\(.*|join\\(\\)L.*|quietlyJoin\\(\\)V");
 
     /** The methods that a class has from the JDK. A library's own are rewritten, and may not wait at all. */
     private static final ClassValue<Set<String>> OF_JDK = new ClassValue<>() {
@@ -61,8 +62,9 @@ private static final Pattern DEAF = Pattern.compile("(\\w*Uninterruptibly|(lock|
                 && OF_JDK.get(superclass == null ? target.getClass() : superclass)
                         .contains(method)
                 && !(count > 1 && arguments[count - 1] instanceof TimeUnit && (long) arguments[count - 2] <= 0)
-                && !(Thread.currentThread().isInterrupted() && !DEAF.matcher(method).matches())
-&& waits(target, method, count > 0 && arguments[0] instanceof Integer number ? number : 1)) {
+                && !(Thread.currentThread().isInterrupted()
+                        && !DEAF.matcher(method).matches())
+                && waits(target, method, count > 0 && arguments[0] instanceof Integer number ? number : 1)) {
             Hooks.refuse("waits for another thread (" + call + ")");
         }
     }

@@ -118,7 +118,6 @@ class RegressionTest {
                         begin + "$ crash n3\n" + "$ deliver-one n1 n2\n".repeat(3) + end,
                         "# regression: Election Safty\n" + ELECTION + end,
                         "# regression:Election Safety\n" + ELECTION + "$ timeout n3 electoin\n" + end,
-                        
                         "# regression: Progress\n" + ELECTION + end))
                 .allSatisfy(script -> {
                     assertThat(verdict(CORRECT, script).outcome()).isEqualTo(Outcome.NOT_CHECKED);

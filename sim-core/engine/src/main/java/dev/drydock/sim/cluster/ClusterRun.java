@@ -402,7 +402,11 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, S
 
     private List<String> missingNow() {
         List<String> all = new ArrayList<>();
-        if (store.clients != null && store.clients.begun() == 0) {
+        boolean listsNone = spec.workload()
+                .flatMap(load -> load.requests())
+                .filter(List::isEmpty)
+                .isPresent();
+        if (store.clients != null && store.clients.begun() == 0 && !listsNone) {
             all.add("no client ever began an operation");
         }
         if (store.shards == null) {

@@ -137,6 +137,7 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
     private void observe(int node, S state) {
         if (catchUp != null && state instanceof GuestState guest) {
             catchUp.observe(simulation.now(), node, guest.reached());
+            leaders.afterStep(simulation.now(), tracing.witness());
         }
     }
 
@@ -146,7 +147,7 @@ final class Recorder<S> implements NodeObserver<S>, OperatorObserver {
         switch (note) {
             case Note.RoleChanged(Role role, long term) -> {
                 if (catchUp != null && role == Role.LEADER) {
-                    leaders.leads(simulation.now(), name, term, tracing.witness());
+                    leaders.leads(simulation.now(), name, term);
                 }
                 if (condition != null) {
                     boolean invited = leadership.role(node) == Role.FOLLOWER && !timedOut.test(node);

@@ -14,9 +14,10 @@ import java.util.TreeMap;
 final class ReportedLeaders {
     private final Map<Long, String> leaders = new TreeMap<>();
     private Verdict broken;
+    private String untold;
 
     /** @param witness receives the first violation; or null */
-    void leads(long now, String node, long term, Witness witness) {
+    void leads(long now, String node, long term) {
         String first = term < 1 ? null : leaders.putIfAbsent(term, node);
         if (broken == null && first != null && !first.equals(node)) {
             String how = first + " and " + node + " both reported that they lead term " + term;
@@ -24,10 +25,16 @@ final class ReportedLeaders {
                     Checks.ELECTION_SAFETY,
                     "at " + TimeText.seconds(now, 3) + ", " + how,
                     Violation.ofLaw(now, node, how));
-            if (witness != null) {
-                witness.broken(now, Checks.ELECTION_SAFETY, how);
-            }
+            untold = how;
         }
+    }
+
+    /** Passes a new violation on, once the witness has seen the step that caused it. */
+    void afterStep(long now, Witness witness) {
+        if (untold != null && witness != null) {
+            witness.broken(now, Checks.ELECTION_SAFETY, untold);
+        }
+        untold = null;
     }
 
     /** Returns the verdict; empty if no leader has reported a term. */

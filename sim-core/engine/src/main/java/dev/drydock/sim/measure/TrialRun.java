@@ -287,14 +287,14 @@ public final class TrialRun {
         try {
             return part.get();
         } catch (Error fatal) {
-            close();
+            closeAfter(fatal);
             throw fatal;
         } catch (InputException wrong) {
-            close();
+            closeAfter(wrong);
             throw new InputException(
                     "stopped at " + TimeText.seconds(simulation.now(), 3) + ": " + wrong.getMessage(), wrong);
         } catch (RuntimeException e) {
-            close();
+            closeAfter(e);
             OptionalInt shard = Sharded.shardOf(e, parts);
             throw new IllegalStateException(
                     String.format(
@@ -392,6 +392,15 @@ public final class TrialRun {
     /** Releases what the parts hold, such as processes. Needed only for a trial that is left before its {@link #outcome}. */
     public void close() {
         parts.forEach(Part::close);
+    }
+
+    /** A library that has failed may fail again when it is closed, which must not hide the cause. */
+    private void closeAfter(Throwable cause) {
+        try {
+            close();
+        } catch (InputException later) {
+            cause.addSuppressed(later);
+        }
     }
 
     /** The verdict on progress stays the last. */

@@ -91,7 +91,11 @@ final class LiveGuest implements Host, ClientTrace, GuestLog {
     }
 
     StateView view() {
-        try { return guest.view(); } catch (Throwable thrown) { throw explained(thrown); }
+        try {
+            return guest.view();
+        } catch (Throwable thrown) {
+            throw explained(thrown);
+        }
     }
 
     Optional<String> reached() {
@@ -114,7 +118,11 @@ final class LiveGuest implements Host, ClientTrace, GuestLog {
         if (!closed) {
             closed = true;
             if (guest != null) {
-                try { guest.close(); } catch (Throwable thrown) { throw explained(thrown); }
+                try {
+                    guest.close();
+                } catch (Throwable thrown) {
+                    throw explained(thrown);
+                }
             }
         }
     }
