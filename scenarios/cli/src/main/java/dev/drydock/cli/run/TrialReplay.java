@@ -9,6 +9,7 @@ import dev.drydock.cli.terminal.Interruption;
 import dev.drydock.player.ShownShard;
 import dev.drydock.player.scene.TraceText;
 import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.guest.GuestFailure;
 import dev.drydock.record.Checks;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.TrialOutcome;
@@ -136,7 +137,10 @@ record TrialReplay(
                     .ifPresent(one -> command.getOut()
                             .print(line(one.note()
                                     + " Only its nodes are traced; drydock replay --show-shard chooses another.")));
-            outcome = ReplayedTrial.run(spec, seed, trial, created, unwanted, history.isPresent());
+            try { outcome = ReplayedTrial.run(spec, seed, trial, created, unwanted, history.isPresent()); } catch (InputException stopped) {
+if (GuestFailure.in(stopped).isPresent()) { writer.commit(); pending.commit(RunFile.TRACE::has);
+ command.getErr().println("Trace: " + folder.path().resolve(writer.path().getFileName())); }
+throw stopped; }
             writer.commit();
             pending.commit(RunFile.TRACE::has);
             trace = folder.path().resolve(writer.path().getFileName());

@@ -85,6 +85,9 @@ public final class RewrittenProvider<O extends Record> implements PerTrial<O> {
         }
     }
 
+@Override
+public Class<?> source() { return inner.getClass(); }
+
     @SuppressWarnings("unchecked") // It gets only options of its own classes.
     private GuestProvider<O> providerIn(FreshClasses fresh) {
         return (GuestProvider<O>) fresh.provider(inner.getClass());

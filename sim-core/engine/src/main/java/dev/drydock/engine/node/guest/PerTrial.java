@@ -6,4 +6,7 @@ import dev.drydock.protocol.guest.GuestProvider;
 public interface PerTrial<O extends Record> extends GuestProvider<O> {
     /** Returns the provider for the nodes of one trial. */
     GuestProvider<O> forTrial();
+
+/** Returns the class that the author of the guest has written. */
+default Class<?> source() { return getClass(); }
 }
