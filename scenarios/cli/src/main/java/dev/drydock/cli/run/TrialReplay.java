@@ -137,10 +137,18 @@ record TrialReplay(
                     .ifPresent(one -> command.getOut()
                             .print(line(one.note()
                                     + " Only its nodes are traced; drydock replay --show-shard chooses another.")));
-            try { outcome = ReplayedTrial.run(spec, seed, trial, created, unwanted, history.isPresent()); } catch (InputException stopped) {
-if (GuestFailure.in(stopped).isPresent()) { writer.commit(); pending.commit(RunFile.TRACE::has);
- command.getErr().println("Trace: " + folder.path().resolve(writer.path().getFileName())); }
-throw stopped; }
+            try {
+                outcome = ReplayedTrial.run(spec, seed, trial, created, unwanted, history.isPresent());
+            } catch (InputException stopped) {
+                if (GuestFailure.in(stopped).isPresent()) {
+                    writer.commit();
+                    pending.commit(RunFile.TRACE::has);
+                    command.getErr()
+                            .println("Trace: "
+                                    + folder.path().resolve(writer.path().getFileName()));
+                }
+                throw stopped;
+            }
             writer.commit();
             pending.commit(RunFile.TRACE::has);
             trace = folder.path().resolve(writer.path().getFileName());

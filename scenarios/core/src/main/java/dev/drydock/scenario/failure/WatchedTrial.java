@@ -121,9 +121,13 @@ public final class WatchedTrial implements Witness {
                     .toList());
             thrown = Optional.of(record.verdicts().getFirst().violation().symptom());
             brokenAt.put(Checks.NO_EXCEPTION, run.now());
-        } finally { try { run.close(); } catch (GuestFailure inClose) {
-// The trial has its result, or was given up.
-} }
+        } finally {
+            try {
+                run.close();
+            } catch (GuestFailure inClose) {
+                // The trial has its result, or was given up.
+            }
+        }
     }
 
     static boolean isOfLibrary(TrialSpec spec) {

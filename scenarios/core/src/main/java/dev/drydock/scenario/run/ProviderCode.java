@@ -48,8 +48,14 @@ public final class ProviderCode {
                                 ? CodeDigest.of(place)
                                 : CLASS_PATH.computeIfAbsent(place, CodeDigest::of)));
         plugins.forEach(others::remove);
-// A trial that passed without a library's assertions says nothing about them.
-protocols.byName().forEach((name, provider) -> { if (provider instanceof HostedProvider<?> hosted && isForeign(hosted.source()) && hosted.source().desiredAssertionStatus()) { others.add("assertions of " + name); } });
+        // A trial that passed without a library's assertions says nothing about them.
+        protocols.byName().forEach((name, provider) -> {
+            if (provider instanceof HostedProvider<?> hosted
+                    && isForeign(hosted.source())
+                    && hosted.source().desiredAssertionStatus()) {
+                others.add("assertions of " + name);
+            }
+        });
         Digest digest = new Digest();
         others.forEach(digest::add);
         plugins.forEach(plugin -> digest.add(" " + plugin));
@@ -118,7 +124,11 @@ protocols.byName().forEach((name, provider) -> { if (provider instanceof HostedP
                         libraries,
                         measures)
                 .flatMap(kind -> kind.entrySet().stream())
-                .map(each -> Map.entry(each.getKey(), each.getValue() instanceof HostedProvider<?> hosted ? hosted.source() : each.getValue().getClass()));
+                .map(each -> Map.entry(
+                        each.getKey(),
+                        each.getValue() instanceof HostedProvider<?> hosted
+                                ? hosted.source()
+                                : each.getValue().getClass()));
     }
 
     private static Stream<Path> places(Stream<Class<?>> classes) {

@@ -85,8 +85,10 @@ public final class RewrittenProvider<O extends Record> implements PerTrial<O> {
         }
     }
 
-@Override
-public Class<?> source() { return inner.getClass(); }
+    @Override
+    public Class<?> source() {
+        return inner.getClass();
+    }
 
     @SuppressWarnings("unchecked") // It gets only options of its own classes.
     private GuestProvider<O> providerIn(FreshClasses fresh) {

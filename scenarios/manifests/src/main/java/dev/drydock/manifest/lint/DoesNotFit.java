@@ -1,20 +1,14 @@
 package dev.drydock.manifest.lint;
 
+import dev.drydock.orchestrator.kube.KubeRoom;
 import dev.drydock.orchestrator.kube.scheduling.NodeDemands;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.sim.orchestration.KubeTerms;
-import dev.drydock.sim.orchestration.KubeTermsBuilder;
 import dev.drydock.sim.orchestration.WorkloadSpec;
-import dev.drydock.sim.orchestration.WorkloadSpecBuilder;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Finds replicas that stay pending on the available machines. */
 final class DoesNotFit implements LintRule {
-    /** An autoscaler's max is often a large number that means no limit. */
-    private static final int MOST_TRIED = 5_000;
 
     @Override
     public String name() {
@@ -42,10 +36,13 @@ final class DoesNotFit implements LintRule {
         if (project.machines().isEmpty() || project.isForCompose()) {
             return;
         }
-        TrialPlacement trial = new TrialPlacement(project.layout(), project);
+        TrialPlacement trial = new TrialPlacement(project);
         for (WorkloadSpec workload : project.workloads()) {
             TrialPlacement.Result result = trial.result(workload);
-            if (result.pending() > 0) {
+            if (result.pending() > 0
+                    && !(result.machines().isEmpty()
+                            && !trial.lacksRoom(workload)
+                            && needsUnknownMachine(workload, project))) {
                 report.add(
                         workload,
                         project.isKubernetes() ? "spec/replicas" : "deploy/replicas",
@@ -73,28 +70,25 @@ final class DoesNotFit implements LintRule {
     }
 
     private static void atMost(WorkloadSpec workload, int most, Project project, Report report) {
-        KubeTerms terms = workload.kube().orElseThrow();
-        WorkloadSpec largest = WorkloadSpecBuilder.builder(workload)
-                .replicas(Math.min(most, MOST_TRIED))
-                .kube(Optional.of(KubeTermsBuilder.builder(terms)
-                        .autoscaler(Optional.empty())
-                        .build()))
-                .build();
         // Pods that must run beside others cannot be tried alone.
-        boolean alone = terms.affinity().requiredPods().isEmpty();
-        List<WorkloadSpec> tried = Stream.concat(
-                        project.workloads().stream().filter(each -> !alone && !each.equals(workload)),
-                        Stream.of(largest))
-                .toList();
-        TrialPlacement.Result result = new TrialPlacement(project.layout(tried), project).result(workload);
-        if (most > workload.replicas() && result.pending() > 0) {
-            report.add(
-                    workload,
-                    "autoscaler/spec/maxReplicas",
-                    "of the " + most + " replicas that its autoscaler can create, "
-                            + (most - result.machines().size()) + " stay pending"
-                            + (alone ? " even when nothing else runs: " : ": ") + result.explained(),
-                    "maxReplicas: " + Math.max(1, result.machines().size()) + ", or more machines");
+        boolean alone = workload.kube().orElseThrow().affinity().requiredPods().isEmpty();
+        if (most > workload.replicas() && project.room() instanceof KubeRoom room) {
+            room.capacity(workload.name(), most, alone)
+                    .ifPresent(full -> report.add(
+                            workload,
+                            "autoscaler/spec/maxReplicas",
+                            "of the " + most + " replicas that its autoscaler can create, " + (most - full.pods())
+                                    + " stay pending" + (alone ? " even when nothing else runs (" : " (")
+                                    + full.reason() + ")",
+                            "maxReplicas: " + Math.max(1, full.pods()) + ", or more machines"));
         }
+    }
+
+    /** The ids and platforms of the given machines are only assumed, so a constraint on them may well be met. */
+    private static boolean needsUnknownMachine(WorkloadSpec service, Project project) {
+        return project.stack(service).stream()
+                .anyMatch(terms -> !terms.platforms().isEmpty()
+                        || terms.constraints().stream()
+                                .anyMatch(each -> each.matches("(?is)\\s*node\\.(id|ip|platform)\\b.*")));
     }
 }

@@ -2,6 +2,7 @@ package dev.drydock.manifest.lint;
 
 import dev.drydock.manifest.compose.PortClashes;
 import dev.drydock.manifest.compose.PortClashes.Clash;
+import java.util.List;
 
 /** Finds services, or replicas of one service, that publish the same port of a machine. */
 final class PortTaken implements LintRule {
@@ -32,8 +33,13 @@ final class PortTaken implements LintRule {
         if (project.isKubernetes() || project.target().isPresent()) {
             return;
         }
+        // In a stack, the scheduler keeps the ports of hosts apart.
+        List<String> refused = PortClashes.inSwarm(project.workloads()).stream()
+                .map(each -> each.service().name())
+                .toList();
         for (Clash clash : PortClashes.onOneMachine(project.workloads())) {
-            if (!clash.isOwn() || project.isForCompose()) {
+            if (project.isForCompose()
+                    || (!clash.isOwn() && refused.contains(clash.service().name()))) {
                 Level level = clash.isOwn() ? Level.ADVICE : level();
                 report.add(level, clash.service(), "ports", clash.explained(), clash.instead());
             }

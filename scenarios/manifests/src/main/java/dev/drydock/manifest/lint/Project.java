@@ -4,12 +4,13 @@ import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.KubeFacts;
 import dev.drydock.manifest.QuotaUse;
 import dev.drydock.manifest.Target;
+import dev.drydock.orchestrator.kube.KubeRoom;
 import dev.drydock.orchestrator.kube.KubernetesFactory;
 import dev.drydock.orchestrator.kube.KubernetesPlacement;
 import dev.drydock.orchestrator.kube.Luck;
-import dev.drydock.orchestrator.kube.SurgeRoom;
 import dev.drydock.orchestrator.kube.api.KubernetesOptions;
 import dev.drydock.orchestrator.placement.ContainerLayout;
+import dev.drydock.orchestrator.placement.UpdateRoom;
 import dev.drydock.orchestrator.swarm.SwarmFactory;
 import dev.drydock.orchestrator.swarm.SwarmPlacement;
 import dev.drydock.orchestrator.swarm.SwarmSpec;
@@ -22,7 +23,6 @@ import dev.drydock.sim.orchestration.DisruptionBudget;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTermsBuilder;
 import dev.drydock.sim.orchestration.SwarmTerms;
-import dev.drydock.sim.orchestration.SwarmTermsBuilder;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,7 +40,7 @@ public final class Project {
     private final boolean forSwarm;
     private Luck luck;
     private ContainerLayout layout;
-    private SurgeRoom room;
+    private UpdateRoom room;
     private final Map<String, WorkloadSpec> byName = new HashMap<>();
     private final Set<String> routed = new HashSet<>();
 
@@ -67,50 +67,36 @@ public final class Project {
             List<WorkloadSpec> admitted =
                     workloads().stream().map(Project::admitted).toList();
             luck = Luck.of(kubernetes(), admitted, layout());
-            room = new SurgeRoom(layout(), admitted);
         }
         return Optional.ofNullable(luck);
     }
 
-    /** The room for updates beside what is {@link #placed}. */
-    Optional<SurgeRoom> room() {
-        return placed().map(any -> room);
+    /** The room that is left in the {@link #layout}. */
+    UpdateRoom room() {
+        layout();
+        return room;
     }
 
-    /** Where the orchestrator puts all workloads. */
+    /** Where the orchestrator puts all workloads; nowhere without machines. */
     ContainerLayout layout() {
-        if (layout == null) {
-            layout = layout(workloads());
+        if (machines.isEmpty()) {
+            layout = new ContainerLayout(machines, List.of());
+            room = any -> Optional.empty();
+        } else if (layout == null && isKubernetes()) {
+            List<WorkloadSpec> admitted =
+                    workloads().stream().map(Project::admitted).toList();
+            layout = kubernetes().place(machines, admitted, Course.SILENT);
+            room = new KubeRoom(layout, admitted);
+        } else if (layout == null) {
+            SwarmPlacement swarm = new SwarmPlacement(new SwarmFactory(SwarmSpec.DEFAULTS), 1);
+            layout = swarm.place(machines, workloads(), Course.SILENT);
+            room = swarm.room(layout, workloads());
         }
         return layout;
     }
 
-    /** Where the orchestrator puts these workloads; nowhere without machines. */
-    ContainerLayout layout(List<WorkloadSpec> some) {
-        if (machines.isEmpty()) {
-            return new ContainerLayout(machines, List.of());
-        }
-        return isKubernetes()
-                ? kubernetes()
-                        .place(machines, some.stream().map(Project::admitted).toList(), Course.SILENT)
-                : new SwarmPlacement(new SwarmFactory(SwarmSpec.DEFAULTS), 1)
-                        .place(machines, some.stream().map(Project::decidable).toList(), Course.SILENT);
-    }
-
     private KubernetesPlacement kubernetes() {
         return new KubernetesPlacement(new KubernetesFactory(KubernetesOptions.DEFAULT, imported.budgets()), 1);
-    }
-
-    /** The given machines have names and labels, but their ids, roles and platforms are only assumed. */
-    private static WorkloadSpec decidable(WorkloadSpec service) {
-        return service.swarm()
-                .map(terms -> service.under(SwarmTermsBuilder.builder(terms)
-                        .platforms(List.of())
-                        .constraints(terms.constraints().stream()
-                                .filter(each -> each.contains("labels.") || each.contains("node.hostname"))
-                                .toList())
-                        .build()))
-                .orElse(service);
     }
 
     private static WorkloadSpec admitted(WorkloadSpec workload) {
@@ -189,7 +175,7 @@ public final class Project {
     /** The number of pods of a workload; for a DaemonSet those that can be placed, or 1 if the machines are unknown. */
     int pods(WorkloadSpec workload) {
         return workload.kind() == WorkloadSpec.Kind.GLOBAL && !machines.isEmpty()
-                ? new TrialPlacement(layout(), this).result(workload).machines().size()
+                ? new TrialPlacement(this).result(workload).machines().size()
                 : workload.replicas();
     }
 

@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /**
  * What runs on each machine once the simulated orchestrator has placed some workloads, and why other replicas do not fit.
@@ -34,19 +33,15 @@ final class TrialPlacement {
         }
     }
 
-    TrialPlacement(ContainerLayout layout, Project project) {
-        this(layout, project, any -> true);
-    }
-
-    /** @param stays false for the workloads that are preempted */
-    TrialPlacement(ContainerLayout layout, Project project, Predicate<WorkloadSpec> stays) {
+    TrialPlacement(Project project) {
+        ContainerLayout layout = project.layout();
         layout.machines().forEach(each -> hosts.add(new OccupiedMachine(each)));
         Map<String, List<PlacedReplica>> byWorkload = new LinkedHashMap<>();
         for (PlacedReplica each : layout.replicas()) {
             String name = each.demand().group();
             byWorkload.computeIfAbsent(name, any -> new ArrayList<>()).add(each);
             if (!each.isPending()) {
-                project.workload(name).filter(stays).ifPresent(hosts.get(each.machine())::take);
+                project.workload(name).ifPresent(hosts.get(each.machine())::take);
             }
         }
         byWorkload.forEach((name, replicas) -> {
@@ -65,7 +60,7 @@ final class TrialPlacement {
     }
 
     /** Words why the machines take no further replica, with their number for each reason. */
-    Map<String, Integer> refusals(WorkloadSpec workload) {
+    private Map<String, Integer> refusals(WorkloadSpec workload) {
         Map<String, Integer> reasons = new TreeMap<>();
         hosts.stream()
                 .filter(host -> workload.kind() != WorkloadSpec.Kind.GLOBAL || host.count(workload) == 0)
@@ -86,22 +81,17 @@ final class TrialPlacement {
         return results.getOrDefault(workload.name(), new Result(List.of(), 0, Map.of()));
     }
 
-    /** True if some machine passes all filters for one more replica. */
-    boolean takes(WorkloadSpec workload) {
-        return hosts.stream()
-                .anyMatch(
-                        host -> PlacementFilters.refusal(workload, host, hosts).isEmpty());
-    }
-
-    /** Finds the machines that have a replica of a global workload, but cannot run a second one; those count as pending. */
-    Result beside(WorkloadSpec workload) {
+    /** Words why a new replica does not fit beside the old ones; in the scheduler's words if these filters do not know its rule. */
+    String explained(WorkloadSpec workload, String ofScheduler) {
+        boolean global = workload.kind() == WorkloadSpec.Kind.GLOBAL;
         Map<String, Integer> reasons = new TreeMap<>();
-        List<String> refusals = hosts.stream()
-                .filter(host -> host.count(workload) > 0)
+        hosts.stream()
+                .filter(host -> !global || host.count(workload) > 0)
                 .map(host -> PlacementFilters.refusal(workload, host, hosts))
-                .filter(refusal -> !refusal.isEmpty())
-                .toList();
-        refusals.forEach(refusal -> reasons.merge(refusal, 1, Integer::sum));
-        return new Result(List.of(), refusals.size(), reasons);
+                .filter(why -> !global || !why.isEmpty())
+                .forEach(why -> reasons.merge(why, 1, Integer::sum));
+        return reasons.isEmpty() || reasons.containsKey("")
+                ? ofScheduler
+                : new Result(List.of(), 1, reasons).explained();
     }
 }

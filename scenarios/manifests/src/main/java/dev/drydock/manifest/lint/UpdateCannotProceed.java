@@ -79,17 +79,7 @@ final class UpdateCannotProceed implements LintRule {
         if (!ports.isEmpty()) {
             return Optional.of("the old one occupies port " + ports.getFirst());
         }
-        int lowest = project.kube(workload)
-                .filter(KubeTerms::preempts)
-                .map(KubeTerms::priority)
-                .orElse(Integer.MIN_VALUE);
-        return Optional.of(new TrialPlacement(
-                                project.layout(),
-                                project,
-                                each -> each.kube().map(KubeTerms::priority).orElse(0) >= lowest)
-                        .beside(workload))
-                .filter(result -> result.pending() > 0)
-                .map(result -> "not every machine can run it (" + result.explained() + ")");
+        return refusal(workload, project).map(why -> "not every machine can run it (" + why + ")");
     }
 
     private static Optional<String> overQuota(WorkloadSpec workload, QuotaUse quotas) {
@@ -161,14 +151,12 @@ final class UpdateCannotProceed implements LintRule {
 
     /** The reason why no machine can run another replica while all workloads of the files run; empty if one can. */
     private static String blocked(WorkloadSpec workload, Project project) {
-        if (project.machines().isEmpty()) {
-            return "";
-        }
-        TrialPlacement trial = new TrialPlacement(project.layout(), project);
-        if (trial.result(workload).pending() > 0) {
-            return "";
-        }
-        boolean fits = project.room().map(room -> room.fits(workload.name())).orElseGet(() -> trial.takes(workload));
-        return fits ? "" : new TrialPlacement.Result(List.of(), 1, trial.refusals(workload)).explained();
+        return refusal(workload, project)
+                .filter(why -> new TrialPlacement(project).result(workload).pending() == 0)
+                .orElse("");
+    }
+
+    private static Optional<String> refusal(WorkloadSpec workload, Project project) {
+        return project.room().refusal(workload).map(why -> new TrialPlacement(project).explained(workload, why));
     }
 }

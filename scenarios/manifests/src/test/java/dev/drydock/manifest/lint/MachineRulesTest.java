@@ -73,6 +73,28 @@ class MachineRulesTest {
     }
 
     @Test
+    void theSchedulersRulesCountEvenIfLintHasNoWordsForThem() {
+        lints.finds(
+                new UpdateCannotProceed(),
+                manifest(
+                        "Deployment",
+                        "replicas: 110\n  strategy: { rollingUpdate: { maxUnavailable: 0 } }",
+                        "",
+                        "args: []"),
+                machines(1, 0),
+                6,
+                "Too many pods");
+        lints.finds(
+                new UpdateCannotProceed(),
+                service(
+                        "update_config: { order: start-first }, placement: { constraints: [node.role == manager], max_replicas_per_node: 1 }",
+                        ""),
+                machines(2, 0),
+                4,
+                "no suitable node");
+    }
+
+    @Test
     void whatKeepsReplicasAway() {
         lints.finds(
                 new DoesNotFit(),

@@ -3,6 +3,7 @@ package dev.drydock.orchestrator.swarm;
 import dev.drydock.orchestrator.placement.ContainerLayout;
 import dev.drydock.orchestrator.placement.OrchestratorScheduler;
 import dev.drydock.orchestrator.placement.Scheduler;
+import dev.drydock.orchestrator.placement.UpdateRoom;
 import dev.drydock.orchestrator.swarm.scheduling.NodeInfo;
 import dev.drydock.orchestrator.swarm.scheduling.SwarmScheduler;
 import dev.drydock.orchestrator.swarm.scheduling.TaskGroup;
@@ -14,6 +15,8 @@ import dev.drydock.sim.orchestration.WorkloadSpec;
 import dev.drydock.sim.orchestration.WorkloadSpecBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -45,6 +48,20 @@ public record SwarmPlacement(SwarmFactory factory, long seed) implements Schedul
     @Override
     public ContainerLayout place(List<MachineSpec> machines, List<WorkloadSpec> workloads, Course course) {
         return new OrchestratorScheduler(factory, seed).place(machines, workloads, course);
+    }
+
+    /** Returns the room for updates in a layout of these services. */
+    public UpdateRoom room(ContainerLayout layout, List<WorkloadSpec> workloads) {
+        Batch batch = new Batch(layout.machines());
+        Map<String, TaskGroup> groups = new TreeMap<>();
+        workloads.forEach(
+                each -> groups.put(each.name(), Derivation.service(each).task().group(each.name(), 0)));
+        layout.replicas().stream()
+                .filter(each -> !each.isPending())
+                .forEach(each -> batch.nodes
+                        .get(each.machine())
+                        .put(++batch.lastTask, groups.get(each.demand().group()), true));
+        return service -> batch.refusal(groups.get(service.name()), service);
     }
 
     @Override
@@ -113,6 +130,25 @@ public record SwarmPlacement(SwarmFactory factory, long seed) implements Schedul
         boolean hasRoomFor(TaskGroup group) {
             return scheduler.looks(group, 0).stream()
                     .anyMatch(look -> look.refusedBy().isEmpty());
+        }
+
+        /** Tries one more task, or one more on each node of a global service, and takes it back. */
+        Optional<String> refusal(TaskGroup group, WorkloadSpec service) {
+            long task = ++lastTask;
+            List<SwarmScheduler.Placement> tries = Derivation.isGlobal(service)
+                    ? nodes.stream()
+                            .filter(node -> node.active(service.name()) > 0)
+                            .map(node -> scheduler.confirm(group, task, node))
+                            .toList()
+                    : List.of(scheduler.schedule(group, List.of(task), 0));
+            tries.stream()
+                    .map(each -> each.nodes().getFirst())
+                    .filter(node -> node >= 0)
+                    .forEach(node -> nodes.get(node).remove(task));
+            return tries.stream()
+                    .filter(each -> each.nodes().getFirst() < 0)
+                    .map(SwarmScheduler.Placement::explanation)
+                    .findFirst();
         }
     }
 }

@@ -13,8 +13,10 @@ import java.util.Optional;
 public record HostedProvider<O extends Record>(GuestProvider<O> guest)
         implements ProtocolProvider<GuestState, GuestMessage, O> {
 
-/** Returns the class that the author of the guest has written. */
-public Class<?> source() { return guest instanceof PerTrial<O> each ? each.source() : guest.getClass(); }
+    /** Returns the class that the author of the guest has written. */
+    public Class<?> source() {
+        return guest instanceof PerTrial<O> each ? each.source() : guest.getClass();
+    }
 
     @Override
     public String name() {

@@ -7,6 +7,8 @@ public interface PerTrial<O extends Record> extends GuestProvider<O> {
     /** Returns the provider for the nodes of one trial. */
     GuestProvider<O> forTrial();
 
-/** Returns the class that the author of the guest has written. */
-default Class<?> source() { return getClass(); }
+    /** Returns the class that the author of the guest has written. */
+    default Class<?> source() {
+        return getClass();
+    }
 }
