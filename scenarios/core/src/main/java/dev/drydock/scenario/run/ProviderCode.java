@@ -11,6 +11,7 @@ import dev.drydock.scenario.library.GrpcLibrary;
 import dev.drydock.scenario.library.GrpcProvider;
 import dev.drydock.scenario.library.LibraryLoader;
 import dev.drydock.scenario.program.ProgramStarter;
+import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -49,11 +50,12 @@ public final class ProviderCode {
                                 : CLASS_PATH.computeIfAbsent(place, CodeDigest::of)));
         plugins.forEach(others::remove);
         // A trial that passed without a library's assertions says nothing about them.
-        protocols.byName().forEach((name, provider) -> {
-            if (provider instanceof HostedProvider<?> hosted
-                    && isForeign(hosted.source())
-                    && hosted.source().desiredAssertionStatus()) {
-                others.add("assertions of " + name);
+        protocols.byName().values().forEach(provider -> {
+            if (provider instanceof HostedProvider<?> hosted && isForeign(hosted.source())) {
+                others.add("assertions " + hosted.source().desiredAssertionStatus()
+                        + ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                                .filter(each -> each.matches("-(ea|da|(en|dis)ableassertions):.*"))
+                                .toList());
             }
         });
         Digest digest = new Digest();

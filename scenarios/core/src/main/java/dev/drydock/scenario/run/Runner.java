@@ -31,6 +31,8 @@ public final class Runner extends Run {
     private volatile boolean abandoned;
     private Runner pilot;
     private RuntimeException failure;
+    private long turns;
+    private long failedTurn;
 
     /** Gets finished trials, from several threads at once. */
     interface Finishing {
@@ -221,7 +223,12 @@ public final class Runner extends Run {
 
     private void work() {
         while (true) {
-            Planned trial = take();
+            Planned trial;
+            long turn;
+            synchronized (this) {
+                trial = take();
+                turn = ++turns;
+            }
             if (trial == null) {
                 break;
             }
@@ -230,7 +237,7 @@ public final class Runner extends Run {
             } catch (CancellationException e) {
                 stop();
             } catch (RuntimeException | Error e) {
-                fail(explained(trial, e));
+                fail(explained(trial, e), turn);
             }
         }
         synchronized (this) {
@@ -268,6 +275,15 @@ public final class Runner extends Run {
     synchronized void fail(RuntimeException problem) {
         if (failure == null && !abandoned) {
             failure = problem;
+        }
+        stop();
+    }
+
+    /** Trials that have begun still finish, so the earliest that fails is the same with any number of threads. */
+    private synchronized void fail(RuntimeException problem, long turn) {
+        if ((failure == null || turn < failedTurn) && !abandoned) {
+            failure = problem;
+            failedTurn = turn;
         }
         stop();
     }

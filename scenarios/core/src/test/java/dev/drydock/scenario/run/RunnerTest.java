@@ -27,6 +27,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
@@ -272,6 +273,21 @@ class RunnerTest {
         assertThatThrownBy(() -> runner.run(2))
                 .hasMessageContaining("trial 3 (seed " + TrialSeeds.of(1, 3) + ") failed")
                 .hasMessageContaining("boom");
+    }
+
+    @Test
+    void theEarliestFailureCountsEvenIfALaterTrialFailsSooner() {
+        CompletableFuture<Thread> second = new CompletableFuture<>();
+        Runner runner = runner(SCENARIO, 2, (cluster, seed, number) -> {
+            if (number == 2) {
+                second.complete(Thread.currentThread());
+            } else {
+                assertThatCode(() -> second.get().join()).doesNotThrowAnyException();
+            }
+            throw new IllegalStateException("boom");
+        });
+
+        assertThatThrownBy(() -> runner.run(2)).hasMessageContaining("trial 1 (seed");
     }
 
     @Test

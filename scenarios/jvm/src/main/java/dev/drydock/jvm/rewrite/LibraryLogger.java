@@ -39,11 +39,10 @@ public record LibraryLogger(String name, Object real) implements InvocationHandl
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // A proxy equals only itself.
     public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
         VirtualProcess process = VirtualProcess.current();
         if (method.getName().equals("equals")) {
-            return proxy == arguments[0];
+            return real.equals(unwrapped(arguments[0]));
         } else if (process != null && process.log != null) {
             if (method.isDefault()) {
                 return InvocationHandler.invokeDefault(proxy, method, arguments);

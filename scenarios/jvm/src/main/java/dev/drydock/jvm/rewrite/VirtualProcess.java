@@ -126,7 +126,7 @@ public final class VirtualProcess {
         T result;
         try {
             result = code.get();
-        } catch (RuntimeException | Error thrown) {
+        } catch (Throwable thrown) {
             if (escape == null && thrown instanceof NoClassDefFoundError && thrown.getMessage() != null) {
                 escape = OF_INITIALIZERS.get(thrown.getMessage());
             }

@@ -42,7 +42,8 @@ public final class Waits {
                         .map(method -> method.getName() + Type.getMethodDescriptor(method))
                         .collect(Collectors.toSet());
             } catch (NoClassDefFoundError ofOptionalDependency) {
-                return Set.of();
+                // Its own methods cannot be listed, and are taken for inherited ones.
+                return get(type.getSuperclass());
             }
         }
     };

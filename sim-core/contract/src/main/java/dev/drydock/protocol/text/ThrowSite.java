@@ -35,7 +35,8 @@ public final class ThrowSite {
 
     /** Returns the simple name of an exception, a colon, and its {@link #message}. */
     public static String describe(Throwable thrown) {
-        return thrown.getClass().getSimpleName() + ": " + message(thrown);
+        String name = thrown.getClass().getSimpleName();
+        return (name.isEmpty() ? thrown.getClass().getName() : name) + ": " + message(thrown);
     }
 
     /** Returns {@code ", at "} and the place of an exception; empty if that is not known. */

@@ -81,7 +81,8 @@ final class LiveGuest implements Host, ClientTrace, GuestLog {
             throw full;
         } else if (thrown instanceof InputException || thrown instanceof EnvironmentException) {
             return (RuntimeException) thrown;
-        } else if (thrown instanceof NoClassDefFoundError) {
+        } else if (thrown instanceof NoClassDefFoundError
+                && !(thrown.getCause() instanceof ExceptionInInitializerError)) {
             return new InputException(
                     start.self() + " needs a class that cannot be loaded (" + thrown.getMessage()
                             + "); give the library's jars with --plugin too",
