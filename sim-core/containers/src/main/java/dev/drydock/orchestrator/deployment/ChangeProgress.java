@@ -4,8 +4,6 @@ import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.Ending;
 import dev.drydock.record.course.Completeness;
-import dev.drydock.sim.container.Container;
-import dev.drydock.sim.container.ContainerSpec;
 import dev.drydock.sim.container.Docker;
 import dev.drydock.sim.orchestration.Change;
 import dev.drydock.sim.orchestration.Obstacle;
@@ -40,8 +38,7 @@ final class ChangeProgress {
         this.course = course;
         this.everywhere = spec.workloads().stream()
                 .filter(workload -> workload.kind() == Kind.GLOBAL)
-                .flatMap(workload -> workload.containers().stream())
-                .map(ContainerSpec::name)
+                .map(WorkloadSpec::name)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -94,8 +91,7 @@ final class ChangeProgress {
     int left(int machine) {
         return (int) engine.containers(machine).stream()
                 .filter(container -> container.state().hasProcess())
-                .map(Container::spec)
-                .filter(container -> !everywhere.contains(container.name()))
+                .filter(container -> !everywhere.contains(container.workload()))
                 .count();
     }
 
