@@ -29,9 +29,9 @@ public final class Words {
         return measure.owner().isEmpty() ? clause : "in " + measure.owner() + ", " + clause;
     }
 
-    /** Lists about three items, and counts the others. */
+    /** Lists the first three items, and counts the others. */
     public static String few(List<String> items) {
-        return ListText.some(items, 3);
+        return items.size() <= 3 ? ListText.of(items, "and") : ListText.first(items, 3, ", ");
     }
 
     /** Gives a clause its capital letter and full stop. */

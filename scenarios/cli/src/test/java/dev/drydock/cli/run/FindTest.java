@@ -216,7 +216,8 @@ class FindTest {
         --find lost<1%                                             | --find needs --over
         --over duration                                            | --over needs --find
         --find lots<1% --over duration                             | --find: unknown measure 'lots'; did you mean 'lost'?
-        --find lost<1% --over count=2..2                           | two different ends
+        --find lost<1% --over count                                | did you mean 'services.api.servers.count'?
+        --find lost<1% --over servers.count=2..2                   | two different ends
         --find lost<1% --over services.apj.servers.count=1..4      | did you mean 'services.api.servers.count'?
         --find lost<1% --over services.api.nonsense                | unknown key
         --find lost<1% --over services.api.traffic.load            | the scenario has none at services.api.traffic.load

@@ -81,10 +81,10 @@ final class WatchedSearchTest {
         Path jar = jar("wrong");
         EditedPlugIn.LOADERS.clear();
         try (Saves saves = new Saves(jar, "explore", "hosted", "--plugin", jar, "--random", "--jobs", 1)) {
-            assertThat(saves.answer()).containsPattern("guest\\s+wrong");
+            assertThat(saves.answer()).containsPattern("guest[\\s#]+wrong");
             var old = List.copyOf(EditedPlugIn.LOADERS);
             Saves.save(jar, plugIn.jar("worse"));
-            assertThat(saves.answer()).containsPattern("guest\\s+worse");
+            assertThat(saves.answer()).containsPattern("guest[\\s#]+worse");
             HangGuard.await("the end of the old class loaders", () -> {
                 System.gc();
                 return old.stream().allMatch(loader -> loader.refersTo(null));

@@ -273,10 +273,7 @@ public final class Runner extends Run {
 
     /** Ends the run, which throws this exception unless it has failed already. */
     synchronized void fail(RuntimeException problem) {
-        if (failure == null && !abandoned) {
-            failure = problem;
-        }
-        stop();
+        fail(problem, failedTurn);
     }
 
     /** Trials that have begun still finish, so the earliest that fails is the same with any number of threads. */

@@ -21,7 +21,7 @@ public record LibraryLogger(String name, Object real) implements InvocationHandl
     private static final Set<String> ENABLED = Set.of("isInfoEnabled", "isWarnEnabled", "isErrorEnabled");
     private static final int MOST_CAUSES = 10;
 
-    /** A placeholder. One backslash before it makes it text, and two stand for one. */
+    /** A placeholder. One backslash before it makes it text, and two give one backslash. */
     private static final Pattern PLACE = Pattern.compile("(\\\\{0,2})\\{}");
 
     /** Wraps what {@code LoggerFactory.getLogger} has returned for a class or a name. */

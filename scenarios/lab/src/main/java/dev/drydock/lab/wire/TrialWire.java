@@ -16,7 +16,7 @@ import org.HdrHistogram.HistogramIterationValue;
 /**
  * Converts the id of a trial to text and its result to bytes, and back, for workers of the same page. {@code TrialBytes}
  * cannot serve here, because TeaVM does not compile Jackson. Records are written component by component, according to
- * their declared types. Operations have code of their own, because a history has so many.
+ * their declared types. Operations have code of their own, because histories are long.
  */
 public final class TrialWire {
     private static final int READ = 0;

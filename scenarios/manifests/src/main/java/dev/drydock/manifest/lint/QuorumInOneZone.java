@@ -85,7 +85,7 @@ final class QuorumInOneZone implements LintRule {
                                 ", ", group.stream().map(WorkloadSpec::name).toList());
     }
 
-    /** True if some zone has so many machines that its failure may cost the majority, by chance. */
+    /** True if some zone has enough machines for half of the members, which may land there by chance. */
     private static boolean hasRoom(int members, Project project) {
         Map<String, Integer> machines = new TreeMap<>();
         project.machines().forEach(machine -> machines.merge(machine.zone(), 1, Integer::sum));

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Election Safety for guests: no two nodes report that they lead the same term. A term below 1 stands for none. */
+/** Election Safety for guests: no two nodes report that they lead the same term. A term below 1 means none. */
 final class ReportedLeaders {
     private final Map<Long, String> leaders = new TreeMap<>();
     private Verdict broken;

@@ -305,11 +305,6 @@ public final class ClusterChange {
         return changes;
     }
 
-    /** Returns why the model expects the API server to refuse the change, if it does. */
-    Optional<String> refusal() {
-        return refusal;
-    }
-
     /** Returns the workloads that are updated or scaled. */
     Stream<String> changed() {
         return changes.stream()
