@@ -72,11 +72,11 @@ abstract class JournalLog implements RaftLog {
         unflushed.add(change);
     }
 
-
     @Override
     public void flush(boolean closing) {
         if (flushes) {
-            unflushed.forEach(journal); unflushed.clear();
+            unflushed.forEach(journal);
+            unflushed.clear();
         }
     }
 
@@ -180,7 +180,8 @@ abstract class JournalLog implements RaftLog {
         }
         return Optional.of(new SnapshotDraft(id, snapshot -> {
             // It has a file of its own, so the log is not flushed with it.
-apply(snapshot); journal.accept(snapshot);
+            apply(snapshot);
+            journal.accept(snapshot);
         }));
     }
 

@@ -154,7 +154,8 @@ final class Shim {
     }
 
     private static final class Log extends JournalLog {
-        Log(KraftOptions options, Start start, Transport transport) { super(options, start, transport::persist);
+        Log(KraftOptions options, Start start, Transport transport) {
+            super(options, start, transport::persist);
         }
 
         @Override

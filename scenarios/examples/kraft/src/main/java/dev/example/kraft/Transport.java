@@ -46,8 +46,11 @@ class Transport {
         unsent.clear();
     }
 
-/** Writes to the journal. The requests so far leave first, because a flush must hold back only later ones. */
-final void persist(JournalRecord record) { sendRequests(); host.persist(record); }
+    /** Writes to the journal. The requests so far leave first, because a flush must hold back only later ones. */
+    final void persist(JournalRecord record) {
+        sendRequests();
+        host.persist(record);
+    }
 
     /** Drops a response to an earlier boot, as TCP would. Its number could match a new request. */
     final void receive(Packet response) {
@@ -61,7 +64,8 @@ final void persist(JournalRecord record) { sendRequests(); host.persist(record);
         response.thenAccept(ready -> host.send(to, request.response(ready))).exceptionally(thrown -> {
             // The future would swallow it.
             host.execute(() -> {
-                throw new IllegalStateException("cannot answer " + request.title() + ": " + thrown.getMessage(), thrown);
+                throw new IllegalStateException(
+                        "cannot answer " + request.title() + ": " + thrown.getMessage(), thrown);
             });
             return null;
         });

@@ -16,7 +16,6 @@ final class ReportedLeaders {
     private Verdict broken;
     private String untold;
 
-    /** @param witness receives the first violation; or null */
     void leads(long now, String node, long term) {
         String first = term < 1 ? null : leaders.putIfAbsent(term, node);
         if (broken == null && first != null && !first.equals(node)) {
