@@ -26,6 +26,11 @@ public sealed interface RaftMessage extends Message {
     record RequestVote(long term, NodeId candidateId, long lastLogIndex, long lastLogTerm, boolean leadershipTransfer)
             implements RaftMessage {
 
+        /** Creates a request for an election that is not a leadership transfer. */
+        public RequestVote(long term, NodeId candidateId, long lastLogIndex, long lastLogTerm) {
+            this(term, candidateId, lastLogIndex, lastLogTerm, false);
+        }
+
         @Override
         public int bytes() {
             return 28;
@@ -228,6 +233,11 @@ public sealed interface RaftMessage extends Message {
     record InstallSnapshotReply(
             long term, long lastIncludedIndex, int held, boolean installed, long sequence, Optional<Doubt> doubt)
             implements FollowerReply {
+
+        /** Creates a reply from a follower that is not in doubt. */
+        public InstallSnapshotReply(long term, long lastIncludedIndex, int held, boolean installed, long sequence) {
+            this(term, lastIncludedIndex, held, installed, sequence, Optional.empty());
+        }
 
         @Override
         public int bytes() {

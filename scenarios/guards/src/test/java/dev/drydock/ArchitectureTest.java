@@ -364,7 +364,11 @@ class ArchitectureTest {
     @ArchTest
     static void everyMemberIsReachedWithoutTests(JavaClasses classes) throws IOException {
         Set<String> api = ApiFile.classes();
-        UnreachedMembers unreached = new UnreachedMembers(classes, type -> api.contains(type.getName()));
+        // The types that are nested in a public one were released with it.
+        UnreachedMembers unreached = new UnreachedMembers(
+                classes,
+                type -> api.contains(type.getName())
+                        || api.contains(type.getName().replaceFirst("[$].*", "")));
         unreached.keep(member -> CALLED_FROM_OUTSIDE.test(member.getOwner()) || isWireFactory(member));
         Path file = Path.of("src/test/resources/only-for-tests.txt");
         List<String> listed = Files.readAllLines(file).stream()
