@@ -336,7 +336,6 @@ final class SwarmkitSchedulerTest {
     void aNodeWhereTasksFailIsTakenLast() {
         NodeInfo faulty = node("id1");
         node("id2");
-        TaskGroup busy = new Tasks("busy", 1).group();
         schedule(new Tasks("busy", 1).constrained("node.id == id2").group(), 1);
         TaskGroup group = new Tasks("s", 1).group();
         for (int failures = 0; failures < 5; failures++) {
