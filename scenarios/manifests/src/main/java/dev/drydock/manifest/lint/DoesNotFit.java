@@ -36,7 +36,7 @@ final class DoesNotFit implements LintRule {
         if (project.machines().isEmpty() || project.isForCompose()) {
             return;
         }
-        TrialPlacement trial = new TrialPlacement(project);
+        TrialPlacement trial = project.placement();
         for (WorkloadSpec workload : project.workloads()) {
             TrialPlacement.Result result = trial.result(workload);
             if (result.pending() > 0

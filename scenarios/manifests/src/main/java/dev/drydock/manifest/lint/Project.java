@@ -41,6 +41,7 @@ public final class Project {
     private Luck luck;
     private ContainerLayout layout;
     private UpdateRoom room;
+    private TrialPlacement placement;
     private final Map<String, WorkloadSpec> byName = new HashMap<>();
     private final Set<String> routed = new HashSet<>();
 
@@ -75,6 +76,14 @@ public final class Project {
     UpdateRoom room() {
         layout();
         return room;
+    }
+
+    /** The {@link #layout} by machine and by workload. */
+    TrialPlacement placement() {
+        if (placement == null) {
+            placement = new TrialPlacement(this);
+        }
+        return placement;
     }
 
     /** Where the orchestrator puts all workloads; nowhere without machines. */
@@ -175,7 +184,7 @@ public final class Project {
     /** The number of pods of a workload; for a DaemonSet those that can be placed, or 1 if the machines are unknown. */
     int pods(WorkloadSpec workload) {
         return workload.kind() == WorkloadSpec.Kind.GLOBAL && !machines.isEmpty()
-                ? new TrialPlacement(this).result(workload).machines().size()
+                ? placement().result(workload).machines().size()
                 : workload.replicas();
     }
 

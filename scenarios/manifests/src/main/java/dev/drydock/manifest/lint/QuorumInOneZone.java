@@ -35,7 +35,7 @@ final class QuorumInOneZone implements LintRule {
         if (project.isForCompose()) {
             return;
         }
-        TrialPlacement trial = new TrialPlacement(project);
+        TrialPlacement trial = project.placement();
         new QuorumGroups(project).all().forEach(group -> check(group, trial, project, report));
     }
 

@@ -152,11 +152,11 @@ final class UpdateCannotProceed implements LintRule {
     /** The reason why no machine can run another replica while all workloads of the files run; empty if one can. */
     private static String blocked(WorkloadSpec workload, Project project) {
         return refusal(workload, project)
-                .filter(why -> new TrialPlacement(project).result(workload).pending() == 0)
+                .filter(why -> project.placement().result(workload).pending() == 0)
                 .orElse("");
     }
 
     private static Optional<String> refusal(WorkloadSpec workload, Project project) {
-        return project.room().refusal(workload).map(why -> new TrialPlacement(project).explained(workload, why));
+        return project.room().refusal(workload).map(why -> project.placement().explained(workload, why));
     }
 }
