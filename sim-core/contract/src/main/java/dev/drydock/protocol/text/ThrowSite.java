@@ -27,7 +27,10 @@ public final class ThrowSite {
 
     /** Returns the message of an exception and its place, as in {@code no leader, at my.Raft.step(Raft.java:12)}. */
     public static String message(Throwable thrown) {
-        String message = thrown.getMessage() == null ? "it has no message" : thrown.getMessage();
+        String message = thrown.getMessage();
+        if (message == null) {
+            message = thrown.getCause() == null ? "it has no message" : "caused by " + thrown.getCause();
+        }
         String place = suffix(thrown);
         return (message.endsWith(".") && !place.isEmpty() ? message.substring(0, message.length() - 1) : message)
                 + place;
