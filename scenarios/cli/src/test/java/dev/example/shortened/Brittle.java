@@ -12,6 +12,7 @@ import dev.drydock.protocol.Start;
 import dev.drydock.protocol.guest.Guest;
 import dev.drydock.protocol.guest.GuestProvider;
 import dev.drydock.protocol.guest.Host;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.slf4j.Logger;
@@ -23,8 +24,14 @@ public final class Brittle implements GuestProvider<Brittle.Options> {
     private static final Logger LOG = LoggerFactory.getLogger(Brittle.class);
 
     public record Options(
-            @About("Where it throws.") String fails,
+            @About("Where it throws; several places are joined by +.")
+            String fails,
+
             @About("The term that every node leads.") int term) {}
+
+    private static final class Settings {
+        static final int PORT = Integer.parseInt("eighty");
+    }
 
     private record Booted() implements JournalRecord {
         @Override
@@ -54,8 +61,15 @@ public final class Brittle implements GuestProvider<Brittle.Options> {
     }
 
     private static void pass(Options options, String place) {
-        if (options.fails().equals(place)) {
-            throw place.equals("timer") ? new Error(place) : new AssertionError(place);
+        if (List.of(options.fails().split("\\+", -1)).contains(place)) {
+            switch (place) {
+                case "timer" -> throw new Error(place);
+                case "anonymous" -> throw new IllegalStateException(place) {};
+                case "initializer" -> LOG.info("port {}", Settings.PORT);
+                // On a line of its own, because a story tells exceptions apart by their class and line.
+                case "close" -> throw new Error("close");
+                default -> throw new AssertionError(place);
+            }
         }
     }
 
@@ -67,6 +81,8 @@ public final class Brittle implements GuestProvider<Brittle.Options> {
         // Libraries cast a logger to their backend's class, to set its level.
         ((NOPLogger) LOG).info("hidden");
         pass(options, start.journal().isEmpty() ? "start" : "restart");
+        pass(options, "anonymous");
+        pass(options, "initializer");
         host.persist(new Booted());
         host.note(new Note.RoleChanged(Role.LEADER, options.term()));
         host.send(start.members().getLast(), UUID.randomUUID());
@@ -77,6 +93,11 @@ public final class Brittle implements GuestProvider<Brittle.Options> {
 
             @Override
             public void receive(NodeId from, Object message) {}
+
+            @Override
+            public void close() {
+                pass(options, "close");
+            }
 
             @Override
             public void request(ClientRequest request) {

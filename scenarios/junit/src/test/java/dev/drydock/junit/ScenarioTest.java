@@ -248,6 +248,23 @@ class ScenarioTest {
         assertThat(failures(run(OfAUser.class))).singleElement().asString().contains(" --plugin ");
     }
 
+    static final class OfAGuest {
+        @Scenario("all-lead.yaml")
+        void breaksAnInvariant() {}
+
+        @Scenario(value = "all-lead.yaml", set = "workload={ arrivals: { poisson: 50/s } }")
+        void throwsAnException() {}
+    }
+
+    @Test
+    void namesThePlaceOfAGuestInTheCommand() {
+        assertThat(failures(run(OfAGuest.class)))
+                .allMatch(message -> message.contains(" --plugin "))
+                .satisfiesExactlyInAnyOrder(
+                        message -> assertThat(message).contains("Election Safety"),
+                        message -> assertThat(message).contains("IllegalStateException: no requests"));
+    }
+
     static final class OneTrial {
         @Scenario(value = "crash.yaml", trial = 3)
         void third(ScenarioResult alone) {

@@ -54,6 +54,23 @@ class RewritingTest {
                 .newInstance();
     }
 
+    private static ClassLoader without(Class<?> missing) {
+        return new ClassLoader(missing.getClassLoader()) {
+            @Override
+            public URL getResource(String name) {
+                return name.equals(missing.getName().replace('.', '/') + ".class") ? null : super.getResource(name);
+            }
+
+            @Override
+            public Class<?> loadClass(String name) throws ClassNotFoundException {
+                if (name.equals(missing.getName())) {
+                    throw new ClassNotFoundException(name);
+                }
+                return super.loadClass(name);
+            }
+        };
+    }
+
     private static VirtualProcess process(long seed) {
         return new VirtualProcess(seed, () -> 42, () -> 42_000_000);
     }
@@ -194,6 +211,8 @@ class RewritingTest {
                 "override",
                 "quietly",
                 "interrupted",
+                "behind a checked exception",
+                "without an optional class",
                 "latch",
                 "semaphore",
                 "barrier",
@@ -202,7 +221,7 @@ class RewritingTest {
             })
     @SuppressWarnings("unchecked") // The type of Blocking.
     void aBlockingCallIsRefusedOnlyIfItMustWait(String what) throws ReflectiveOperationException {
-        var calls = (BiConsumer<String, Boolean>) rewritten(Blocking.class, RewritingTest.class.getClassLoader());
+        var calls = (BiConsumer<String, Boolean>) rewritten(Blocking.class, without(Blocking.Metrics.class));
 
         process(1).run(() -> calls.accept(what, true));
         assertThatThrownBy(() -> process(1).run(() -> calls.accept(what, false)))

@@ -10,6 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -22,6 +23,20 @@ public final class Blocking implements BiConsumer<String, Boolean> {
     private interface Promise extends Future<String> {}
 
     private static final class Plain extends CompletableFuture<String> implements Promise {}
+
+    /** Stands for a class of an optional dependency. */
+    public interface Metrics {}
+
+    /** Reflection cannot list its methods without {@link Metrics}. */
+    public static final class Metered extends Semaphore {
+        private static final long serialVersionUID = 1;
+
+        Metered(int permits) {
+            super(permits);
+        }
+
+        public void reportTo(Metrics metrics) {}
+    }
 
     private static final class Lazy extends CompletableFuture<String> {
         private final boolean completes;
@@ -44,8 +59,13 @@ public final class Blocking implements BiConsumer<String, Boolean> {
         try {
             var unused = call(what, ready);
         } catch (Exception e) {
-            throw new IllegalStateException(e);
+            Blocking.<RuntimeException>throwUndeclared(e);
         }
+    }
+
+    @SuppressWarnings("unchecked") // As Kotlin and Scala do.
+    private static <E extends Exception> void throwUndeclared(Exception checked) throws E {
+        throw (E) checked;
     }
 
     private static Object call(String what, boolean ready) throws Exception {
@@ -80,6 +100,12 @@ public final class Blocking implements BiConsumer<String, Boolean> {
                     yield "";
                 }
             }
+            case "behind a checked exception" -> {
+                var task = new FutureTask<>(queue::take);
+                task.run();
+                yield task.get();
+            }
+            case "without an optional class" -> new Metered(ready ? 1 : 0).tryAcquire(1, NANOSECONDS);
             case "latch" -> new CountDownLatch(ready ? 0 : 1).await(1, NANOSECONDS);
             case "semaphore" -> new Semaphore(2).tryAcquire(ready ? 2 : 3, 1, NANOSECONDS);
             case "barrier" -> new CyclicBarrier(ready ? 1 : 2).await();

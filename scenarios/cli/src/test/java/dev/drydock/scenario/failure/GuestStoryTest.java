@@ -18,8 +18,10 @@ import dev.example.shortened.Brittle;
 import dev.example.shortened.Flood;
 import dev.example.shortened.SmallRaft;
 import dev.example.workloads.StoreProvider;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -130,17 +132,7 @@ class GuestStoryTest {
                 .asString()
                 .contains("The final reads get", "an empty set from n", "the value 1 from n");
 
-        InputStream keyboard = System.in;
-        System.setIn(InputStream.nullInputStream());
-        Done played;
-        try {
-            played = drydock(Stream.concat(
-                            Stream.of("play", out().file("failure.yaml")),
-                            Stream.of(story().playOptions().strip().split(" ")))
-                    .toArray());
-        } finally {
-            System.setIn(keyboard);
-        }
+        Done played = playTheStory("");
         assertThat(story().playOptions()).startsWith(" --trial 1 --at ");
         assertThat(played.status()).as(played.err()).isZero();
         assertThat(played.out().replaceAll("\\s+", " "))
@@ -152,6 +144,7 @@ class GuestStoryTest {
     @CsvSource({
         "start, 0 requests and 0 faults, 0.000 s",
         "restart, 0 requests and 1 fault, n1 restarts",
+        "close, 0 requests and 0 faults, ends with an exception",
         "timer, 0 requests and 0 faults, 1.500 s",
         "request3, 3 requests and 0 faults, never learns the outcome"
     })
@@ -163,6 +156,41 @@ class GuestStoryTest {
         assertThat(out().file("node-logs/stopped/n1.log")).content().contains("n1 begins");
         ScenarioRun again = read(Files.readString(out().file("failure.yaml")));
         assertThatThrownBy(again::run).hasMessageContaining("Error: " + place);
+    }
+
+    @ParameterizedTest
+    @Tag("simulation")
+    @CsvSource({
+        "request1+close, threw AssertionError: request1, request1",
+        "anonymous, threw dev.example.shortened.Brittle$1: anonymous, anonymous",
+        "initializer, NumberFormatException: For input string: \"eighty\", Settings.<clinit>"
+    })
+    void theRunAndItsStoryNameTheFirstException(String places, String inRun, String inStory) throws IOException {
+        Done done = run(BRITTLE.replace("OPTION", "fails: " + places));
+
+        assertThat(done.status()).as(done.err()).isEqualTo(1);
+        assertThat(done.err().replaceAll("\\s+", " "))
+                .containsSubsequence("This breaks the check 'no exception'", inStory, "Failed: trial 1", inRun);
+    }
+
+    @ParameterizedTest
+    @Tag("simulation")
+    @CsvSource({"close, close", "request1+close, request1"})
+    void exploreReportsTheFirstExceptionAsJson(String places, String first) {
+        Done done = drydock("explore", "brittle", "fails=" + places, "--random", "--json");
+
+        assertThat(done.status()).isEqualTo(1);
+        assertThat(done.json().at("/violation/detail").asString()).contains("Error: " + first);
+    }
+
+    @Test
+    void aRepeatedTrialKeepsItsTraceUpToAnException() throws IOException {
+        Path file = Files.writeString(folder.resolve("s.yaml"), BRITTLE.replace("OPTION", "fails: restart"));
+        Done done = drydock("run", file, "--trial", 1, "--out", out().path());
+
+        assertThat(done.status()).isEqualTo(1);
+        assertThat(done.err()).contains("Trace: " + out().file(RunFolder.TRACE));
+        assertThat(out().file(RunFolder.TRACE)).content().containsSubsequence("n2 begins", "CRASH", "n2 begins");
     }
 
     @Test
@@ -183,6 +211,8 @@ class GuestStoryTest {
         String two = BRITTLE.replace("OPTION", "term: 1") + "expect: [invariants]";
         run(two);
         assertThat(storyThatFails("Election Safety").faults()).isEmpty();
+        assertThat(playTheStory("back\nback\n").out())
+                .containsSubsequence("n2 boots", "Election Safety is broken", "n1 boots");
 
         assertThat(run(Files.readString(out().file("failure.yaml"))
                                 .replace("term: 1", "term: 0")
@@ -459,6 +489,19 @@ class GuestStoryTest {
     private Done run(String scenario) throws IOException {
         Path file = Files.writeString(folder.resolve("s.yaml"), scenario);
         return drydock("run", file, "--out", out().path(), "--no-report", "--jobs", 1, "--story-time", "1h");
+    }
+
+    private Done playTheStory(String typed) {
+        InputStream keyboard = System.in;
+        System.setIn(new ByteArrayInputStream(typed.getBytes(StandardCharsets.UTF_8)));
+        try {
+            return drydock(Stream.concat(
+                            Stream.of("play", out().file("failure.yaml")),
+                            Stream.of(story().playOptions().strip().split(" ")))
+                    .toArray());
+        } finally {
+            System.setIn(keyboard);
+        }
     }
 
     private Done drydock(Object... words) {
