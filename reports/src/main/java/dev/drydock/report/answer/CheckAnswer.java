@@ -1,13 +1,13 @@
 package dev.drydock.report.answer;
 
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Checks;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.report.wording.SettingWords;
-import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +71,7 @@ final class CheckAnswer {
             String evidence = (history && held.size() == 1 ? ", so no client saw a lost write or a stale read" : "")
                     + " (" + (history ? operations(run) : "") + CountText.grouped(Variants.trialsDone(run), "trial")
                     + ")";
-            others.add(Words.listed(held, "and")
+            others.add(ListText.of(held, "and")
                     + (withEvidence ? evidence : history && held.size() == 1 ? ", so no write was lost" : ""));
         }
         return String.join("; ", others);

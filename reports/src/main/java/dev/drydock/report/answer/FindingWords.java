@@ -1,6 +1,7 @@
 package dev.drydock.report.answer;
 
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
@@ -348,7 +349,7 @@ record FindingWords(Question question, Selection chosen) {
     }
 
     private static String noValue(Explanation.Unmeasured found) {
-        return "no trial has a value for " + Words.listed(found.names(), "or")
-                + (found.ofGroup().isEmpty() ? "" : "; for a group, ask for " + Words.listed(found.ofGroup(), "or"));
+        return "no trial has a value for " + ListText.of(found.names(), "or")
+                + (found.ofGroup().isEmpty() ? "" : "; for a group, ask for " + ListText.of(found.ofGroup(), "or"));
     }
 }

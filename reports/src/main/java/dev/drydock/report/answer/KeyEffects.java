@@ -1,12 +1,12 @@
 package dev.drydock.report.answer;
 
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.wording.MoreTrialsWords;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.Effect;
 import dev.drydock.verdict.Losses;
 import dev.drydock.verdict.Margin;
@@ -53,7 +53,7 @@ final class KeyEffects {
         List<String> clauses = new ArrayList<>();
         for (Map.Entry<Effect.Kind, List<String>> entry : keys.entrySet()) {
             List<String> names = entry.getValue();
-            String which = Words.listed(names, "and");
+            String which = ListText.of(names, "and");
             boolean one = names.size() == 1;
             String losses = names.stream().anyMatch(changingLosses::contains)
                     ? (one ? ", but changes" : ", but change") + " the losses"
@@ -72,7 +72,7 @@ final class KeyEffects {
                             names.stream().filter(changingLosses::contains).toList();
                     String open = losing.isEmpty()
                             ? "the trials are too few to " + question
-                            : Words.listed(losing, "and") + (losing.size() == 1 ? " changes" : " change")
+                            : ListText.of(losing, "and") + (losing.size() == 1 ? " changes" : " change")
                                     + " the losses, but " + (one ? "its effect" : "the effect of " + which)
                                     + " on this measure needs more trials";
                     clauses.add(open + " (try " + advice + ")");

@@ -1,5 +1,6 @@
 package dev.drydock.report.answer;
 
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
@@ -112,7 +113,7 @@ final class SearchAnswer {
             case BOUNDARY -> "holds " + boundary(series, 0, key);
             case SEVERAL_BOUNDARIES ->
                 "is not monotonic, so there is no single boundary: it holds "
-                        + Words.listed(
+                        + ListText.of(
                                 IntStream.range(0, series.boundaries().size())
                                         .mapToObj(i -> boundary(series, i, i == 0 ? key : ""))
                                         .toList(),

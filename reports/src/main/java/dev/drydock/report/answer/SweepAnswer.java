@@ -1,5 +1,6 @@
 package dev.drydock.report.answer;
 
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.RunRecord;
@@ -143,7 +144,7 @@ final class SweepAnswer {
     private String values(List<Result> results) {
         String subject = MeasureWords.subject(run, measure);
         if (results.size() <= (VariantNames.keys(run).size() == 1 ? MOST_LISTED : 2)) {
-            return subject + " was " + Words.listed(stated(results), "and");
+            return subject + " was " + ListText.of(stated(results), "and");
         }
         // "The power of two choices" asks for that variant, wherever it ranks.
         List<Result> titled = results.subList(1, results.size() - 1).stream()
@@ -151,7 +152,7 @@ final class SweepAnswer {
                 .toList();
         if (titled.size() == 1) {
             return subject + " was "
-                    + Words.listed(stated(List.of(results.getFirst(), titled.getFirst(), results.getLast())), "and");
+                    + ListText.of(stated(List.of(results.getFirst(), titled.getFirst(), results.getLast())), "and");
         }
         return subject + " ranged from " + String.join(" to ", stated(List.of(results.getFirst(), results.getLast())));
     }

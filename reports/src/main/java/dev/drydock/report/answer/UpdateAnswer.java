@@ -1,5 +1,6 @@
 package dev.drydock.report.answer;
 
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Ending;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
@@ -11,7 +12,6 @@ import dev.drydock.report.wording.Failure;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.RunOutcome;
-import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.UpdateVerdict;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,7 +43,7 @@ public final class UpdateAnswer {
         Status status = UpdateVerdict.status(run, workloads);
         List<String> sentences = new ArrayList<>();
         orchestrators.forEach((clause, names) -> {
-            String text = (names.isEmpty() ? "" : "under " + Words.listed(names, "and") + ", ") + clause + ".";
+            String text = (names.isEmpty() ? "" : "under " + ListText.of(names, "and") + ", ") + clause + ".";
             sentences.add(
                     sentences.isEmpty() && status != Status.HELD
                             ? (status == Status.BROKEN ? "Failed: " : run.interrupted() ? "So far: " : "Undecided: ")

@@ -1,5 +1,6 @@
 package dev.drydock.report.comparison;
 
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Circumstance;
 import dev.drydock.record.Comparing;
 import dev.drydock.record.Measure;
@@ -165,14 +166,14 @@ public final class RankingAnswer {
         if (competing.stream()
                 .flatMap(row -> row.againstBest().stream())
                 .allMatch(pair -> pair.isIdentical() && ranking.relation(pair) == Relation.EQUAL)) {
-            return Words.listed(names(competing.stream()), "and") + " have the same " + measure.phrase() + ": " + value;
+            return ListText.of(names(competing.stream()), "and") + " have the same " + measure.phrase() + ": " + value;
         }
         String superlative = Contests.best(measure) + (ofAll ? "" : " of those that count") + ": " + value;
         if (contest.winner().isPresent()) {
             return best.name() + " has the " + superlative;
         }
         return (competing.getLast().rank() == 1
-                        ? Words.listed(names(competing.stream()), "and") + " are tied so far in the " + measure.phrase()
+                        ? ListText.of(names(competing.stream()), "and") + " are tied so far in the " + measure.phrase()
                                 + ": " + value
                         : best.name() + " seems to have the " + superlative)
                 + ties(ranking, competing, comparison.trials());

@@ -1,6 +1,7 @@
 package dev.drydock.report.comparison;
 
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
@@ -89,7 +90,7 @@ record RankingsAnswer(RunRecord run, List<Contest> contests, int all) {
             return "no clear best";
         }
         return best.size() > 1 || contest.winner().isPresent()
-                ? Words.listed(best, "or")
+                ? ListText.of(best, "or")
                 : best.getFirst() + (competing.size() == 1 ? " (the only one that counts)" : " (not certain)");
     }
 

@@ -1,6 +1,7 @@
 package dev.drydock.report.cure;
 
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.record.Cures;
 import dev.drydock.record.Measure;
@@ -118,7 +119,7 @@ public final class CureWords {
                         cure.caveats().contains(Cures.Caveat.NO_TIMING_MARGIN) ? "later or longer events" : "")
                 .filter(each -> !each.isEmpty())
                 .toList();
-        return lacks.isEmpty() ? "" : "It has no margin for " + Words.listed(lacks, "or") + ".";
+        return lacks.isEmpty() ? "" : "It has no margin for " + ListText.of(lacks, "or") + ".";
     }
 
     /** A cure may change the key that selects its variant. */
@@ -212,10 +213,10 @@ public final class CureWords {
             lastPath = path;
         }
         words.removeIf(String::isEmpty);
-        String with = words.isEmpty() ? "" : "with " + Words.listed(words, "and");
+        String with = words.isEmpty() ? "" : "with " + ListText.of(words, "and");
         return removed.isEmpty()
                 ? with
-                : "without " + Words.listed(removed, "and") + (with.isEmpty() ? "" : " and " + with);
+                : "without " + ListText.of(removed, "and") + (with.isEmpty() ? "" : " and " + with);
     }
 
     private Optional<String> spelled(String keyOrSetting) {

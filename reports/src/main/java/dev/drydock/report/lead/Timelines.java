@@ -1,5 +1,6 @@
 package dev.drydock.report.lead;
 
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.FigureOptions;
 import dev.drydock.record.Measure;
@@ -22,7 +23,6 @@ import dev.drydock.report.figure.Look;
 import dev.drydock.report.figure.Scale;
 import dev.drydock.report.figure.Value;
 import dev.drydock.report.wording.RunOutcome;
-import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.RunVerdict;
 import dev.drydock.verdict.Variants;
 import java.util.ArrayList;
@@ -91,7 +91,7 @@ final class Timelines {
         Shown first = all.getFirst();
         String what = first.quantities.isEmpty() ? "Roles" : first.quantities.getFirst().title;
         Stream<String> numbers = all.stream().map(each -> "trial " + each.trial.number());
-        String trials = Words.listed(numbers.distinct().toList(), "and");
+        String trials = ListText.of(numbers.distinct().toList(), "and");
         Stream<String> named = all.stream().map(each -> CourseFigure.faults(each.trial, ""));
         String heading = named.distinct().count() == 1 ? "Faults: " : "Faults in the first chart: ";
         String details = "From " + trials + ". " + CourseFigure.faults(first.trial, heading);

@@ -1,12 +1,12 @@
 package dev.drydock.report.live;
 
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Circumstance;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveComparison.Ranking;
 import dev.drydock.record.LiveComparison.Status;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Verdict;
-import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.LiveMeasure;
 import dev.drydock.verdict.RunVerdict;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
             MoreTrials more = MoreTrials.toDecide(keys, comparison);
             int trials = comparison.variants().getFirst().measuredTrials();
             sentences.add((trials == 1 ? "One trial is" : trials + " trials are") + " too few to judge "
-                    + Words.listed(open, "and")
+                    + ListText.of(open, "and")
                     + "; " + more.live()
                     + (more.enough() ? " should be enough" : " will decide more, though perhaps not all")
                     + ", in about " + more.minutes(live) + " min:");
@@ -90,7 +90,7 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
     }
 
     private static Optional<String> phrases(List<LiveMeasure> keys, Status status) {
-        return Optional.of(named(keys, status)).filter(some -> !some.isEmpty()).map(some -> Words.listed(some, "and"));
+        return Optional.of(named(keys, status)).filter(some -> !some.isEmpty()).map(some -> ListText.of(some, "and"));
     }
 
     private static List<String> named(List<LiveMeasure> keys, Status status) {

@@ -1,8 +1,8 @@
 package dev.drydock.report.pair;
 
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Measure;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.pair.TrialMatch;
 import dev.drydock.verdict.pair.VariantTrials;
 import dev.drydock.verdict.pair.VerdictPair;
@@ -34,7 +34,7 @@ public final class MatchWords {
     private static String words(VariantTrials.Checks checks) {
         return checks.notHeld().isEmpty()
                 ? "all held"
-                : Words.listed(checks.notHeld(), "and") + (checks.broken() ? " broken" : " not checked");
+                : ListText.of(checks.notHeld(), "and") + (checks.broken() ? " broken" : " not checked");
     }
 
     private static String words(double value, Measure measure) {

@@ -1,6 +1,7 @@
 package dev.drydock.report.sweep;
 
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.FigureOptions;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
@@ -9,7 +10,6 @@ import dev.drydock.record.VariantRecord;
 import dev.drydock.report.figure.Labels;
 import dev.drydock.report.figure.Scale;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.Words;
 import dev.drydock.verdict.SweptAxis;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +84,7 @@ public record AxisLabels(SweptAxis axis) {
                 .toList();
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of("along with " + axis.name() + ", " + Words.listed(names, "and") + " "
+                : Optional.of("along with " + axis.name() + ", " + ListText.of(names, "and") + " "
                         + CountText.form(names.size(), "changes", "change") + " too");
     }
 }

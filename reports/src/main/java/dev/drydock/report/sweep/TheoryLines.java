@@ -1,12 +1,12 @@
 package dev.drydock.report.sweep;
 
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.KnownValue;
 import dev.drydock.record.Measure;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.figure.Line;
 import dev.drydock.report.figure.Look;
 import dev.drydock.report.figure.Value;
-import dev.drydock.report.wording.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -88,8 +88,8 @@ public final class TheoryLines {
                 .toList();
         return models.isEmpty()
                 ? ""
-                : "Theory is that of " + Words.listed(models, "and")
-                        + (covered.size() < curves.size() ? ", for " + Words.listed(covered, "and") + " only" : "")
+                : "Theory is that of " + ListText.of(models, "and")
+                        + (covered.size() < curves.size() ? ", for " + ListText.of(covered, "and") + " only" : "")
                         + ", computed at the simulated points. "
                         + (bare
                                 ? "Where it is exact, the line is the theory, and markers with error bars are the simulation. "

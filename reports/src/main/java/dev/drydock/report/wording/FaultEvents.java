@@ -1,5 +1,6 @@
 package dev.drydock.report.wording;
 
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Disruption;
 import dev.drydock.record.FaultBand;
 import java.util.List;
@@ -25,7 +26,7 @@ public final class FaultEvents {
 
     private static List<String> texts(FaultBand band, boolean lasts) {
         Disruption fault = band.disruption();
-        String who = fault.nodes().isEmpty() ? "" : Words.listed(fault.nodes(), "and");
+        String who = fault.nodes().isEmpty() ? "" : ListText.of(fault.nodes(), "and");
         boolean one = fault.nodes().size() == 1;
         String restart = who + (one ? " restarts." : " restart.");
         return switch (who.isEmpty() ? "" : fault.kind()) {

@@ -1,6 +1,7 @@
 package dev.drydock.report.wording;
 
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Bottleneck;
 import dev.drydock.record.Expectation;
 import dev.drydock.record.RunRecord;
@@ -84,7 +85,7 @@ public final class RunOutcome {
         List<String> tiers =
                 Bottlenecks.of(variant).stream().map(Bottleneck::tier).toList();
         return Optional.of(
-                        "There is no steady state" + (tiers.isEmpty() ? "" : " in " + Words.listed(tiers, "and")) + ".")
+                        "There is no steady state" + (tiers.isEmpty() ? "" : " in " + ListText.of(tiers, "and")) + ".")
                 .filter(any -> Overload.isAnywhere(variant));
     }
 

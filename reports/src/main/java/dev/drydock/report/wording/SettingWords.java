@@ -1,6 +1,7 @@
 package dev.drydock.report.wording;
 
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
@@ -98,7 +99,7 @@ public final class SettingWords {
 
     private String alternatives(String key, List<String> values) {
         return VariantNames.named(
-                run, key, Words.listed(values.stream().map(VariantNames::shown).toList(), "or"));
+                run, key, ListText.of(values.stream().map(VariantNames::shown).toList(), "or"));
     }
 
     /** A named point needs only its name. */

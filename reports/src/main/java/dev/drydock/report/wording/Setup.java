@@ -62,7 +62,7 @@ public final class Setup {
         List<String> all = new ArrayList<>();
         RunSetup.Group group = run.setup().group();
         if (group != null && !group.protocols().isEmpty()) {
-            all.add(Words.listed(group.protocols().stream().map(Setup::protocol).toList(), "or")
+            all.add(ListText.of(group.protocols().stream().map(Setup::protocol).toList(), "or")
                     + listed(group.counts())
                             .map(count -> " with "
                                     + listed(group.shards())
@@ -96,7 +96,7 @@ public final class Setup {
                         shares("reorders ", group.reorder())))
                 .flatMap(Optional::stream)
                 .toList();
-        return faults.isEmpty() ? Optional.empty() : Optional.of(Words.listed(faults, "and") + " of the messages");
+        return faults.isEmpty() ? Optional.empty() : Optional.of(ListText.of(faults, "and") + " of the messages");
     }
 
     private static Optional<String> shares(String verb, List<Double> shares) {
@@ -121,6 +121,6 @@ public final class Setup {
                 .filter(all -> !all.isEmpty())
                 .map(all -> all.size() > MOST_NAMED + 1
                         ? String.join(", ", all.subList(0, MOST_NAMED)) + " or " + (all.size() - MOST_NAMED) + " others"
-                        : Words.listed(all, "or"));
+                        : ListText.of(all, "or"));
     }
 }

@@ -9,11 +9,6 @@ import java.util.List;
 public final class Words {
     private Words() {}
 
-    /** Joins items as in a sentence: {@code a, b and c} with the word {@code and}. */
-    public static String listed(List<String> items, String word) {
-        return ListText.of(items, word);
-    }
-
     /** Returns what a range is, in brackets after a blank: {@code (95 % interval 1.8 to 2.3 s)}; nothing without one. */
     public static String interval(Estimate mean, Measure.Unit unit) {
         Estimate possible =

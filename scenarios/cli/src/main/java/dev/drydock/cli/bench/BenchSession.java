@@ -3,6 +3,7 @@ package dev.drydock.cli.bench;
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.cli.terminal.Interruption;
 import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.regression.Build;
 import dev.drydock.regression.build.Baseline;
 import dev.drydock.regression.build.Builds;
@@ -12,7 +13,6 @@ import dev.drydock.regression.comparison.TimeBudget;
 import dev.drydock.regression.decision.DecisionRule;
 import dev.drydock.regression.history.ResultFile;
 import dev.drydock.regression.profile.Reasons;
-import dev.drydock.report.wording.Words;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -156,7 +156,7 @@ final class BenchSession {
             shorter.add("-f " + DecisionRule.DEFAULT_MIN_PAIRS);
         }
         shorter.add("--budget");
-        String hint = "; " + Words.listed(shorter, "or") + " reduces that";
+        String hint = "; " + ListText.of(shorter, "or") + " reduces that";
         return Optional.of(
                 benchmarks + " benchmarks take about " + BenchWords.roughly(benchmarks * pairs * pairSeconds) + hint);
     }

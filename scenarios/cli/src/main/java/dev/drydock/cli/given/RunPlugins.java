@@ -2,8 +2,8 @@ package dev.drydock.cli.given;
 
 import dev.drydock.cli.terminal.Console;
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.files.InputIndex.Entry;
-import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.Protocols;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,7 +48,7 @@ public record RunPlugins(GivenRun run) {
         List<String> names = names();
         return names.size() > MOST_NAMED
                 ? names.size() + " plug-ins, from " + names.getFirst() + " to " + names.getLast()
-                : "the " + CountText.noun(names.size(), "plug-in") + " " + Words.listed(names, "and");
+                : "the " + CountText.noun(names.size(), "plug-in") + " " + ListText.of(names, "and");
     }
 
     /** Says which {@code --plugin} to give; empty if the run had none. */

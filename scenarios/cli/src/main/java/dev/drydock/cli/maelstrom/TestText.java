@@ -1,6 +1,7 @@
 package dev.drydock.cli.maelstrom;
 
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.protocol.workload.WorkloadKind;
 import dev.drydock.record.Checks;
 import dev.drydock.record.Circumstance;
@@ -312,7 +313,7 @@ record TestText(TestOptions test, RunRecord run, TextStyle style) {
                 .toList();
         return keys.stream()
                 .findFirst()
-                .map(first -> Words.listed(keys, "and") + (keys.size() == 1 ? " is a key" : " are keys")
+                .map(first -> ListText.of(keys, "and") + (keys.size() == 1 ? " is a key" : " are keys")
                         + " of the scenario file that this test wrote. To change " + (keys.size() == 1 ? "it" : "one")
                         + ", add --set " + first + "=VALUE to the drydock run below.");
     }

@@ -4,6 +4,7 @@ import dev.drydock.live.orchestration.StartCosts;
 import dev.drydock.live.orchestration.TimelineComparison;
 import dev.drydock.live.orchestration.TimelineComparison.Step;
 import dev.drydock.live.orchestration.UpdateProgress;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
@@ -13,7 +14,6 @@ import dev.drydock.report.block.Screen;
 import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.block.Tables;
 import dev.drydock.report.text.TextStyle;
-import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.placed.PlacedOutcome;
 import dev.drydock.scenario.placed.PlacedOutcome.Part;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ final class PlacedText {
                 .toList();
         return outcome.holds()
                 ? "The engine behaved as the model predicts."
-                : "Failed: the model is off" + (off.isEmpty() ? "." : " for " + Words.listed(off, "and") + ".");
+                : "Failed: the model is off" + (off.isEmpty() ? "." : " for " + ListText.of(off, "and") + ".");
     }
 
     /** Says how the update of {@code drydock rollout} ended on the engine, and whether the model predicted that. */

@@ -4,8 +4,8 @@ import dev.drydock.manifest.LuckText;
 import dev.drydock.orchestrator.placement.BlastRadius.Loss;
 import dev.drydock.orchestrator.placement.ContainerLayout;
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.report.wording.RunOutcome;
-import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.WorkloadNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +70,7 @@ record PlaceAnswer(List<Placed> judged, boolean needsAreKnown) {
                 .distinct()
                 .toList();
         return " But " + WorkloadNames.of(policies) + CountText.form(policies.size(), " ignores ", " ignore ")
-                + Words.listed(rules, "and") + ", so more machines may be needed.";
+                + ListText.of(rules, "and") + ", so more machines may be needed.";
     }
 
     private String unit() {
@@ -205,6 +205,6 @@ record PlaceAnswer(List<Placed> judged, boolean needsAreKnown) {
         if (!loss.down().isEmpty()) {
             effects.add("takes down all of " + WorkloadNames.of(loss.down()));
         }
-        return "the loss of " + BlastText.domain(loss) + " " + Words.listed(effects, "and");
+        return "the loss of " + BlastText.domain(loss) + " " + ListText.of(effects, "and");
     }
 }

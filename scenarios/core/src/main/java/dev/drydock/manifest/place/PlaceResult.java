@@ -16,7 +16,7 @@ import dev.drydock.orchestrator.swarm.SwarmFactory;
 import dev.drydock.orchestrator.swarm.SwarmPlacement;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.protocol.placement.PlacementPolicyProvider;
-import dev.drydock.report.wording.Words;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.scenario.Deployed.Chosen;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.sim.orchestration.Course;
@@ -115,7 +115,7 @@ record PlaceResult(
 
     /** Returns the rules that it ignores, to follow that verb. */
     String ignoredRules() {
-        return Words.listed(ignored, "and");
+        return ListText.of(ignored, "and");
     }
 
     String machineName(int number) {

@@ -1,12 +1,12 @@
 package dev.drydock.manifest.rollout;
 
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.servers.WorkloadsSection;
-import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.run.ScenarioRun;
 import dev.drydock.sim.container.ContainerSpec;
@@ -87,7 +87,7 @@ record MissingReplicas(String orchestrator, WorkloadSpec workload, double missin
         orchestrators.forEach((text, names) ->
                 sentences.add((names.size() == record.variants().size()
                                 ? "Replicas"
-                                : "Under " + Words.listed(names, "and") + ", replicas")
+                                : "Under " + ListText.of(names, "and") + ", replicas")
                         + text));
         sentences.addAll(skews);
         return sentences;

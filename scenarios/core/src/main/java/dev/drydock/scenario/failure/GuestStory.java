@@ -3,6 +3,7 @@ package dev.drydock.scenario.failure;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.guest.GuestFailure;
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Checks;
 import dev.drydock.record.NodeNaming;
 import dev.drydock.record.RunRecord;
@@ -12,7 +13,6 @@ import dev.drydock.record.Verdict;
 import dev.drydock.record.Violation;
 import dev.drydock.report.player.PlayerCommand;
 import dev.drydock.report.wording.Failure;
-import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.failure.Shortening.Failing;
@@ -238,7 +238,7 @@ public record GuestStory(Scenario scenario, Protocols protocols, TrialRecord tri
                 + CountText.of(plot.nodes(), "node") + ", "
                 + CountText.grouped(plot.requests().size(), "request") + " and "
                 + CountText.grouped(plot.faults().size(), "fault") + "."
-                + (kept.isEmpty() ? "" : " It keeps the scenario's " + Words.listed(kept, "and") + ".")
+                + (kept.isEmpty() ? "" : " It keeps the scenario's " + ListText.of(kept, "and") + ".")
                 + (plot.nodes() == count()
                         ? ""
                         : " Its nodes are numbered anew, and do not match those of " + name + ".")

@@ -1,10 +1,10 @@
 package dev.drydock.scenario.failure;
 
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.protocol.text.ShortText;
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.FaultBand;
 import dev.drydock.record.files.RunFolder;
-import dev.drydock.report.wording.Words;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
@@ -52,7 +52,7 @@ public final class LostRequest {
                 .map(LostRequest::fault)
                 .toList();
         if (!during.isEmpty()) {
-            return " That was during " + Words.listed(during, "and") + ".";
+            return " That was during " + ListText.of(during, "and") + ".";
         }
         return all.stream()
                 .filter(fault -> fault.fromNanos() > sent)

@@ -5,6 +5,7 @@ import dev.drydock.protocol.Command;
 import dev.drydock.protocol.CommandText;
 import dev.drydock.protocol.KeyValueCommand;
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.protocol.text.ShortText;
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.Action;
@@ -16,7 +17,6 @@ import dev.drydock.record.Outcome;
 import dev.drydock.record.ShortStory;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.report.wording.FaultEvents;
-import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.failure.Shortening.Failing;
 import dev.drydock.scenario.program.ProgramMessage;
 import dev.drydock.scenario.program.ProgramMessage.ServiceCall;
@@ -182,7 +182,7 @@ final class StoryWords {
         byNode.forEach((node, answer) ->
                 byAnswer.computeIfAbsent(answer, any -> new ArrayList<>()).add(node));
         List<String> reads = new ArrayList<>();
-        byAnswer.forEach((answer, nodes) -> reads.add(answer + " from " + Words.listed(nodes, "and")));
+        byAnswer.forEach((answer, nodes) -> reads.add(answer + " from " + ListText.of(nodes, "and")));
         if (!reads.isEmpty()) {
             String request = exchanges.get(listed).request();
             long began = exchanges.get(listed).invokedNanos();

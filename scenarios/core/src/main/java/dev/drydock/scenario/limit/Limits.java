@@ -1,13 +1,13 @@
 package dev.drydock.scenario.limit;
 
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Measure;
 import dev.drydock.record.Measures;
 import dev.drydock.record.ModelLimit;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.report.wording.SettingWords;
-import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Variant;
 import dev.drydock.scenario.WorkloadNames;
@@ -65,7 +65,7 @@ public final class Limits {
         found.forEach((limit, where) -> limits.add(new ModelLimit(
                 limit.id(), words(where, begun), limit.text(), limit.topic().page())));
         SortedMap<String, String> systems = new TreeMap<>();
-        versions.forEach((system, all) -> systems.put(system, Words.listed(List.copyOf(all), "and")));
+        versions.forEach((system, all) -> systems.put(system, ListText.of(List.copyOf(all), "and")));
         return run.modelled(limits, systems);
     }
 

@@ -1,7 +1,7 @@
 package dev.drydock.scenario.remark;
 
 import dev.drydock.protocol.balance.Policy.Weights;
-import dev.drydock.report.wording.Words;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +50,7 @@ final class ComparedWeights {
             if (seen.used && !seen.ignoring.isEmpty()) {
                 remarks.add(new Remark(
                         key + ".servers.groups",
-                        "has weights that have no effect with " + Words.listed(List.copyOf(seen.ignoring), "or"),
+                        "has weights that have no effect with " + ListText.of(List.copyOf(seen.ignoring), "or"),
                         seen.ignoring.contains("round-robin")
                                 ? "the round robin of Envoy, nginx and HAProxy is weighted-round-robin"
                                 : "keep that in mind when you compare"));

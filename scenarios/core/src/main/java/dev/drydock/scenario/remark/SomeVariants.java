@@ -1,7 +1,7 @@
 package dev.drydock.scenario.remark;
 
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.VariantNames;
-import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.Variant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -67,7 +67,7 @@ final class SomeVariants {
                     .allMatch(number -> some.contains(number) == values.contains(value(variants.get(number), key)));
             if (decides && values.size() <= MOST_NAMED && !values.contains("")) {
                 return key.substring(key.lastIndexOf('.') + 1) + " = "
-                        + Words.listed(values.stream().map(VariantNames::shown).toList(), "or");
+                        + ListText.of(values.stream().map(VariantNames::shown).toList(), "or");
             }
         }
         return String.join("; with ", names.subList(0, Math.min(MOST_NAMED, names.size())))

@@ -119,7 +119,7 @@ public final class Assumptions {
         services.forEach((name, own) ->
                 names.computeIfAbsent(own, any -> new ArrayList<>()).add(name));
         return names.entrySet().stream()
-                .map(each -> Words.listed(each.getValue(), "and")
+                .map(each -> ListText.of(each.getValue(), "and")
                         + (each.getKey().isEmpty() ? "" : " of " + Words.few(List.copyOf(each.getKey()))));
     }
 

@@ -1,6 +1,7 @@
 package dev.drydock.scenario.run;
 
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.Expectation;
@@ -14,7 +15,6 @@ import dev.drydock.record.course.MessageMeasures;
 import dev.drydock.report.wording.LeftOutWords;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
-import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.EntryMeasures;
 import dev.drydock.scenario.Expect;
 import dev.drydock.sim.service.spec.ServiceSpec;
@@ -73,7 +73,7 @@ record BoundWords(BoundJudge judge, List<ServiceSpec> services) {
             return "";
         }
         return "; also holds in "
-                + (others.size() > MAX_NAMED ? others.size() + " others" : Words.listed(others, "and"));
+                + (others.size() > MAX_NAMED ? others.size() + " others" : ListText.of(others, "and"));
     }
 
     private String detail(Ruling ruling) {

@@ -4,8 +4,8 @@ import dev.drydock.live.conduct.Member;
 import dev.drydock.live.fleet.ProcessAddress;
 import dev.drydock.live.plan.SystemPart;
 import dev.drydock.protocol.InputException;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.raft.RaftOptions;
-import dev.drydock.report.wording.Words;
 import dev.drydock.sim.cluster.ClusterSpec;
 import dev.drydock.sim.fault.Fault;
 import dev.drydock.sim.fault.FaultSpec;
@@ -110,7 +110,7 @@ record RealNodes(String system, boolean linked, String linkRemedy) {
                 .sorted(Comparator.comparing(kind -> kind.traits().onRealNodes()))
                 .map(RandomFault::text)
                 .toList();
-        return Words.listed(kinds, "or");
+        return ListText.of(kinds, "or");
     }
 
     private void require(Fault fault) {

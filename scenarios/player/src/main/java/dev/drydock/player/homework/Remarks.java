@@ -3,7 +3,7 @@ package dev.drydock.player.homework;
 import dev.drydock.player.homework.Grade.Remark;
 import dev.drydock.player.story.Passage;
 import dev.drydock.protocol.text.CountText;
-import dev.drydock.report.wording.Words;
+import dev.drydock.protocol.text.ListText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -106,7 +106,7 @@ final class Remarks {
         List<String> names = lines.stream().sorted().map(String::valueOf).toList();
         String text = names.size() > MOST_NAMED
                 ? names.size() + " lines " + many + " (the first is line " + names.getFirst() + ")"
-                : CountText.form(names.size(), "line ", "lines ") + Words.listed(names, "and") + " "
+                : CountText.form(names.size(), "line ", "lines ") + ListText.of(names, "and") + " "
                         + CountText.form(names.size(), one, many);
         remarks.add(new Remark(text, Optional.of(kind)));
     }

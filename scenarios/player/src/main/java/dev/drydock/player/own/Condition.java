@@ -1,6 +1,6 @@
 package dev.drydock.player.own;
 
-import dev.drydock.report.wording.Words;
+import dev.drydock.protocol.text.ListText;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -25,8 +25,8 @@ record Condition(String claim, String denial, BooleanSupplier test, Supplier<Str
     /** Returns the condition that all of these hold. */
     static Condition all(List<Condition> parts) {
         return new Condition(
-                Words.listed(parts.stream().map(Condition::claim).toList(), "and"),
-                Words.listed(parts.stream().map(Condition::denial).toList(), "or"),
+                ListText.of(parts.stream().map(Condition::claim).toList(), "and"),
+                ListText.of(parts.stream().map(Condition::denial).toList(), "or"),
                 () -> !anyIs(false, parts),
                 () -> parts.stream()
                         .filter(part -> !part.holds())

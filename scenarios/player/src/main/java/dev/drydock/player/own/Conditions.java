@@ -4,7 +4,7 @@ import dev.drydock.check.schedule.Breach;
 import dev.drydock.check.schedule.Group;
 import dev.drydock.check.schedule.PossibleCommands;
 import dev.drydock.protocol.InputException;
-import dev.drydock.report.wording.Words;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.scenario.text.Nearest;
 import java.util.List;
 import java.util.Optional;
@@ -102,7 +102,7 @@ final class Conditions {
                 () -> texts.get().stream().anyMatch(text -> tokens(text).containsAll(wanted)),
                 () -> texts.get().isEmpty()
                         ? "nothing is in flight" + way
-                        : Words.listed(
+                        : ListText.of(
                                         texts.get().stream()
                                                 .map(text -> "'" + text + "'")
                                                 .toList(),

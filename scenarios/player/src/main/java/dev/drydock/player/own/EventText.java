@@ -3,7 +3,7 @@ package dev.drydock.player.own;
 import dev.drydock.check.schedule.Envelope;
 import dev.drydock.player.own.Outlook.Flight;
 import dev.drydock.protocol.text.CountText;
-import dev.drydock.report.wording.Words;
+import dev.drydock.protocol.text.ListText;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -51,7 +51,7 @@ final class EventText {
 
     private static String links(List<String> command) {
         List<String> nodes = command.subList(1, command.size());
-        String named = nodes.isEmpty() ? "" : Words.listed(nodes, "and");
+        String named = nodes.isEmpty() ? "" : ListText.of(nodes, "and");
         return switch (command.getFirst()) {
             case "cut" -> "The link from " + nodes.get(0) + " to " + nodes.get(1) + " is cut";
             case "disconnect" -> "The link between " + named + " is cut";

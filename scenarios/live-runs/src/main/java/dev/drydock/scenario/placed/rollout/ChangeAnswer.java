@@ -2,6 +2,7 @@ package dev.drydock.scenario.placed.rollout;
 
 import dev.drydock.manifest.Omissions;
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.Block;
 import dev.drydock.record.Cell;
@@ -12,7 +13,6 @@ import dev.drydock.report.block.Screen;
 import dev.drydock.report.block.Screen.Need;
 import dev.drydock.report.block.Tables;
 import dev.drydock.report.text.TextStyle;
-import dev.drydock.report.wording.Words;
 import dev.drydock.scenario.WorkloadNames;
 import dev.drydock.scenario.placed.rollout.ChangeCourse.Outcome;
 import dev.drydock.scenario.placed.rollout.ChangeCourse.Workload;
@@ -224,7 +224,7 @@ public record ChangeAnswer(ChangeResult result) {
             return luck ? ". It fails in " + share + "." : outage();
         } else if (!result.differences().isEmpty()) {
             return "; the model differs in "
-                    + Words.listed(
+                    + ListText.of(
                             result.differences().stream()
                                     .map(ChangeAnswer::words)
                                     .toList(),
