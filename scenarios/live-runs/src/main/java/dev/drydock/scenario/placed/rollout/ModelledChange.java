@@ -6,7 +6,6 @@ import dev.drydock.orchestrator.kube.Kubernetes;
 import dev.drydock.orchestrator.kube.api.Pod;
 import dev.drydock.record.Ending;
 import dev.drydock.record.TrialOutcome;
-import dev.drydock.record.Verdict.Status;
 import dev.drydock.scenario.placed.rollout.ChangeCourse.Outcome;
 import dev.drydock.scenario.placed.rollout.PodTally.Stage;
 import dev.drydock.sim.measure.TrialRun;
@@ -39,7 +38,7 @@ final class ModelledChange implements DeploymentObserver {
      * @param relapsed workloads with a new pod that was ready, and then was not
      */
     record ObservedTrial(TrialOutcome outcome, ChangeCourse course, Set<String> relapsed) {
-        /** Returns the course with the outcome that this trial's verdict gives it. */
+        /** Returns the course with what the verdict has against it. Only a change that was seen to finish is done. */
         ChangeCourse under(UpdateVerdict verdict) {
             if (crashing(verdict).isPresent()) {
                 return course.ending(Outcome.CRASHING, "");
@@ -50,10 +49,7 @@ final class ModelledChange implements DeploymentObserver {
                             .isPresent()) {
                 return course.ending(Outcome.STUCK, course.reason());
             }
-            if (verdict.open().isPresent()) {
-                return course.ending(Outcome.UNDECIDED, course.reason());
-            }
-            return verdict.status() == Status.HELD ? course.ending(Outcome.DONE, course.reason()) : course;
+            return verdict.open().isPresent() ? course.ending(Outcome.UNDECIDED, course.reason()) : course;
         }
 
         /** Returns the workload whose new pods fail the change after they were ready. */

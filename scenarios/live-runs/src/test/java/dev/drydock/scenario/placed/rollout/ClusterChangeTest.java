@@ -8,6 +8,7 @@ import dev.drydock.manifest.rollout.RolloutOptions;
 import dev.drydock.manifest.rollout.UpdateForecast;
 import dev.drydock.manifest.rollout.UpdateWatch;
 import dev.drydock.record.Measures;
+import dev.drydock.record.VariantRecord;
 import dev.drydock.scenario.placed.rollout.ChangeCourse.Outcome;
 import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.verdict.UpdateVerdict;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,6 +85,17 @@ class ClusterChangeTest {
         assertThat(new ChangeAnswer(result).answer()).startsWith(answer);
         assertThat(result.model().getFirst().workload("web").readyAfter()).isEqualTo(ready);
         assertThat(result.succeeds()).isEqualTo(files.simulate(plan).succeeds());
+    }
+
+    @Test
+    void aChangeThatNeverFinishedIsNotCalledDone() {
+        VariantRecord faultless =
+                new VariantRecord(new TreeMap<>(), "", 1, List.of(), List.of(), List.of(), List.of(), new TreeMap<>());
+        ChangeCourse stuck = new ChangeCourse(Outcome.STUCK, 0, 0, "", List.of());
+
+        assertThat(new ModelledChange.ObservedTrial(null, stuck, Set.of())
+                        .under(new UpdateVerdict(faultless, List.of("web"))))
+                .isEqualTo(stuck);
     }
 
     @Test
