@@ -139,7 +139,7 @@ class OneReadingTest {
         String db = VOLUME + pods("db", 1, 2, MOUNT);
         String tight = node("a", 1) + node("b", 4);
         assertThat(place(1, tight + db)).contains("1 node(s) didn't match PersistentVolume's node affinity");
-        assertThat(lint(tight + db)).contains("the node affinity of its volume is not met on 1");
+        assertThat(lint(tight + db)).contains("1 node(s) didn't match PersistentVolume's node affinity");
         assertThat(place(1, tight + db.replace("volumeName: team,", ""))).contains("has no volumeName");
         assertThat(place(0, NODES + db)).doesNotContain("This ignores");
         assertThat(place(0, db)).contains("This ignores the node affinity of the volume 'team' of db");

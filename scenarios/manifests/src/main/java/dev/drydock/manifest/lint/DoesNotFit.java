@@ -2,6 +2,8 @@ package dev.drydock.manifest.lint;
 
 import dev.drydock.orchestrator.kube.KubeRoom;
 import dev.drydock.orchestrator.kube.scheduling.NodeDemands;
+import dev.drydock.orchestrator.placement.UpdateRoom.PendingReason;
+import dev.drydock.orchestrator.swarm.scheduling.Constraint;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.sim.orchestration.KubeTerms;
@@ -36,21 +38,10 @@ final class DoesNotFit implements LintRule {
         if (project.machines().isEmpty() || project.isForCompose()) {
             return;
         }
-        TrialPlacement trial = project.placement();
         for (WorkloadSpec workload : project.workloads()) {
-            TrialPlacement.Result result = trial.result(workload);
-            if (result.pending() > 0
-                    && !(result.machines().isEmpty()
-                            && !trial.lacksRoom(workload)
-                            && needsUnknownMachine(workload, project))) {
-                report.add(
-                        workload,
-                        project.isKubernetes() ? "spec/replicas" : "deploy/replicas",
-                        result.pending() + " of "
-                                + CountText.of(result.machines().size() + result.pending(), "replica")
-                                + " stay pending on "
-                                + CountText.of(project.machines().size(), "machine") + ": " + result.explained(),
-                        remedy(workload, project, trial));
+            TrialPlacement.Result result = project.placement().result(workload);
+            if (result.pending() > 0) {
+                pending(workload, result, project, report);
             }
             workload.kube()
                     .flatMap(KubeTerms::autoscaler)
@@ -58,13 +49,26 @@ final class DoesNotFit implements LintRule {
         }
     }
 
-    private static String remedy(WorkloadSpec workload, Project project, TrialPlacement trial) {
+    private static void pending(WorkloadSpec workload, TrialPlacement.Result result, Project project, Report report) {
+        PendingReason why = project.room().pending(workload).orElse(new PendingReason("drydock place says why", false));
+        if (!result.machines().isEmpty() || why.lacksRoom() || !needsUnknownMachine(workload, project)) {
+            report.add(
+                    workload,
+                    project.isKubernetes() ? "spec/replicas" : "deploy/replicas",
+                    result.pending() + " of " + CountText.of(result.machines().size() + result.pending(), "replica")
+                            + " stay pending on "
+                            + CountText.of(project.machines().size(), "machine") + ": " + why.text(),
+                    remedy(workload, project, why));
+        }
+    }
+
+    private static String remedy(WorkloadSpec workload, Project project, PendingReason why) {
         return workload.kube()
                 .flatMap(terms -> NodeDemands.missing(terms, project.machines()))
                 .map(label -> "label the machines with " + label + " (kubectl label nodes --all "
                         + CommandLineText.quoted(label.assigned()) + "), or remove it from the manifest")
                 .orElse(
-                        trial.lacksRoom(workload)
+                        why.lacksRoom()
                                 ? "fewer replicas, smaller requests, or more machines"
                                 : "looser rules, or machines that meet them");
     }
@@ -88,7 +92,6 @@ final class DoesNotFit implements LintRule {
     private static boolean needsUnknownMachine(WorkloadSpec service, Project project) {
         return project.stack(service).stream()
                 .anyMatch(terms -> !terms.platforms().isEmpty()
-                        || terms.constraints().stream()
-                                .anyMatch(each -> each.matches("(?is)\\s*node\\.(id|ip|platform)\\b.*")));
+                        || terms.constraints().stream().map(Constraint::parse).anyMatch(Constraint::isOnAssumedValue));
     }
 }

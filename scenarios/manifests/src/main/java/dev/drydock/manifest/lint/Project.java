@@ -72,16 +72,16 @@ public final class Project {
         return Optional.ofNullable(luck);
     }
 
-    /** The room that is left in the {@link #layout}. */
+    /** The room that is left in the {@link #layout}; needs machines. */
     UpdateRoom room() {
         layout();
         return room;
     }
 
-    /** The {@link #layout} by machine and by workload. */
+    /** The {@link #layout} by workload. */
     TrialPlacement placement() {
         if (placement == null) {
-            placement = new TrialPlacement(this);
+            placement = new TrialPlacement(layout());
         }
         return placement;
     }
@@ -90,7 +90,6 @@ public final class Project {
     ContainerLayout layout() {
         if (machines.isEmpty()) {
             layout = new ContainerLayout(machines, List.of());
-            room = any -> Optional.empty();
         } else if (layout == null && isKubernetes()) {
             List<WorkloadSpec> admitted =
                     workloads().stream().map(Project::admitted).toList();

@@ -97,7 +97,7 @@ final class QuorumInOneZone implements LintRule {
                 && workload.swarm().stream()
                         .flatMap(terms -> terms.constraints().stream())
                         .anyMatch(each -> each.contains("==") && (each.contains("hostname") || Domains.isPlace(each)));
-        return constrained || PlacementFilters.spreadKeys(workload).stream().anyMatch(Domains::isPlace);
+        return constrained || ReplicaSpread.spreadKeys(workload).stream().anyMatch(Domains::isPlace);
     }
 
     /** True if the settings restrict its machines, or keep its replicas on separate ones. */
@@ -108,7 +108,7 @@ final class QuorumInOneZone implements LintRule {
                                 || terms.constraints().stream().anyMatch(each -> each.contains("==")))
                         .isPresent();
         return placed
-                || !PlacementFilters.spreadKeys(workload).isEmpty()
-                || !PlacementFilters.hostPorts(workload).isEmpty();
+                || !ReplicaSpread.spreadKeys(workload).isEmpty()
+                || !ReplicaSpread.hostPorts(workload).isEmpty();
     }
 }

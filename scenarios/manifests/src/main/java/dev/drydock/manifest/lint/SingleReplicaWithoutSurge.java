@@ -37,7 +37,7 @@ final class SingleReplicaWithoutSurge implements LintRule {
                 || workload.replicas() != 1
                 || !project.isRouted(workload)
                 || keepsData(workload, project)
-                || !PlacementFilters.hostPorts(workload).isEmpty()) {
+                || !ReplicaSpread.hostPorts(workload).isEmpty()) {
             return;
         }
         project.kube(workload).ifPresent(terms -> {

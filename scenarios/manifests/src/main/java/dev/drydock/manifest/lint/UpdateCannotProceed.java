@@ -75,7 +75,7 @@ final class UpdateCannotProceed implements LintRule {
 
     /** The reason why some machine cannot run a second replica of a global workload. */
     private static Optional<String> blockedBeside(WorkloadSpec workload, Project project) {
-        List<Integer> ports = PlacementFilters.hostPorts(workload).numbers();
+        List<Integer> ports = ReplicaSpread.hostPorts(workload).numbers();
         if (!ports.isEmpty()) {
             return Optional.of("the old one occupies port " + ports.getFirst());
         }
@@ -157,6 +157,6 @@ final class UpdateCannotProceed implements LintRule {
     }
 
     private static Optional<String> refusal(WorkloadSpec workload, Project project) {
-        return project.room().refusal(workload).map(why -> project.placement().explained(workload, why));
+        return project.machines().isEmpty() ? Optional.empty() : project.room().refusal(workload);
     }
 }

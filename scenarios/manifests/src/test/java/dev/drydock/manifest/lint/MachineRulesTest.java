@@ -52,7 +52,7 @@ class MachineRulesTest {
                 manifest("Deployment", "replicas: 5", "", requests),
                 machines(2, 0),
                 5,
-                "1 of 5 replicas stay pending on 2 machines: too little memory on 2");
+                "1 of 5 replicas stay pending on 2 machines: 0/2 nodes are available: 2 Insufficient memory");
         lints.passes(new DoesNotFit(), manifest("Deployment", "replicas: 4", "", requests), machines(2, 0));
         lints.passes(new DoesNotFit(), manifest("Deployment", "replicas: 5", "", requests));
     }
@@ -68,12 +68,40 @@ class MachineRulesTest {
     }
 
     @Test
+    void smallerRequestsAreAdvisedOnlyIfTheyWouldHelp() {
+        String requests = "resources: { requests: { cpu: 3 } }";
+        String reserved = "resources: { reservations: { cpus: '3' } }, ";
+        assertAdvice(manifest("Deployment", "replicas: 1", "", requests), "smaller requests");
+        assertAdvice(
+                manifest("DaemonSet", "", "nodeSelector: { kubernetes.io/hostname: m2 }", requests),
+                "smaller requests");
+        assertAdvice(
+                manifest(
+                        "Deployment",
+                        "replicas: 3",
+                        APART.formatted("kubernetes.io/hostname"),
+                        requests.replace('3', '2')),
+                "looser rules");
+        assertAdvice(
+                service(reserved + "mode: global, placement: { constraints: [node.hostname == m2] }", ""),
+                "smaller requests");
+        assertAdvice(service(reserved + "placement: { constraints: [node.id == abc] }", ""), "smaller requests");
+        assertAdvice(service(reserved + "placement: { constraints: [node.role == nobody] }", ""), "looser rules");
+    }
+
+    private void assertAdvice(String file, String advice) {
+        assertThat(lints.lint(new DoesNotFit(), file, machines(2, 0)).getFirst().instead())
+                .as(file)
+                .contains(advice);
+    }
+
+    @Test
     void whatTheMachinesDoNotSayIsNoError() {
         lints.passes(new DoesNotFit(), service("placement: { constraints: [node.id == abc] }", ""), machines(2, 0));
     }
 
     @Test
-    void theSchedulersRulesCountEvenIfLintHasNoWordsForThem() {
+    void allRulesOfTheSchedulersCount() {
         lints.finds(
                 new UpdateCannotProceed(),
                 manifest(
@@ -101,7 +129,7 @@ class MachineRulesTest {
                 manifest("Deployment", "replicas: 3", APART.formatted("kubernetes.io/hostname"), "args: []"),
                 machines(2, 0),
                 5,
-                "anti-affinity keeps them apart on 2");
+                "2 node(s) didn't match pod anti-affinity rules");
         lints.passes(
                 new DoesNotFit(),
                 manifest("Deployment", "replicas: 3", APART.formatted("kubernetes.io/hostname"), "args: []"),
@@ -111,13 +139,13 @@ class MachineRulesTest {
                 manifest("Deployment", "replicas: 2", "nodeSelector: { disk: ssd }", "args: []"),
                 machines(2, 0),
                 5,
-                "the nodeSelector does not match on 2");
+                "2 node(s) didn't match Pod's node affinity/selector");
         lints.finds(
                 new DoesNotFit(),
                 manifest("Deployment", "replicas: 3", "", "ports: [ { containerPort: 80, hostPort: 80 } ]"),
                 machines(2, 0),
                 5,
-                "a host port is already in use");
+                "didn't have free ports");
         lints.passes(
                 new DoesNotFit(),
                 manifest("DaemonSet", "minReadySeconds: 0", "", "ports: [ { containerPort: 80, hostPort: 80 } ]"),
@@ -127,10 +155,15 @@ class MachineRulesTest {
     @Test
     void reservationsOfAStack() {
         String reserved = "replicas: %s, resources: { reservations: { cpus: '1.5' } }";
-        lints.finds(new DoesNotFit(), service(reserved.formatted(3), ""), machines(2, 0), 4, "too little cpu on 2");
+        lints.finds(
+                new DoesNotFit(),
+                service(reserved.formatted(3), ""),
+                machines(2, 0),
+                4,
+                "insufficient resources on 2 nodes");
         lints.passes(new DoesNotFit(), service(reserved.formatted(2), ""), machines(2, 0));
         String most = "replicas: %s, placement: { max_replicas_per_node: 1 }";
-        lints.finds(new DoesNotFit(), service(most.formatted(3), ""), machines(2, 0), 4, "max_replicas_per_node");
+        lints.finds(new DoesNotFit(), service(most.formatted(3), ""), machines(2, 0), 4, "max replicas per node");
         lints.passes(new DoesNotFit(), service(most.formatted(2), ""), machines(2, 0));
     }
 
@@ -156,7 +189,7 @@ class MachineRulesTest {
                 manifest("Deployment", rolling.formatted(4, 0), "", full),
                 machines(2, 0),
                 6,
-                "too little cpu on 2");
+                "2 Insufficient cpu");
         lints.passes(
                 new UpdateCannotProceed(), manifest("Deployment", rolling.formatted(3, 0), "", full), machines(2, 0));
         lints.passes(
@@ -177,7 +210,7 @@ class MachineRulesTest {
                 service(most.formatted("start-first"), ""),
                 machines(2, 0),
                 4,
-                "max_replicas_per_node");
+                "max replicas per node");
         lints.passes(new UpdateCannotProceed(), service(most.formatted("start-first"), ""), machines(3, 0));
         lints.passes(new UpdateCannotProceed(), service(most.formatted("stop-first"), ""), machines(2, 0));
         String port = "ports: [ { target: 80, published: 80, mode: %s } ]";

@@ -8,6 +8,7 @@ import dev.drydock.orchestrator.kube.scheduling.PlacedPod;
 import dev.drydock.orchestrator.kube.scheduling.PodClass;
 import dev.drydock.orchestrator.placement.ContainerLayout;
 import dev.drydock.orchestrator.placement.UpdateRoom;
+import dev.drydock.protocol.placement.Resources;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import dev.drydock.sim.orchestration.WorkloadSpec.Kind;
@@ -17,9 +18,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 
 /** Asks Kubernetes' scheduler which further pods fit beside those of a layout. */
 public final class KubeRoom implements UpdateRoom {
+    private static final int ANY_NODE = -1;
+
     private final ContainerLayout layout;
     private final Map<String, PodTemplate> templates = new TreeMap<>();
     private final Map<String, PodClass> running = new TreeMap<>();
@@ -43,16 +47,41 @@ public final class KubeRoom implements UpdateRoom {
     public Optional<String> refusal(WorkloadSpec workload) {
         PodClass pod = SchedulerPlacer.kind(workload.name(), workload.kind(), 2, templates.get(workload.name()));
         if (workload.kind() != Kind.GLOBAL) {
-            return refusal(pod, scheduler -> scheduler.schedule(pod, true));
+            return refusal(pod, attempt(pod, ANY_NODE));
         }
         // What even an empty node refuses here, such as a cordon, the controller tolerates.
         return layout.replicas().stream()
                 .filter(each -> !each.isPending() && each.demand().group().equals(workload.name()))
-                .<ToIntFunction<KubeScheduler>>map(each ->
-                        scheduler -> scheduler.scheduleOn(layout.replicas().size(), pod, each.machine(), true))
+                .map(each -> attempt(pod, each.machine()))
                 .filter(attempt -> refusal(Integer.MAX_VALUE, attempt).isEmpty())
                 .flatMap(attempt -> refusal(pod, attempt).stream())
                 .findFirst();
+    }
+
+    @Override
+    public Optional<PendingReason> pending(WorkloadSpec workload) {
+        PodClass pod = running.get(workload.name());
+        PodClass small =
+                new PodClass(pod.workload(), pod.labels(), Resources.NONE, pod.scored(), pod.images(), pod.terms());
+        IntStream nodes = workload.kind() != Kind.GLOBAL
+                ? IntStream.of(ANY_NODE)
+                : IntStream.range(0, layout.machines().size())
+                        .filter(node -> layout.on(node).stream()
+                                .noneMatch(each -> each.demand().group().equals(workload.name())))
+                        .filter(node ->
+                                refusal(Integer.MAX_VALUE, attempt(small, node)).isEmpty());
+        return nodes.boxed()
+                .findFirst()
+                .flatMap(node -> refusal(Integer.MIN_VALUE, attempt(pod, node))
+                        .map(why -> new PendingReason(
+                                why,
+                                refusal(Integer.MIN_VALUE, attempt(small, node)).isEmpty())));
+    }
+
+    private ToIntFunction<KubeScheduler> attempt(PodClass pod, int node) {
+        return scheduler -> node == ANY_NODE
+                ? scheduler.schedule(pod, true)
+                : scheduler.scheduleOn(layout.replicas().size(), pod, node, true);
     }
 
     /** Adds pods of a workload until one is refused; empty if this many fit. Other workloads run only if it is not alone. */

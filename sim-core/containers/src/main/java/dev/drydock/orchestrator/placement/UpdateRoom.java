@@ -3,8 +3,19 @@ package dev.drydock.orchestrator.placement;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.Optional;
 
-/** Asks an orchestrator's scheduler whether the first new replica of an update fits beside all that run. */
+/** Asks an orchestrator's scheduler whether a further replica fits beside all that run. */
 public interface UpdateRoom {
-    /** Returns the scheduler's reason if it does not. A global workload needs room beside each of its replicas. */
+    /** Returns the scheduler's reason against the first new replica of an update. A global workload needs room beside each of its replicas. */
     Optional<String> refusal(WorkloadSpec workload);
+
+    /** Explains a pending replica; empty if the layout alone does not, as when no volume is left. */
+    Optional<PendingReason> pending(WorkloadSpec workload);
+
+    /**
+     * Why a replica is pending.
+     *
+     * @param text in the scheduler's words
+     * @param lacksRoom true if it would fit without its requests
+     */
+    record PendingReason(String text, boolean lacksRoom) {}
 }

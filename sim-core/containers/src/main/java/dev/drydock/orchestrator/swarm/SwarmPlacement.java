@@ -8,6 +8,7 @@ import dev.drydock.orchestrator.swarm.scheduling.NodeInfo;
 import dev.drydock.orchestrator.swarm.scheduling.SwarmScheduler;
 import dev.drydock.orchestrator.swarm.scheduling.TaskGroup;
 import dev.drydock.protocol.placement.MachineSpec;
+import dev.drydock.protocol.placement.Resources;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.orchestration.Course;
 import dev.drydock.sim.orchestration.KubeTermsBuilder;
@@ -61,7 +62,41 @@ public record SwarmPlacement(SwarmFactory factory, long seed) implements Schedul
                 .forEach(each -> batch.nodes
                         .get(each.machine())
                         .put(++batch.lastTask, groups.get(each.demand().group()), true));
-        return service -> batch.refusal(groups.get(service.name()), service);
+        return new SwarmRoom(batch, groups);
+    }
+
+    private record SwarmRoom(Batch batch, Map<String, TaskGroup> groups) implements UpdateRoom {
+        @Override
+        public Optional<String> refusal(WorkloadSpec service) {
+            return batch.refusal(groups.get(service.name()), service, node -> node.active(service.name()) > 0);
+        }
+
+        @Override
+        public Optional<PendingReason> pending(WorkloadSpec service) {
+            TaskGroup group = groups.get(service.name());
+            Predicate<NodeInfo> waits = node -> node.active(service.name()) == 0
+                    && group.constraints().stream().allMatch(each -> each.holds(node));
+            boolean lacksRoom = batch.refusal(certain(group, group.reservations()), service, waits)
+                            .isPresent()
+                    && batch.refusal(certain(group, Resources.NONE), service, waits)
+                            .isEmpty();
+            return batch.refusal(group, service, waits).map(why -> new PendingReason(why, lacksRoom));
+        }
+
+        /** Leaves out the rules about what the model only assumes of a node. */
+        private static TaskGroup certain(TaskGroup group, Resources reservations) {
+            return new TaskGroup(
+                    group.service(),
+                    group.version(),
+                    reservations,
+                    group.constraints().stream()
+                            .filter(each -> !each.isOnAssumedValue())
+                            .toList(),
+                    group.preferences(),
+                    group.maxReplicas(),
+                    group.hostPorts(),
+                    List.of());
+        }
     }
 
     @Override
@@ -132,12 +167,12 @@ public record SwarmPlacement(SwarmFactory factory, long seed) implements Schedul
                     .anyMatch(look -> look.refusedBy().isEmpty());
         }
 
-        /** Tries one more task, or one more on each node of a global service, and takes it back. */
-        Optional<String> refusal(TaskGroup group, WorkloadSpec service) {
+        /** Tries one more task, or for a global service one on each of these nodes, and takes it back. */
+        Optional<String> refusal(TaskGroup group, WorkloadSpec service, Predicate<NodeInfo> ifGlobal) {
             long task = ++lastTask;
             List<SwarmScheduler.Placement> tries = Derivation.isGlobal(service)
                     ? nodes.stream()
-                            .filter(node -> node.active(service.name()) > 0)
+                            .filter(ifGlobal)
                             .map(node -> scheduler.confirm(group, task, node))
                             .toList()
                     : List.of(scheduler.schedule(group, List.of(task), 0));

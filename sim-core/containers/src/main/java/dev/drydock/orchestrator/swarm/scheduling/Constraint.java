@@ -84,6 +84,11 @@ public record Constraint(String key, boolean equal, String value) {
         };
     }
 
+    /** True if it is about the id, address or platform of a node, which the model only assumes. */
+    public boolean isOnAssumedValue() {
+        return key.toLowerCase(Locale.ROOT).matches("node\\.(id|ip|platform\\..*)");
+    }
+
     /** Returns the label named by a key such as {@code node.labels.zone}, or null. */
     static String labelOf(String key) {
         for (String prefix : List.of(NODE_LABEL, ENGINE_LABEL)) {
