@@ -119,7 +119,7 @@ public final class Roster implements AutoCloseable {
             return tops.getFirst();
         }
         // Beside empty folders, it may belong to the only student who has handed in.
-        boolean isStudents = CanvasNames.isOneStudents(points, filled);
+        boolean isStudents = SolutionCount.isOneStudents(points, filled);
         warnings.add("only one folder has files, and " + tops.getFirst() + " counts as "
                 + (isStudents ? "one student" : "the class")
                 + "; if that is wrong, unzip the class and grade its folder");
