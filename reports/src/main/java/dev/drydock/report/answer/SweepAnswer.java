@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** States one measure over the variants of a sweep. Variants with equal results are named by what they have in common. */
 final class SweepAnswer {
@@ -157,25 +158,12 @@ final class SweepAnswer {
         return subject + " ranged from " + String.join(" to ", stated(List.of(results.getFirst(), results.getLast())));
     }
 
-    /** If all results begin with the same key, only the first names it. */
     private List<String> stated(List<Result> results) {
         List<String> labels =
-                results.stream().map(result -> words.of(result.variants())).toList();
-        String key = labels.getFirst().substring(0, labels.getFirst().indexOf(" = ") + 1);
-        boolean once = !key.isEmpty()
-                && labels.stream()
-                        .allMatch(label -> label.startsWith(key + "= ")
-                                && label.lastIndexOf(" = ") < key.length()
-                                && !label.matches(".* = \\d.*" + SettingWords.AND + ".*"));
-
-        List<String> all = new ArrayList<>();
-        for (int i = 0; i < results.size(); i++) {
-            Result result = results.get(i);
-            all.add(MeasureWords.value(result.summary()) + " with "
-                    + (once && i > 0 ? labels.get(i).substring(key.length() + 2) : labels.get(i)));
-        }
-
-        return all;
+                words.ofEach(results.stream().map(Result::variants).toList());
+        return IntStream.range(0, results.size())
+                .mapToObj(i -> MeasureWords.value(results.get(i).summary()) + " with " + labels.get(i))
+                .toList();
     }
 
     /** Such as {@code the service recovered in 5 of 7 variants, but not with caller = three retries or backing off}. */

@@ -45,7 +45,6 @@ public final class StoryText {
                         Cell.of(Integer.toString(place + 1)),
                         cell(story, story.steps().get(place))))
                 .toList();
-        boolean thrown = story.violation().matches("(?s)\\S*(Exception|Error):.*");
         return List.of(
                 new Block.Sentence(story.summary()),
                 new Block.Table(
@@ -53,7 +52,8 @@ public final class StoryText {
                                 Column.number("step"),
                                 Column.text(first > 0 ? "the script has the steps before these" : "what happens")),
                         rows),
-                new Block.Sentence((thrown ? "The protocol throws " : "This breaks ") + story.violation() + "."),
+                new Block.Sentence(
+                        (story.isThrown() ? "The protocol throws " : "This breaks ") + story.violation() + "."),
                 new Block.Note(story.claim()));
     }
 }

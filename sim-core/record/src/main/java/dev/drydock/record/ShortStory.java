@@ -1,5 +1,6 @@
 package dev.drydock.record;
 
+import dev.drydock.protocol.text.ThrowSite;
 import java.util.List;
 import java.util.Optional;
 
@@ -69,6 +70,11 @@ public record ShortStory(
     /** Whether there is a story, and not only the reason why there is none. */
     public boolean isTold() {
         return !steps.isEmpty();
+    }
+
+    /** Returns true if its last step throws an exception. */
+    public boolean isThrown() {
+        return ThrowSite.namesException(violation.split(":", 2)[0]);
     }
 
     /** Returns true if its script is a scenario file, as that of guests is, and no list of commands. */

@@ -160,9 +160,7 @@ public final class Document {
 
     /** Notes an error at this node. */
     void mistake(Node node, String path, String reason) {
-        // Messages that already say how to write the value need no advice about typography.
-        boolean advised = reason.contains("write ") || reason.contains("written ");
-        String message = node instanceof ScalarNode scalar && !advised
+        String message = node instanceof ScalarNode scalar
                 ? reason
                         + Typography.advice(scalar.getValue())
                                 .map(advice -> "; " + advice)

@@ -66,9 +66,11 @@ final class Typography {
         return shown + " " + ADVICE.get(character);
     }
 
-    /** Advice about the first such character of an invalid value. */
+    /** Advice about the first such character of an invalid value; none for a range of times, which a hyphen would not fix. */
     static Optional<String> advice(String text) {
         int at = find(text, 0);
-        return at < 0 ? Optional.empty() : Optional.of(advice(text.charAt(at)));
+        return at < 0 || text.matches("[\\d.]+ *\\p{L}* *– *[\\d.]+ *\\p{L}+")
+                ? Optional.empty()
+                : Optional.of(advice(text.charAt(at)));
     }
 }

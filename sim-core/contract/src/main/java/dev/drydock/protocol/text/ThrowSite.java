@@ -128,4 +128,9 @@ public final class ThrowSite {
     private static boolean isIn(StackTraceElement frame, List<String> packages) {
         return packages.stream().anyMatch(frame.getClassName()::startsWith);
     }
+
+    /** Returns true if a failure has the name of an exception's class. Scripts and stored runs keep only that name. */
+    public static boolean namesException(String failure) {
+        return failure.matches("\\S*(Exception|Error)");
+    }
 }

@@ -5,6 +5,7 @@ import dev.drydock.protocol.ClientRequest;
 import dev.drydock.protocol.Command;
 import dev.drydock.protocol.KeyValueCommand;
 import dev.drydock.protocol.RequestId;
+import dev.drydock.protocol.text.ThrowSite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -28,9 +29,6 @@ public record Failure(String law, String violation, int members, int spares, Lis
 
     /** The last command of a regression test for {@link FairEnding#LAW}. */
     static final String PROGRESS = "expect progress";
-
-    /** Matches the name of an exception, in the place of an invariant's. */
-    static final String EXCEPTION = "\\S*(Exception|Error)";
 
     private static final int COLUMNS = 76;
 
@@ -101,7 +99,7 @@ public record Failure(String law, String violation, int members, int spares, Lis
 
     /** Whether the protocol threw an exception, which takes the place of the law. */
     public boolean isException() {
-        return law.matches(EXCEPTION);
+        return ThrowSite.namesException(law);
     }
 
     /**

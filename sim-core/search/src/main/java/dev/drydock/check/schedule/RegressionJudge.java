@@ -1,6 +1,7 @@
 package dev.drydock.check.schedule;
 
 import dev.drydock.protocol.text.CountText;
+import dev.drydock.protocol.text.ThrowSite;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.Verdict;
 import java.util.ArrayList;
@@ -92,7 +93,7 @@ public final class RegressionJudge {
      */
     public Verdict verdict(Group<?, ?> group, List<String> known, BiFunction<String, List<String>, String> hint) {
         boolean ofProgress = invariant.equalsIgnoreCase(FairEnding.LAW);
-        boolean ofException = invariant.matches(Failure.EXCEPTION);
+        boolean ofException = ThrowSite.namesException(invariant);
         // A start alone can throw an exception, and a group can be stuck from the beginning.
         boolean startSuffices = madeProgress || (ofException && !PossibleCommands.all(group, false));
         if (!failure.isEmpty()) {
