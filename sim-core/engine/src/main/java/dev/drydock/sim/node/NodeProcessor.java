@@ -2,6 +2,7 @@ package dev.drydock.sim.node;
 
 import dev.drydock.protocol.Bytes;
 import dev.drydock.protocol.ClientRequest;
+import dev.drydock.sim.Sequel;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.processor.Processor;
 import dev.drydock.sim.random.Distribution;
@@ -30,12 +31,16 @@ final class NodeProcessor {
     private final SimNode<?, ?> node;
     private final CpuSpec cpu;
     private final RandomStream random;
+    private final Sequel done;
 
     /** Null if messages take no time. */
     private final Distribution perMessage;
 
     /** Null if requests take no time. */
     private final Distribution perRequest;
+
+    /** The mean of {@link #perMessage}, or 0. */
+    private final double messageNanos;
 
     private final boolean chargesArrivals;
     final boolean chargesApplying;
@@ -76,8 +81,10 @@ final class NodeProcessor {
         this.node = node;
         this.cpu = cpu;
         this.random = random;
+        this.done = Sequel.of(simulation, node);
         this.costs = TransferCosts.of(cpu, simulation, node.name());
         this.perMessage = cpu.perMessage().orElse(null);
+        this.messageNanos = perMessage == null ? 0 : perMessage.mean();
         this.perRequest = cpu.perRequest().orElse(null);
         this.chargesArrivals = costs != null || perMessage != null || perRequest != null;
         this.chargesApplying = cpu.perApply().filter(time -> time.mean() > 0).isPresent();
@@ -111,6 +118,17 @@ final class NodeProcessor {
             thread.moveTo(
                     new NodeHost(new Processor(simulation, 0).add(1, Optional.empty()), 1, (throttled, starved) -> {}));
             thread.workUntil(freeAt);
+        }
+    }
+
+    /** Lets the simulation time the work again once a fault is over and its backlog is done, which saves an event for each input. */
+    private void releaseThread() {
+        if (thread != null && !hosted && slowness == 1 && thread.isIdle() && node.isRunning() && !blocked) {
+            given += thread.slowedBy();
+            thread = null;
+            freeAt = simulation.now();
+            aheadUntil = 0;
+            unthreadedUntil = -1;
         }
     }
 
@@ -251,12 +269,13 @@ final class NodeProcessor {
     }
 
     private void enqueue(long nanos, int kind, long argument, Object message, long lost) {
+        releaseThread();
         long busy = workLeft();
 
         long delay = Math.min(busy + amountOf(nanos), Distribution.LONGEST);
         workUntil(clock() + delay);
         if (thread == null) {
-            simulation.schedule(node, delay, kind, argument, message);
+            done.schedule(delay, kind, argument, message);
         } else {
             idealFreeAt = Math.max(idealFreeAt, simulation.now() - lost) + timeFor(delay) - timeFor(busy);
             thread.schedule(delay, idealFreeAt, kind, argument, message);
@@ -265,11 +284,7 @@ final class NodeProcessor {
 
     /** Returns true if this is less work than a message, and the queue is short enough for {@link #enqueueFirst}. */
     boolean mayGoFirst(double nanos) {
-        return perMessage != null
-                && nanos < perMessage.mean()
-                && !blocked
-                && workLeft() > 0
-                && workLeft() < MOST_OVERTAKEN * perMessage.mean() / speed;
+        return nanos < messageNanos && !blocked && workLeft() > 0 && workLeft() < MOST_OVERTAKEN * messageNanos / speed;
     }
 
     /** Does work ahead of the queue. As with a snapshot, the time is taken from later arrivals. */

@@ -133,6 +133,11 @@ final class NodeThread extends Entity implements Computation {
         return group;
     }
 
+    /** Returns true if it has no work, and all marks so far are also past by the clock of the simulation. */
+    boolean isIdle() {
+        return !computing && late.isEmpty() && clock() <= simulation.now();
+    }
+
     /** Computes until the clock has reached this mark. */
     void workUntil(long mark) {
         freeAt = mark;
