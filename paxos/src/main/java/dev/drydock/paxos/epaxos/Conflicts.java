@@ -222,7 +222,11 @@ public final class Conflicts implements Portable<Conflicts.Parts> {
     }
 
     private Interference part(String name) {
-        for (Part part = parts.find(hash(name)); part != null; part = part.next()) {
+        return part(parts.find(hash(name)), name);
+    }
+
+    private Interference part(Part first, String name) {
+        for (Part part = first; part != null; part = part.next()) {
             if (part.name().equals(name)) {
                 return part.seen();
             }
@@ -233,15 +237,18 @@ public final class Conflicts implements Portable<Conflicts.Parts> {
     /** Changes a replica's row in a command's part and, for a write, in its session. */
     private Conflicts changed(ClientRequest request, boolean read, int place, UnaryOperator<Row> change) {
         String name = request.command().touches();
-        Interference part = part(name);
-        Conflicts changed = withPart(name, part.with(place, change.apply(part.row(place))));
+        long hash = hash(name);
+        Part first = parts.find(hash);
+        Interference part = part(first, name);
+        LongMap<Part> changed =
+                parts.with(hash, replaced(first, name, part.with(place, change.apply(part.row(place)))));
         if (read) {
-            return changed;
+            return new Conflicts(replicas, changed, sessions);
         }
         long id = request.id().session();
         Interference session = session(id);
         return new Conflicts(
-                replicas, changed.parts, sessions.with(id, session.with(place, change.apply(session.row(place)))));
+                replicas, changed, sessions.with(id, session.with(place, change.apply(session.row(place)))));
     }
 
     private Conflicts withPart(String name, Interference seen) {
@@ -263,7 +270,8 @@ public final class Conflicts implements Portable<Conflicts.Parts> {
      * of the tree.
      */
     private static long hash(String name) {
-        return (name.hashCode() * 0x9E3779B9L) & 0xffffffffL;
+        // Shifted to 35 bits, so that the root has 32 children instead of 4.
+        return ((name.hashCode() * 0x9E3779B9L) & 0xffffffffL) << 3;
     }
 
     @Override

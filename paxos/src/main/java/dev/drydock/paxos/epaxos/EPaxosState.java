@@ -69,6 +69,16 @@ public record EPaxosState(
         return map(Space::trimmed);
     }
 
+    /** Whether all instances up to these numbers are executed here, interfering or not. */
+    boolean hasExecuted(Deps deps) {
+        for (int place = 0; place < deps.size(); place++) {
+            if (space(place).executed() < deps.at(place)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Returns the first of the dependencies of which it is not known yet whether it interferes; or null. */
     Instance firstUnknown(Deps deps) {
         Deps known = spaces.known();

@@ -38,6 +38,10 @@ final class Execution {
         Components graph = graph(step);
         if (state.noOp()) {
             skip(step, instance, state);
+        } else if (!state.isExecuted()
+                && step.state().hasExecuted(state.attributes().deps())) {
+            // The usual case needs no search: the command is a component by itself.
+            executeComponent(step, List.of(new Member(instance, state)));
         } else {
             await(step, instance, justNow ? graph.visitCommitted(instance) : graph.visit(instance));
         }

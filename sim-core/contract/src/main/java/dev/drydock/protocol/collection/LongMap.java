@@ -81,7 +81,7 @@ public final class LongMap<V> {
             int bit = 1 << digit;
             int place = Integer.bitCount(bitmap & (bit - 1));
             boolean there = (bitmap & bit) != 0;
-            int newSize = size + count(child) - (there ? count(children[place]) : 0);
+            int newSize = size + (child == null ? 0 : count(child)) - (there ? count(children[place]) : 0);
             if (there && child != null) {
                 Object[] changed = children.clone();
                 changed[place] = child;
@@ -106,8 +106,8 @@ public final class LongMap<V> {
             return new Node(first, shift, newBitmap, changed, newSize);
         }
 
-        private static int count(Object child) {
-            return child instanceof Node node ? node.size : child == null ? 0 : 1;
+        int count(Object child) {
+            return shift == 0 ? 1 : ((Node) child).size;
         }
     }
 
@@ -143,13 +143,10 @@ public final class LongMap<V> {
     /** Returns the leaf that spans a number, or null. */
     private Node leafOf(long key) {
         Node node = root;
-        while (node != null && node.spans(key)) {
-            if (node.shift == 0) {
-                return node;
-            }
+        while (node != null && node.shift > 0) {
             node = (Node) node.child(digit(key, node.shift));
         }
-        return null;
+        return node != null && node.spans(key) ? node : null;
     }
 
     /** Returns the value for a number; empty if there is none. */
@@ -402,7 +399,7 @@ public final class LongMap<V> {
         }
         int size = 0;
         for (Object child : kept) {
-            size += Node.count(child);
+            size += node.count(child);
         }
         return node.shortest(bitmap, kept, size);
     }
@@ -444,9 +441,14 @@ public final class LongMap<V> {
     /** Compares two nodes that span the same numbers. */
     @SuppressWarnings({"unchecked", "ReferenceEquality"}) // only values are stored; what is shared is alike
     private static <V> void compareChildren(Node before, Node after, boolean byValue, Difference<V> difference) {
+        // Mostly both begin with the digits 0, 1, 2 and so on, and only their last children differ.
+        int aligned = Integer.numberOfTrailingZeros(~(before.bitmap & after.bitmap));
         int old = 0;
-        int now = 0;
-        for (int digits = before.bitmap | after.bitmap; digits != 0; digits &= digits - 1) {
+        while (old < aligned && before.children[old] == after.children[old]) {
+            old++;
+        }
+        int now = old;
+        for (int digits = (before.bitmap | after.bitmap) & (int) (-1L << old); digits != 0; digits &= digits - 1) {
             int bit = digits & -digits;
             Object one = (before.bitmap & bit) == 0 ? null : before.children[old++];
             Object other = (after.bitmap & bit) == 0 ? null : after.children[now++];
