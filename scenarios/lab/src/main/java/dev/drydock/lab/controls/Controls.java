@@ -28,6 +28,9 @@ public final class Controls {
     private static final Pattern LOAD = Pattern.compile(
             ".*\\.(traffic\\.load|(arrivals|publish)\\.(\\w+\\.)?(poisson|constant|rate|peak|clients))");
 
+    /** Clients wait this long for a node that has failed, so answers often blame it, even if the file leaves it out. */
+    private static final String CLIENT_TIMEOUT = "workload.timeout";
+
     /** Keys that say how a value is distributed; the key above them says what it is. */
     private static final List<String> SHAPES =
             List.of("exponential", "lognormal", "constant", "poisson", "median", "mean");
@@ -61,7 +64,7 @@ public final class Controls {
         String question =
                 Labels.words(root.under("scenario").flatMap(YamlValue::text).orElse("") + " "
                         + root.under("about").flatMap(YamlValue::text).orElse(""));
-        List<Ranked> left = new ArrayList<>(WrittenKey.in(root).stream()
+        List<Ranked> left = new ArrayList<>(keys(root).stream()
                 .filter(key -> !key.path().endsWith("]"))
                 .filter(key -> role(key) != KeyRole.EXPERIMENT
                         || List.of("duration", "seed").contains(key.path()))
@@ -98,7 +101,7 @@ public final class Controls {
      * @throws InputException if the text has no such key, or cannot be edited
      */
     public String with(String path, String value) {
-        WrittenKey key = WrittenKey.in(root).stream()
+        WrittenKey key = keys(root).stream()
                 .filter(each -> each.path().equals(path))
                 .findFirst()
                 .orElseThrow(() -> new InputException("The scenario has no single value for " + path + "."));
@@ -108,10 +111,10 @@ public final class Controls {
     /** Describes each slider's move on the way to another text; empty if sliders alone do not lead there. */
     public List<String> movesTo(ScenarioText other) {
         Map<String, WrittenKey> before = new HashMap<>();
-        WrittenKey.in(root).forEach(key -> before.put(key.path(), key));
+        keys(root).forEach(key -> before.put(key.path(), key));
         List<String> moves = new ArrayList<>();
         Controls from = this;
-        for (WrittenKey key : WrittenKey.in(other.unmodelled(List.of()).root())) {
+        for (WrittenKey key : keys(other.unmodelled(List.of()).root())) {
             List<String> old = before.getOrDefault(key.path(), key).values();
             if (!old.equals(key.values()) && !Steps.around(old, true, true).isEmpty()) {
                 moves.add(label(key) + ": " + key.changeFrom(old));
@@ -130,6 +133,24 @@ public final class Controls {
         return variant.settings().values().stream().anyMatch(name -> name.endsWith(WrittenKey.YOURS));
     }
 
+    private List<WrittenKey> keys(YamlValue scenario) {
+        if (!hasClientsAndFaults(scenario)) {
+            return WrittenKey.in(scenario, List.of());
+        }
+        Key<?, ?> timeout = KeyLookup.key(form, KeyPath.keys(KeyPath.steps(CLIENT_TIMEOUT, scenario)))
+                .orElseThrow();
+        return WrittenKey.in(scenario, List.of(new WrittenKey(CLIENT_TIMEOUT, List.of(byDefault(timeout)), "")));
+    }
+
+    private static boolean hasClientsAndFaults(YamlValue scenario) {
+        return scenario.under("workload").isPresent()
+                && scenario.under("faults").isPresent();
+    }
+
+    private static <T> String byDefault(Key<?, T> key) {
+        return key.form().print(key.whenAbsent().orElseThrow()).toString();
+    }
+
     private String label(WrittenKey key) {
         return Labels.of(names(key), about(names(key)));
     }
@@ -140,6 +161,8 @@ public final class Controls {
             return 10;
         } else if (LOAD.matcher(key.path()).matches()) {
             return 5;
+        } else if (key.path().equals(CLIENT_TIMEOUT) && hasClientsAndFaults(root)) {
+            return 4;
         } else if (names.size() == 1 || List.of("at", "from", "until").contains(names.getLast())) {
             return key.path().equals("seed") ? -9 : -2;
         }

@@ -21,8 +21,12 @@ record WrittenKey(String path, List<String> values, String swept) {
     /** Ends the name of the variant that a control adds. The other variants stay, because names and bounds refer to their values. */
     static final String YOURS = " (yours)";
 
-    /** Returns the keys in the order of the file, without those that the sweep overrules or already shows as a curve. */
-    static List<WrittenKey> in(YamlValue root) {
+    /**
+     * Returns the keys in the order of the file, without those that the sweep overrules or already shows as a curve.
+     *
+     * @param defaults count as written where the file leaves them out
+     */
+    static List<WrittenKey> in(YamlValue root, List<WrittenKey> defaults) {
         Map<String, YamlValue> sweep =
                 root.under("sweep").map(YamlValue::entries).orElse(Map.of());
         List<String> overruled = new ArrayList<>(sweep.keySet());
@@ -40,10 +44,11 @@ record WrittenKey(String path, List<String> values, String swept) {
         leaves(root)
                 // A list of policies is a sweep, in which the options are part of the names.
                 .filter(leaf -> !leaf.path().contains(".policy["))
-                .filter(leaf -> overruled.stream()
-                        .noneMatch(key -> (leaf.path() + ".").startsWith(key + ".")
-                                || leaf.path().startsWith(key + "[")))
                 .forEach(leaf -> all.add(new WrittenKey(leaf.path(), List.of(text(leaf.path(), leaf)), "")));
+        all.addAll(defaults.stream()
+                .filter(key -> all.stream().noneMatch(written -> written.isWithin(key.path)))
+                .toList());
+        all.removeIf(each -> overruled.stream().anyMatch(each::isWithin));
         sweep.forEach((key, named) -> {
             if (!key.equals("points") && named.under("from").isEmpty()) {
                 all.addAll(inSweep(key, named));
@@ -78,6 +83,10 @@ record WrittenKey(String path, List<String> values, String swept) {
 
     private static String text(String path, YamlValue leaf) {
         return Amount.unambiguous(path, leaf.text().orElse(""));
+    }
+
+    private boolean isWithin(String key) {
+        return (path + ".").startsWith(key + ".") || path.startsWith(key + "[");
     }
 
     boolean addsVariant() {

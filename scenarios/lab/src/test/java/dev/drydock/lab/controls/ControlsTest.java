@@ -99,6 +99,36 @@ class ControlsTest {
         assertThat(moves(twice, swept)).containsExactly("Raft heartbeat: 20ms removed");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"live/raft-leader-kill", "raft/leader-crash-five-regions"})
+    void aCrashGetsASliderForTheClientTimeoutThatTheFileLeavesOut(String name) throws IOException {
+        String key = "workload.timeout";
+        String crash = Files.readString(Path.of("../library", name + ".yaml"));
+        List<String> keys = keys(crash);
+        assertThat(keys).contains(key, "nodes.raft.electionTimeout");
+        String moved = of(crash).with(key, "500ms");
+        assertThat(moves(crash, moved)).containsExactly("Client timeout: 2s → 500ms");
+        assertThat(moves(moved, of(moved).with(key, "1s"))).containsExactly("Client timeout: 500ms → 1s");
+        assertThat(keys(moved)).isEqualTo(keys);
+        assertThat(keys(crash + "sweep: { workload.timeout: [1s, 2s] }\n")).doesNotContain(key);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"faults: [{ at: 2s, crash: leader }]", "workload: { arrivals: { poisson: 9/s } }"})
+    void theDefaultClientTimeoutNeedsBothClientsAndFaults(String one) {
+        assertThat(keys(GROUP + one)).doesNotContain("workload.timeout");
+    }
+
+    @Test
+    void aClientTimeoutThatIsWrittenAsAListHasNoDefault() {
+        assertThat(keys(GROUP + "faults: [{ at: 2s, crash: leader }]\nworkload: { timeout: [1s, 3s] }"))
+                .doesNotContain("workload.timeout");
+    }
+
+    private static List<String> keys(String yaml) {
+        return of(yaml).chosen().stream().map(Control::key).toList();
+    }
+
     private static List<String> moves(String before, String after) {
         return of(before).movesTo(new ScenarioText("s.yaml", after));
     }
