@@ -1,5 +1,6 @@
 /* What happens when the page opens, and how its parts work together. */
-const FIRST_SCENARIO = 'leader-crash-five-regions';
+/** All its trials must end within five seconds on two cores; page-race.mjs measures that. */
+const FIRST_SCENARIO = 'raft-leader-kill';
 
 function startSharing(scenario, sources) {
   element('share').addEventListener('click', async () => {

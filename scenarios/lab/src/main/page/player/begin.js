@@ -64,7 +64,7 @@ class PlayerBegin {
     this.#player.open({
       scenario: text, name: commandName, title, settings: choices.seed === undefined ? [] : [`seed=${choices.seed}`],
       variant: Number(this.variant.value || 1), trial: Number(this.trial.value),
-    });
+    }, { atFault: true });
   }
 
   #openGroup(event) {

@@ -102,9 +102,9 @@ class PlayerView {
 
   /**
    * Opens a situation and shows its moment (at, until and more, or step; see share.js), or else its beginning. A position may be
-   * given instead.
+   * given instead, or atFault for the first fault, if there is one.
    */
-  async open(given, { recording = null, position = null } = {}) {
+  async open(given, { recording = null, position = null, atFault = false } = {}) {
     const round = ++this.#opening;
     const before = this.isOpen ? { position: this.position, steps: this.steps } : null;
     this.controls.pause();
@@ -132,7 +132,8 @@ class PlayerView {
       if (this.overview.partial) {
         say(this.overview.partial);
       }
-      const nanos = situation.at === undefined ? null : Math.round(situation.at * 1e9);
+      const fault = atFault ? this.#firstFault() : null;
+      const nanos = situation.at === undefined ? fault : Math.round(situation.at * 1e9);
       await this.go(position ?? (nanos === null ? situation.step ?? this.#beginning() : await this.ask('playAt', nanos) - (situation.more ?? 0)));
       if (situation.until > situation.at) {
         await this.stretch(nanos, situation.until * 1e9);
@@ -155,6 +156,13 @@ class PlayerView {
     this.stage.hidden = this.controls.root.hidden = false;
     await this.refresh(true);
     await this.go(before.position);
+  }
+
+  /** When the first fault strikes the running nodes, in nanoseconds; null if none does, or if its step may not be recorded. */
+  #firstFault() {
+    const { bands, duration, partial } = this.overview;
+    const first = bands.reduce((earliest, { from }) => from > 0 ? Math.min(earliest, from) : earliest, duration);
+    return this.steps > 0 && !partial && first < duration ? first : null;
   }
 
   /** A story begins with its first sentence, and an own play goes on at its end. */

@@ -194,6 +194,24 @@ class LabPageBrowserTest {
     }
 
     @Test
+    void theFirstScenarioIsLightAndThePlayerOpensAtItsCrash() throws Exception {
+        browser.evaluate("document.querySelector('nav [data-view=player]').click();"
+                + " document.querySelector('.player-begin .door button').click()");
+        await("playerView.isOpen");
+        assertThat(browser.evaluate("playerView.happened.root.textContent").asString())
+                .contains("crashes");
+        assertThat(browser.evaluate("playerView.steps * element('trials').placeholder")
+                        .intValue())
+                .as("steps in all trials")
+                .isBetween(1, 600_000);
+
+        // A link without a moment still opens at the start.
+        browser.evaluate("openPlayer(playerView.situation)");
+        assertThat(browser.evaluate("playerView.position").intValue()).isZero();
+        assertThat(browser.problems()).isEmpty();
+    }
+
+    @Test
     void linksLeadToTheManualAndTheLicences() throws Exception {
         assertThat(Path.of(URI.create(browser.evaluate("element('manual').href").asString())))
                 .exists();
