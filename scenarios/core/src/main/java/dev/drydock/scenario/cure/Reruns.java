@@ -193,6 +193,7 @@ final class Reruns {
                 return false;
             }
             runner = new SlicedRunner(List.of(withoutPrecision(variants.getFirst())), protocols, order.trials());
+            runner.skipCauses();
         }
         if (runners.size() == KEPT) {
             drop(runners.keySet().iterator().next());

@@ -24,6 +24,6 @@ public final class LentTrials {
         TrialSpec spec = specs.computeIfAbsent(
                 new TrialId(id.run(), id.variant(), 1, id.pilot(), id.warmupNanos()),
                 first -> scenario.trial(run.protocols()));
-        return new SlicedTrial(id, spec, TrialSeeds.of(scenario.seed(), id.number()), run.protocols());
+        return new SlicedTrial(id, spec, TrialSeeds.of(scenario.seed(), id.number()), run.protocols(), false);
     }
 }

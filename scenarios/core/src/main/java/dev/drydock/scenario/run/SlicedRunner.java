@@ -30,6 +30,7 @@ public final class SlicedRunner extends Run {
 
     private int started;
     private boolean startsNoMore;
+    private boolean lean;
 
     /** The one that this runner simulates; null between two. */
     private Unfinished own;
@@ -157,7 +158,7 @@ public final class SlicedRunner extends Run {
 
     private void simulate(Unfinished each) {
         if (each.trial == null) {
-            each.trial = new SlicedTrial(each.id, each.planned.spec(), each.planned.seed(), protocols());
+            each.trial = new SlicedTrial(each.id, each.planned.spec(), each.planned.seed(), protocols(), lean);
         }
         Optional<CheckedTrial> result = each.trial.advance();
         each.reached(each.trial.share());
@@ -228,6 +229,17 @@ public final class SlicedRunner extends Run {
         unfinished.forEach(Unfinished::close);
         if (pilot != null) {
             pilot.stop();
+        }
+    }
+
+    /**
+     * Lets the trials leave out causes, for a host that reads only measures and verdicts, and stores nothing. With a plug-in's
+     * measure they stay whole, because that may read them.
+     */
+    public void skipCauses() {
+        lean = protocols().measureProviders().isEmpty();
+        if (pilot != null) {
+            pilot.skipCauses();
         }
     }
 

@@ -4,6 +4,8 @@ import dev.drydock.record.CheckedTrial;
 import dev.drydock.record.TrialId;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.scenario.Protocols;
+import dev.drydock.sim.measure.Explaining;
+import dev.drydock.sim.measure.Part;
 import dev.drydock.sim.measure.TrialRun;
 import dev.drydock.trial.TrialSpec;
 import java.util.Optional;
@@ -18,12 +20,17 @@ public final class SlicedTrial {
     private final Protocols protocols;
     private final RepeatedTrial trial;
 
-    SlicedTrial(TrialId id, TrialSpec spec, long seed, Protocols protocols) {
+    SlicedTrial(TrialId id, TrialSpec spec, long seed, Protocols protocols, boolean lean) {
         this.id = id;
         this.spec = spec;
         this.protocols = protocols;
         TrialRun run = TrialChecks.prepare(
                 spec, seed, TrialChecks.hasHistory(id.variant() - 1, id.number()), protocols.measureProviders());
+        for (Part part : run.parts()) {
+            if (lean && part instanceof Explaining explaining) {
+                explaining.skipCauses();
+            }
+        }
         this.trial = new RepeatedTrial(run, spec, seed, id.number());
     }
 

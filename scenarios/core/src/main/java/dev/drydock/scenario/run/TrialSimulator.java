@@ -49,7 +49,7 @@ public final class TrialSimulator implements TrialSource {
         Scenario scenario = scenario(id, variant(order));
         TrialSpec spec = scenario.trial(protocols);
         long seed = TrialSeeds.of(scenario.seed(), id.number());
-        return new TrialResult(id, new SlicedTrial(id, spec, seed, protocols).finish());
+        return new TrialResult(id, new SlicedTrial(id, spec, seed, protocols, false).finish());
     }
 
     /** Returns the scenario as this trial runs it: as in the pilot, or with the warm-up that the pilot found. */

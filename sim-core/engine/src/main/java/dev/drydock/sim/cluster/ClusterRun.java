@@ -23,6 +23,7 @@ import dev.drydock.record.workload.WorkloadMeasures;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.fault.Injection;
 import dev.drydock.sim.measure.EndState;
+import dev.drydock.sim.measure.Explaining;
 import dev.drydock.sim.measure.HistoryLimit;
 import dev.drydock.sim.measure.Part;
 import dev.drydock.sim.measure.Sharded;
@@ -47,7 +48,7 @@ import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /** A group or its many shards in a simulation, which may contain other parts. */
-public final class ClusterRun<S, M extends Message> implements Part, EndState, Sharded {
+public final class ClusterRun<S, M extends Message> implements Part, EndState, Explaining, Sharded {
     private static final long PROMPT_NANOS = 1_000_000_000;
     private static final List<String> OF_FIRST_ELECTION =
             List.of(Measures.FIRST_TIMEOUT, Measures.FIRST_LEADER, Measures.LASTING_LEADER, Measures.SPLIT);
@@ -130,6 +131,13 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, S
     public void limit(HistoryLimit limit) {
         if (store.clients != null) {
             store.clients.limit(limit);
+        }
+    }
+
+    @Override
+    public void skipCauses() {
+        if (store.causes != null) {
+            store.causes.skip();
         }
     }
 

@@ -48,6 +48,8 @@ public final class OperationCauses {
     private boolean storm;
     private int outageShard;
 
+    boolean skipped;
+
     /** Working space for {@link Setbacks#trouble}. */
     final long[] troubles = new long[OperationCause.ALL.length];
 
@@ -86,6 +88,11 @@ public final class OperationCauses {
         this.timeoutText = TimeText.seconds(timeoutNanos);
         this.giveUpNanos = giveUpNanos;
         rules.detailLater(OperationCause.AVOIDED, () -> Term.NOTHING.keyed("workload.giveUp", Term.time(giveUpNanos)));
+    }
+
+    /** Records nothing. Operations are still sampled and split, because overload and the critical node are measured from that. */
+    public void skip() {
+        skipped = true;
     }
 
     /** Notes that clients do not resend, so that the timeout of an attempt ends its operation. */
@@ -134,7 +141,7 @@ public final class OperationCauses {
         boolean taken = operation.outcome() == Outcome.OK
                 && operation.intendedNanos() >= warmup
                 && times.takes(operation.intendedNanos(), operation.latencyNanos());
-        if (taken) {
+        if (taken && !skipped) {
             String kind = OperationStats.kind(operation.action());
             share(timesByKind, kind);
             if (!places.isEmpty()) {
@@ -153,7 +160,9 @@ public final class OperationCauses {
 
     void spent(int shard, long began, int cause, long nanos) {
         load.spent(began, OperationCause.ALL[cause], (double) nanos * times.weight());
-        times.add(cause, nanos);
+        if (!skipped) {
+            times.add(cause, nanos);
+        }
         ofTimes.add(cause, shard, (double) nanos * times.weight());
     }
 
@@ -194,6 +203,9 @@ public final class OperationCauses {
     /** Adds the causes and the times, after the trial. */
     public void record(OperationStats stats, Recording recording) {
 
+        if (skipped) {
+            return;
+        }
         failed.record(OPERATIONS, Measures.LOST_OPERATIONS, stats.ended(), this::ofLoss, recording);
         unknown.record(OPERATIONS, Measures.LOST_OPERATIONS, stats.ended(), this::ofLoss, recording);
         retries.record(

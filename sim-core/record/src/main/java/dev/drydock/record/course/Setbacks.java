@@ -203,6 +203,9 @@ public final class Setbacks {
 
     /** Describes in a clause what held up the operation most; empty if it only took its way through the group. */
     public String text() {
+        if (causes.skipped) {
+            return "";
+        }
         OperationCause most = largest(nanos);
         if (most.compareTo(OperationCause.PROCESSOR) >= 0 && timeouts == 0) {
             return "";

@@ -335,6 +335,11 @@ final class BalancedService extends Service implements ServerPool.Users {
     }
 
     @Override
+    void skipCauses() {
+        balancers.causes().skip();
+    }
+
+    @Override
     void record(String prefix, Recording recording) {
         CallStats calls = balancers.callStats();
         balancers.causes().record(prefix, stats.measured(), calls == null ? 0 : calls.requests(), recording);

@@ -86,6 +86,9 @@ abstract class Service {
     /** Returns its key events, other than faults. */
     abstract List<TimelineEvent> timeline(String prefix);
 
+    /** Leaves its causes out of the record, if that saves time. */
+    void skipCauses() {}
+
     /** Adds its causes and tracks, other than those of its requests; the prefix is that of its measures. */
     abstract void record(String prefix, Recording recording);
 

@@ -19,6 +19,7 @@ import dev.drydock.record.course.ServiceStats;
 import dev.drydock.record.course.Window;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.measure.EndState;
+import dev.drydock.sim.measure.Explaining;
 import dev.drydock.sim.measure.Part;
 import dev.drydock.sim.registry.Directory;
 import dev.drydock.sim.service.balancer.KeyMoves;
@@ -50,7 +51,7 @@ import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /** All services and queues of one simulation, and their traffic. */
-public final class Services implements Part, EndState {
+public final class Services implements Part, EndState, Explaining {
     /** A trial waits for up to three hours of delays. */
     private static final long LONGEST_DELAYS = 3 * 3_600_000_000_000L;
 
@@ -258,6 +259,11 @@ public final class Services implements Part, EndState {
                 balanced.beyondCapacity(steady.isBeyondCapacity(service));
             }
         });
+    }
+
+    @Override
+    public void skipCauses() {
+        services.forEach(Service::skipCauses);
     }
 
     @Override

@@ -63,6 +63,7 @@ public final class ServiceCauses {
     private final CauseCounter repeated = new CauseCounter(Fate.REPEATED);
     private final TimeSplit split = new TimeSplit();
     private final Trail trail = new Trail();
+    private boolean skipped;
 
     /** Creates the causes of a service for this part of the trial. */
     public ServiceCauses(ServiceSpec spec, Window window) {
@@ -180,6 +181,11 @@ public final class ServiceCauses {
         undisturbed = alone;
     }
 
+    /** Splits no time, and records nothing. */
+    public void skip() {
+        skipped = true;
+    }
+
     /** Notes a queue that the service calls. */
     public void publishesTo(String queue) {
         queues.add(queue);
@@ -191,7 +197,7 @@ public final class ServiceCauses {
 
     /** Counts a request that has just succeeded, and asks where its time went if that is needed. */
     public void succeeded(long arrived, long now, Inquiry inquiry) {
-        if (isMeasured(arrived) && split.takes(arrived, now - arrived)) {
+        if (!skipped && isMeasured(arrived) && split.takes(arrived, now - arrived)) {
             split(arrived, inquiry);
         }
     }
@@ -267,6 +273,9 @@ public final class ServiceCauses {
      * @param calls number of measured requests, or legs, that have ended
      */
     public void record(String prefix, long requests, long calls, Recording recording) {
+        if (skipped) {
+            return;
+        }
         Population of = new Population(spec.name(), "request");
         failed.record(of, prefix + Measures.ERRORS, requests, blame -> loss(blame, Fate.FAILED), recording);
         unanswered.record(of, prefix + Measures.UNFINISHED, requests, blame -> loss(blame, Fate.UNANSWERED), recording);
