@@ -47,6 +47,16 @@ class MainPictureTest {
     }
 
     @Test
+    void thePreviousRunHasOneColourInTheLegend() {
+        String sample = "d='M[0-9. ]+L[0-9. ]+' fill='none' stroke='";
+
+        assertThat(picture(SampleRuns.leaderCrash(), Optional.of(SampleRuns.leaderCrash())))
+                .contains(Look.VERMILION + "55")
+                .containsPattern(sample + Look.BLUE + "55")
+                .doesNotContainPattern(sample + Look.VERMILION + "55");
+    }
+
+    @Test
     void noVariantHasTheColourOfAFault() {
         assertThat(IntStream.range(0, 16).mapToObj(i -> Look.of(i).colour())).doesNotContain(Look.VERMILION);
         assertThat(HtmlReport.resource("charts.js"))

@@ -166,10 +166,15 @@ public record LineChart(Scale x, List<Plot> plots, List<Estimate> spans) impleme
         byName.forEach((name, lines) -> {
             boolean wide = lines.stream().anyMatch(line -> line.style().hasCurve());
             double width = wide ? SAMPLE : 12;
+            // Samples of several looks would blend into one that no line has.
+            Look look = lines.getFirst().look();
+            List<Line> shown = lines.stream()
+                    .filter(line -> look.legend().isEmpty() || line.look().equals(look))
+                    .toList();
             legend.add(
                     headed && names.contains(name) ? name.substring(common.length() + 1) : name,
                     width + 4,
-                    (at, y) -> lines.forEach(line -> sample(picture, line, at, y, width)));
+                    (at, y) -> shown.forEach(line -> sample(picture, line, at, y, width)));
         });
         legend.draw(picture, headed ? common : "", left);
     }
