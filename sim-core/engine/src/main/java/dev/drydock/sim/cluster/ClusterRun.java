@@ -1,5 +1,6 @@
 package dev.drydock.sim.cluster;
 
+import dev.drydock.engine.Closing;
 import dev.drydock.protocol.Invariant;
 import dev.drydock.protocol.Message;
 import dev.drydock.record.Ending;
@@ -508,7 +509,7 @@ public final class ClusterRun<S, M extends Message> implements Part, EndState, E
 
     @Override
     public void close() {
-        cluster.nodes.forEach(SimNode::closeGuest);
+        Closing.all(cluster.nodes, SimNode::closeGuest);
     }
 
     /** Declares the measures of a group and its clients. */

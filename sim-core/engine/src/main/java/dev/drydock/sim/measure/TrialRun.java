@@ -1,5 +1,6 @@
 package dev.drydock.sim.measure;
 
+import dev.drydock.engine.Closing;
 import dev.drydock.protocol.InputException;
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.Beginning;
@@ -391,7 +392,7 @@ public final class TrialRun {
 
     /** Releases what the parts hold, such as processes. Needed only for a trial that is left before its {@link #outcome}. */
     public void close() {
-        parts.forEach(Part::close);
+        Closing.all(parts, Part::close);
     }
 
     /** A library that has failed may fail again when it is closed, which must not hide the cause. */

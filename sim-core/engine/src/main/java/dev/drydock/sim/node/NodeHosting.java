@@ -1,5 +1,6 @@
 package dev.drydock.sim.node;
 
+import dev.drydock.engine.Closing;
 import dev.drydock.engine.node.NodeClock;
 import dev.drydock.engine.node.guest.ClientTrace;
 import dev.drydock.protocol.Hosting;
@@ -10,6 +11,7 @@ import dev.drydock.sim.Simulation;
 import dev.drydock.sim.trace.GuestOutput;
 import dev.drydock.sim.trace.Tracing;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** What a simulated node gives to a guest. */
@@ -89,7 +91,10 @@ final class NodeHosting implements Hosting, ClientTrace {
     /** Runs the actions that wait for the node to stop. */
     void stop() {
         while (!closers.isEmpty()) {
-            closers.removeLast().run();
+            List<Runnable> due = new ArrayList<>(closers);
+            closers.clear();
+            Collections.reverse(due);
+            Closing.all(due, Runnable::run);
         }
     }
 }

@@ -41,6 +41,7 @@ class GuestTest {
         final KeyValueStore store = new KeyValueStore();
         final Host host;
         int closed;
+        boolean failsToClose;
 
         Ticker(Host host) {
             this.host = host;
@@ -72,6 +73,9 @@ class GuestTest {
         @Override
         public void close() {
             closed++;
+            if (failsToClose) {
+                throw new IllegalStateException("still busy");
+            }
         }
     }
 
@@ -137,6 +141,13 @@ class GuestTest {
         assertThatThrownBy(() -> Trial.run(cluster(host -> host.schedule(MILLI, () -> spin(host))), 1, 1))
                 .isInstanceOf(InputException.class)
                 .hasMessageContaining("must let time pass");
+        assertThat(booted).hasSize(3).allMatch(node -> node.closed == 1);
+    }
+
+    @Test
+    void aGuestThatFailsToCloseLeavesNoOtherOpen() {
+        assertThatThrownBy(() -> Trial.run(cluster(host -> booted.forEach(node -> node.failsToClose = true)), 1, 1))
+                .hasMessageContaining("still busy");
         assertThat(booted).hasSize(3).allMatch(node -> node.closed == 1);
     }
 
