@@ -6,6 +6,7 @@ import dev.drydock.cli.Done;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,5 +96,11 @@ class MissingReplicasTest {
                         .err())
                 .contains("1..2m")
                 .doesNotContain("typographic");
+        for (String setting : List.of("duration=1m…2m", "expect=[p99(write) < 1–2m]")) {
+            assertThat(Done.drydock("rollout", path, "--update", "api", "--set", setting)
+                            .err())
+                    .contains("..2m")
+                    .doesNotContain("typographic", "single character");
+        }
     }
 }

@@ -28,7 +28,7 @@ public record Quantity(String name, String example, Map<String, BigDecimal> unit
     private static final Pattern PART = Pattern.compile("(\\d+(?:\\.\\d+)?) *([^\\d\\s.]+) *");
 
     private static final Pattern BLANKS = Pattern.compile("[\\u00A0\\u2007\\u2009\\u202F]");
-    private static final Pattern RANGE = Pattern.compile("([\\d.]+ *[a-zµμ]*) *(?:-|–|to) *([\\d.]+ *[a-zµμ]+)");
+    private static final Pattern RANGE = Pattern.compile("([\\d.]+ *[a-zµμ]*) *(?:-|–|…|to) *([\\d.]+ *[a-zµμ]+)");
     private static final Pattern CLOCK = Pattern.compile("(\\d+):(\\d{2})(?::(\\d{2}))?");
     private static final Pattern TWO_PARTS = Pattern.compile("\\d[\\d.]* *(?!e[+-]?\\d)[a-zµμ]+ *\\d.*");
 

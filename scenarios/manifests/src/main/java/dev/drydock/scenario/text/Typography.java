@@ -2,9 +2,11 @@ package dev.drydock.scenario.text;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Characters that word processors, web pages and chats substitute for those that were typed. */
 final class Typography {
+    private static final Pattern TIME_RANGE = Pattern.compile("\\d *+[a-zµμ]* *[–…] *[\\d.]+ *[a-zµμ]");
     private static final String QUOTES = "is a typographic quote: write \"";
     private static final String SPACE = "is not an ordinary space: type it again";
     private static final String HIDDEN = "is an invisible character: type the word again";
@@ -66,11 +68,10 @@ final class Typography {
         return shown + " " + ADVICE.get(character);
     }
 
-    /** Advice about the first such character of an invalid value; none for a range of times, which a hyphen would not fix. */
+    /** Advice about the first such character of an invalid value, except in a range of times, which its parser explains. */
     static Optional<String> advice(String text) {
-        int at = find(text, 0);
-        return at < 0 || text.matches("[\\d.]+ *\\p{L}* *– *[\\d.]+ *\\p{L}+")
-                ? Optional.empty()
-                : Optional.of(advice(text.charAt(at)));
+        String rest = TIME_RANGE.matcher(text).replaceAll("");
+        int at = find(rest, 0);
+        return at < 0 ? Optional.empty() : Optional.of(advice(rest.charAt(at)));
     }
 }
