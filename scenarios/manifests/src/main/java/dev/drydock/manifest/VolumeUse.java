@@ -1,5 +1,6 @@
 package dev.drydock.manifest;
 
+import dev.drydock.orchestrator.kube.deployment.Fenceposts;
 import dev.drydock.sim.orchestration.Claim;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.WorkloadSpec;
@@ -49,11 +50,8 @@ public final class VolumeUse {
 
     /** True if an update of a Deployment ends no old pod before a new one is ready. */
     public static boolean startsFirst(WorkloadSpec workload) {
-        KubeTerms.Rollout rollout = terms(workload).rollout();
-        return workload.kind() == WorkloadSpec.Kind.REPLICATED
-                && rollout.strategy() == KubeTerms.Strategy.ROLLING_UPDATE
-                && rollout.maxSurge().roundedUp(workload.replicas()) > 0
-                && rollout.maxUnavailable().roundedDown(workload.replicas()) == 0;
+        Fenceposts limits = Fenceposts.of(terms(workload).rollout(), workload.replicas());
+        return workload.kind() == WorkloadSpec.Kind.REPLICATED && limits.surge() > 0 && limits.unavailable() == 0;
     }
 
     /** Returns what is at stake if the node affinity of a claim's volume is ignored. */

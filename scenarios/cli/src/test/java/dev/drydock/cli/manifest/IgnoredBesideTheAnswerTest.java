@@ -134,7 +134,7 @@ class IgnoredBesideTheAnswerTest {
         Path file = files.write("compose.yaml", PROFILED.replace("worker:1", "'worker:1', scale: '${N:-1}'"));
         Path changed = files.write("new.yaml", PROFILED.replace("worker:1", "worker:2"));
 
-        assertThat(said(0, "place", file, "--policy", "swarm")).doesNotContain("worker");
+        assertThat(said(0, "place", file, "--policy", "swarm")).doesNotContain(" worker");
         assertThat(said(0, "place", file, "--policy", "swarm", "--profile", "full", "--env", "N=7"))
                 .contains("8 containers", "--profile full --env N=7");
         assertThat(said(2, "rollout", file, "--update", "worker")).contains("'worker' belongs to a profile");

@@ -43,7 +43,8 @@ record Blast(
         List<Blast> all = new ArrayList<>();
         DeploymentSpec deployment = result.deployment();
         RecoveryRule rule = rule(chosen);
-        for (Loss loss : BlastRadius.of(result.layout(), deployment.workloads(), groups)) {
+        var room = result.scheduler().room(result.layout(), deployment.workloads());
+        for (Loss loss : BlastRadius.of(result.layout(), deployment.workloads(), groups, room)) {
             List<String> stays = new ArrayList<>();
             Optional<RecoveryRule.Span> predicted = Optional.empty();
             for (WorkloadSpec workload : deployment.workloads()) {

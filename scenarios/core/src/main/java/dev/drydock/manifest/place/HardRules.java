@@ -11,7 +11,6 @@ import dev.drydock.scenario.WorkloadNames;
 import dev.drydock.sim.orchestration.HostPorts;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTerms.NodeTerm;
-import dev.drydock.sim.orchestration.KubeTerms.Operator;
 import dev.drydock.sim.orchestration.KubeTerms.PodTerm;
 import dev.drydock.sim.orchestration.SwarmTerms;
 import dev.drydock.sim.orchestration.WorkloadSpec;
@@ -84,9 +83,11 @@ final class HardRules {
                 "the topology spread",
                 workload);
         List<NodeTerm> nodes = terms.affinity().requiredNodes();
-        boolean selects = !nodes.isEmpty() || !terms.nodeSelector().isEmpty();
+
         add(
-                selects && (blind || (bySwarm && !areConstraints(nodes))) && excludesAMachine(terms),
+                Labels.selectsNodes(terms)
+                        && (blind || (bySwarm && !SwarmPlacement.follows(nodes)))
+                        && excludesAMachine(terms),
                 nodes.isEmpty() ? "the nodeSelector" : "the required node affinity",
                 workload);
     }
@@ -109,27 +110,11 @@ final class HardRules {
 
     private boolean selectsOnlyItself(WorkloadSpec workload, PodTerm term) {
         return deployment.workloads().stream()
-                .noneMatch(other -> !other.equals(workload) && PlaceLabels.isChosen(other, workload, term));
-    }
-
-    /** Returns true if Swarm's constraints can say the same. */
-    private static boolean areConstraints(List<NodeTerm> terms) {
-        return terms.size() <= 1
-                && terms.stream()
-                        .flatMap(term -> term.requirements().stream())
-                        .allMatch(each -> each.operator() == Operator.NOT_IN
-                                || (each.operator() == Operator.IN
-                                        && each.values().size() == 1));
+                .noneMatch(other -> !other.equals(workload) && Labels.select(term, workload, other));
     }
 
     private boolean excludesAMachine(KubeTerms terms) {
-        List<NodeTerm> required = terms.affinity().requiredNodes();
-        return machines().stream()
-                .map(Labels::of)
-                .anyMatch(labels -> terms.nodeSelector().entrySet().stream()
-                                .anyMatch(each -> !each.getValue().equals(labels.get(each.getKey())))
-                        || (!required.isEmpty()
-                                && required.stream().noneMatch(term -> Labels.match(term.requirements(), labels))));
+        return machines().stream().anyMatch(machine -> !Labels.select(terms, Labels.of(machine)));
     }
 
     private boolean hasClashingPorts(WorkloadSpec workload) {

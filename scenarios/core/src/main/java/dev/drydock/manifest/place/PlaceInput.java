@@ -1,11 +1,14 @@
 package dev.drydock.manifest.place;
 
+import dev.drydock.manifest.Concern;
 import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.Omission;
+import dev.drydock.manifest.Target;
 import dev.drydock.manifest.files.Manifests;
 import dev.drydock.manifest.scenario.ImportedScenario;
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
+import dev.drydock.orchestrator.swarm.SwarmPlacement;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.scenario.Deployed;
@@ -219,6 +222,13 @@ public record PlaceInput(
             throw refusal(Manifests.read(files, reading));
         }
         boolean kubernetes = imported.origin() == Imported.Origin.KUBERNETES;
+
+        if (orchestrators.contains("swarm") && !SwarmPlacement.accepts(imported.workloads())) {
+            throw new InputException(Manifests.read(files, reading.of(Target.SWARM))
+                    .errors()
+                    .getFirst()
+                    .headline());
+        }
         StringBuilder text = new StringBuilder("scenario: placement\nabout: Where does it go?\nduration: 10m\n");
         if (machines.isEmpty()) {
             MachineText.unlessIn(imported, false).ifPresent(keys -> text.append("machines: { " + keys + " }\n"));
@@ -233,6 +243,14 @@ public record PlaceInput(
         PlaceInput input = kubernetes
                 ? PlaceManifests.read(scenario, machines, orchestrators, protocols)
                 : ofScenario(scenario, machines, Optional.of(orchestrators), protocols);
+        List<Omission> omissions = new ArrayList<>(input.omissions());
+        if (!kubernetes
+                && input.cases().stream().allMatch(each -> each.chosen().name().equals("swarm"))) {
+            Manifests.read(files, reading.of(Target.SWARM)).errors().stream()
+                    .limit(1)
+                    .forEach(error -> omissions.add(new Omission(
+                            "an error (" + error.headline() + ")", "make Swarm refuse the stack", Concern.ROOM)));
+        }
         return new PlaceInput(
                 input.name(),
                 Stream.concat(files.stream().map(Path::toString), reading.arguments().stream())
@@ -242,7 +260,7 @@ public record PlaceInput(
                 input.lacking(),
                 kubernetes ? REQUESTS : "deploy.resources.reservations",
                 !kubernetes && imported.workloads().stream().noneMatch(ImportedScenario::isForSwarm),
-                input.omissions(),
+                omissions,
                 Optional.of(imported));
     }
 

@@ -10,7 +10,6 @@ import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTerms.Operator;
 import dev.drydock.sim.orchestration.KubeTerms.PodTerm;
-import dev.drydock.sim.orchestration.KubeTerms.Requirement;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,8 +18,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -38,7 +35,7 @@ final class PlaceLabels {
                 KubeTerms terms = workload.kube().orElse(KubeTerms.DEFAULT);
                 for (PodTerm term : terms.affinity().requiredPods()) {
                     if (left.contains(workload.name())
-                            && all.stream().noneMatch(each -> isChosen(each, workload, term))) {
+                            && all.stream().noneMatch(each -> Labels.select(term, workload, each))) {
                         notes.add("Not placed: " + workload.name() + ". It must run beside pods with " + described(term)
                                 + ", but the files deploy none; add the file that does.");
                     }
@@ -46,24 +43,6 @@ final class PlaceLabels {
             }
         }
         return notes.stream().distinct().toList();
-    }
-
-    /** Returns true if a term of one workload selects the pods of another. */
-    static boolean isChosen(WorkloadSpec other, WorkloadSpec by, PodTerm term) {
-        SortedMap<String, String> labels = new TreeMap<>(other.labels());
-        String namespace = other.kube().orElse(KubeTerms.DEFAULT).namespace();
-        labels.put(PodTerm.NAMESPACE, namespace);
-        boolean anywhere = term.selector().stream().anyMatch(each -> each.key().equals(PodTerm.NAMESPACE));
-        boolean near =
-                anywhere || namespace.equals(by.kube().orElse(KubeTerms.DEFAULT).namespace());
-        return near && Labels.match(own(term), labels);
-    }
-
-    /** Requirements except those that compare pods with the one being placed. */
-    private static List<Requirement> own(PodTerm term) {
-        return term.selector().stream()
-                .filter(each -> each.operator() != Operator.OWN && each.operator() != Operator.NOT_OWN)
-                .toList();
     }
 
     private static String described(PodTerm term) {

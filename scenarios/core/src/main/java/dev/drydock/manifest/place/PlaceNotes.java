@@ -4,6 +4,8 @@ import dev.drydock.manifest.place.PlaceInput.Case;
 import dev.drydock.orchestrator.kube.scheduling.NodeDemands.Missing;
 import dev.drydock.orchestrator.placement.ContainerLayout;
 import dev.drydock.orchestrator.placement.ContainerLayout.PlacedReplica;
+import dev.drydock.orchestrator.swarm.scheduling.Constraint;
+import dev.drydock.orchestrator.swarm.scheduling.NodeInfo;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Block;
@@ -19,13 +21,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Notes on placements of containers that do not all state their needs. */
 public final class PlaceNotes {
-    private static final Pattern LABEL = Pattern.compile("\\s*node\\.labels\\.(\\S+?)\\s*==\\s*(\\S+)\\s*");
+
     private static final String NEEDS = "0.25,256MiB";
     private static final String EXAMPLE = "--each " + NEEDS;
     private static final String ASSUMES = OptionPhrase.ASSUMES.text.replace("%s", NEEDS);
@@ -106,12 +106,11 @@ public final class PlaceNotes {
                 workload.swarm().stream()
                         .filter(terms -> pending.contains(workload.name()))
                         .flatMap(terms -> terms.constraints().stream())
-                        .map(LABEL::matcher)
-                        .filter(Matcher::matches)
-                        .map(matcher -> new Missing(matcher.group(1), matcher.group(2)))
-                        .filter(label -> result.layout().machines().stream()
-                                .noneMatch(machine -> label.value()
-                                        .equalsIgnoreCase(machine.labels().get(label.key()))))
+                        .map(Constraint::translated)
+                        .filter(each -> each.equal() && Constraint.labelOf(each.key()) != null)
+                        .filter(each -> result.layout().machines().stream()
+                                .noneMatch(machine -> each.holds(new NodeInfo(0, machine, false))))
+                        .map(each -> new Missing(Constraint.labelOf(each.key()), each.value()))
                         .forEach(label -> notes.add("Pending: " + workload.name() + ". No machine has the label "
                                 + label + "; to add it, "
                                 + OptionPhrase.MACHINES.text.replace(

@@ -1,6 +1,7 @@
 package dev.drydock.manifest.rollout;
 
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
+import dev.drydock.orchestrator.kube.deployment.Fenceposts;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
@@ -192,7 +193,7 @@ record MissingReplicas(String orchestrator, WorkloadSpec workload, double missin
         return orchestrator.equals("kubernetes")
                 && workload.kind() == WorkloadSpec.Kind.REPLICATED
                 && Math.round(missing * replicas())
-                        <= terms.rollout().maxSurge().roundedUp(replicas())
+                        <= Fenceposts.of(terms.rollout(), replicas()).surge()
                 && workload.containers().stream()
                         .allMatch(each -> terms.container(each.name()).preStopNanos() == 0);
     }
@@ -240,11 +241,7 @@ record MissingReplicas(String orchestrator, WorkloadSpec workload, double missin
                                 : Stopped.NONE;
             case REPLICATED -> {
                 IntOrPercent most = rollout.maxUnavailable();
-                // Kubernetes lets one pod go if both limits round to 0.
-                int count = Math.min(
-                        replicas(),
-                        Math.max(
-                                most.roundedDown(replicas()), rollout.maxSurge().roundedUp(replicas()) == 0 ? 1 : 0));
+                int count = Fenceposts.of(rollout, replicas()).unavailable();
                 yield new Stopped(
                         count,
                         "maxUnavailable (" + most.value() + (most.percent() ? "%" : "") + ") lets " + count + " of "

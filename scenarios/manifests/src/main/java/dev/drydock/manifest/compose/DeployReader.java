@@ -1,6 +1,7 @@
 package dev.drydock.manifest.compose;
 
 import dev.drydock.manifest.Target;
+import dev.drydock.orchestrator.swarm.scheduling.Constraint;
 import dev.drydock.sim.container.RestartPolicy;
 import dev.drydock.sim.orchestration.HostPorts;
 import dev.drydock.sim.orchestration.SwarmTerms;
@@ -79,14 +80,14 @@ final class DeployReader {
                 service.at("stop_grace_period").isThere());
     }
 
-    /** Reads a constraint, which must use == or != (swarmkit, manager/constraint). */
+    /** Reads a constraint. Only Swarm checks its key and value. */
     private static void constraint(Part part, List<String> constraints) {
         part.word().filter(text -> !part.isUnset()).ifPresent(text -> {
-            if (text.matches("[^=!]+(==|!=)[^=]+")) {
+            try {
+                Constraint.refusal(text).ifPresent(why -> part.refused(Target.SWARM, why));
                 constraints.add(text);
-            } else {
-                part.error("a constraint must look like 'node.labels.zone == a' or 'node.role != manager', not '" + text
-                        + "'");
+            } catch (IllegalArgumentException e) {
+                part.error(String.valueOf(e.getMessage()));
             }
         });
     }

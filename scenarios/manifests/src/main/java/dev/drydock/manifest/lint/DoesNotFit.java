@@ -3,7 +3,6 @@ package dev.drydock.manifest.lint;
 import dev.drydock.orchestrator.kube.KubeRoom;
 import dev.drydock.orchestrator.kube.scheduling.NodeDemands;
 import dev.drydock.orchestrator.placement.UpdateRoom.PendingReason;
-import dev.drydock.orchestrator.swarm.scheduling.Constraint;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.sim.orchestration.KubeTerms;
@@ -50,8 +49,9 @@ final class DoesNotFit implements LintRule {
     }
 
     private static void pending(WorkloadSpec workload, TrialPlacement.Result result, Project project, Report report) {
-        PendingReason why = project.room().pending(workload).orElse(new PendingReason("drydock place says why", false));
-        if (!result.machines().isEmpty() || why.lacksRoom() || !needsUnknownMachine(workload, project)) {
+        PendingReason why =
+                project.room().pending(workload).orElse(new PendingReason("drydock place says why", false, false));
+        if (!result.machines().isEmpty() || !why.isAssumed()) {
             report.add(
                     workload,
                     project.isKubernetes() ? "spec/replicas" : "deploy/replicas",
@@ -86,12 +86,5 @@ final class DoesNotFit implements LintRule {
                                     + full.reason() + ")",
                             "maxReplicas: " + Math.max(1, full.pods()) + ", or more machines"));
         }
-    }
-
-    /** The ids and platforms of the given machines are only assumed, so a constraint on them may well be met. */
-    private static boolean needsUnknownMachine(WorkloadSpec service, Project project) {
-        return project.stack(service).stream()
-                .anyMatch(terms -> !terms.platforms().isEmpty()
-                        || terms.constraints().stream().map(Constraint::parse).anyMatch(Constraint::isOnAssumedValue));
     }
 }

@@ -6,7 +6,9 @@ import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.KubeFacts.Listed;
 import dev.drydock.manifest.LuckText;
 import dev.drydock.manifest.Omissions;
+import dev.drydock.manifest.Target;
 import dev.drydock.manifest.files.Manifests;
+import dev.drydock.orchestrator.swarm.SwarmPlacement;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.scenario.text.ScenarioText;
 import java.nio.file.Path;
@@ -52,6 +54,13 @@ public record LintedFiles(
                 .map(file -> ScenarioText.read(file, Manifests.LARGEST_BYTES))
                 .toList();
         Project project = new Project(imported, texts, machines, options.target());
+        if (options.target().isEmpty()
+                && !machines.isEmpty()
+                && !project.isForCompose()
+                && !SwarmPlacement.accepts(imported.workloads())) {
+            // Swarm cannot place these files, and reading them for it says where they are wrong.
+            return read(files, options.of(Target.SWARM), machines);
+        }
         Omissions omissions = project.machines().isEmpty()
                 ? Omissions.about(Concern.UPDATE)
                 : Omissions.about(Concern.UPDATE, Concern.ROOM);

@@ -4,12 +4,12 @@ import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.KubeFacts;
 import dev.drydock.manifest.QuotaUse;
 import dev.drydock.manifest.Target;
-import dev.drydock.orchestrator.kube.KubeRoom;
 import dev.drydock.orchestrator.kube.KubernetesFactory;
 import dev.drydock.orchestrator.kube.KubernetesPlacement;
 import dev.drydock.orchestrator.kube.Luck;
 import dev.drydock.orchestrator.kube.api.KubernetesOptions;
 import dev.drydock.orchestrator.placement.ContainerLayout;
+import dev.drydock.orchestrator.placement.Scheduler;
 import dev.drydock.orchestrator.placement.UpdateRoom;
 import dev.drydock.orchestrator.swarm.SwarmFactory;
 import dev.drydock.orchestrator.swarm.SwarmPlacement;
@@ -90,15 +90,13 @@ public final class Project {
     ContainerLayout layout() {
         if (machines.isEmpty()) {
             layout = new ContainerLayout(machines, List.of());
-        } else if (layout == null && isKubernetes()) {
-            List<WorkloadSpec> admitted =
-                    workloads().stream().map(Project::admitted).toList();
-            layout = kubernetes().place(machines, admitted, Course.SILENT);
-            room = new KubeRoom(layout, admitted);
         } else if (layout == null) {
-            SwarmPlacement swarm = new SwarmPlacement(new SwarmFactory(SwarmSpec.DEFAULTS), 1);
-            layout = swarm.place(machines, workloads(), Course.SILENT);
-            room = swarm.room(layout, workloads());
+            Scheduler scheduler =
+                    isKubernetes() ? kubernetes() : new SwarmPlacement(new SwarmFactory(SwarmSpec.DEFAULTS), 1);
+            List<WorkloadSpec> admitted =
+                    isKubernetes() ? workloads().stream().map(Project::admitted).toList() : workloads();
+            layout = scheduler.place(machines, admitted, Course.SILENT);
+            room = scheduler.room(layout, admitted).orElseThrow();
         }
         return layout;
     }

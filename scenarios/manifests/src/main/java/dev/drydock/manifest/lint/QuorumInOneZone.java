@@ -1,6 +1,7 @@
 package dev.drydock.manifest.lint;
 
 import dev.drydock.orchestrator.placement.BlastRadius;
+import dev.drydock.orchestrator.swarm.scheduling.Constraint;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.List;
@@ -93,10 +94,9 @@ final class QuorumInOneZone implements LintRule {
     }
 
     private static boolean isSpread(WorkloadSpec workload) {
-        boolean constrained = workload.kube().isEmpty()
-                && workload.swarm().stream()
-                        .flatMap(terms -> terms.constraints().stream())
-                        .anyMatch(each -> each.contains("==") && (each.contains("hostname") || Domains.isPlace(each)));
+        boolean constrained = ReplicaSpread.constraints(workload)
+                .anyMatch(
+                        each -> each.equal() && (each.key().contains("hostname") || Domains.isPlace(each.toString())));
         return constrained || ReplicaSpread.spreadKeys(workload).stream().anyMatch(Domains::isPlace);
     }
 
@@ -105,7 +105,7 @@ final class QuorumInOneZone implements LintRule {
         boolean placed = workload.kube().isEmpty()
                 && workload.swarm()
                         .filter(terms -> terms.maxReplicasPerNode() > 0
-                                || terms.constraints().stream().anyMatch(each -> each.contains("==")))
+                                || ReplicaSpread.constraints(workload).anyMatch(Constraint::equal))
                         .isPresent();
         return placed
                 || !ReplicaSpread.spreadKeys(workload).isEmpty()

@@ -1,10 +1,10 @@
 package dev.drydock.manifest.lint;
 
 import dev.drydock.manifest.QuotaUse;
+import dev.drydock.orchestrator.kube.deployment.Fenceposts;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTerms.Rollout;
-import dev.drydock.sim.orchestration.KubeTerms.Strategy;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 
 /** Finds Deployments whose new ReplicaSet always wants more pods than a quota admits, so that its back-off only grows. */
@@ -35,16 +35,16 @@ final class QuotaStallsUpdate implements LintRule {
         for (WorkloadSpec workload : project.workloads()) {
             project.kube(workload)
                     .map(KubeTerms::rollout)
-                    .filter(rollout -> workload.kind() == WorkloadSpec.Kind.REPLICATED
-                            && rollout.strategy() == Strategy.ROLLING_UPDATE)
+                    .filter(rollout -> workload.kind() == WorkloadSpec.Kind.REPLICATED)
                     .ifPresent(rollout -> checkSurge(workload, rollout, quotas, report));
         }
     }
 
     private static void checkSurge(WorkloadSpec workload, Rollout rollout, QuotaUse quotas, Report report) {
         int replicas = workload.replicas();
-        int unavailable = rollout.maxUnavailable().roundedDown(replicas);
-        int surge = Math.min(rollout.maxSurge().roundedUp(replicas), replicas - unavailable);
+        Fenceposts limits = Fenceposts.of(rollout, replicas);
+        int unavailable = limits.unavailable();
+        int surge = Math.min(limits.surge(), replicas - unavailable);
         if (surge <= 0 || quotas.refusal(workload, surge).isEmpty()) {
             return;
         }

@@ -1,13 +1,14 @@
 package dev.drydock.manifest.lint;
 
 import dev.drydock.orchestrator.kube.scheduling.Labels;
+import dev.drydock.orchestrator.swarm.scheduling.Constraint;
 import dev.drydock.sim.orchestration.HostPorts;
 import dev.drydock.sim.orchestration.KubeTerms;
-import dev.drydock.sim.orchestration.KubeTerms.PodTerm;
 import dev.drydock.sim.orchestration.SwarmTerms;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The settings that keep the replicas of a workload apart, under either orchestrator. */
 final class ReplicaSpread {
@@ -26,10 +27,10 @@ final class ReplicaSpread {
         workload.kube().ifPresent(terms -> {
             terms.spreads().forEach(each -> keys.add(each.topologyKey()));
             terms.affinity().requiredApart().stream()
-                    .filter(each -> selectsItself(each, workload))
+                    .filter(each -> Labels.select(each, workload, workload))
                     .forEach(each -> keys.add(each.topologyKey()));
             terms.affinity().preferredApart().stream()
-                    .filter(each -> selectsItself(each, workload))
+                    .filter(each -> Labels.select(each, workload, workload))
                     .forEach(each -> keys.add(each.topologyKey()));
         });
         if (workload.kube().isEmpty()) {
@@ -38,11 +39,11 @@ final class ReplicaSpread {
         return keys;
     }
 
-    private static boolean selectsItself(PodTerm term, WorkloadSpec workload) {
-        return term.selector().stream().allMatch(each -> switch (each.operator()) {
-            case OWN -> true;
-            case NOT_OWN -> false;
-            default -> Labels.match(List.of(each), workload.labels());
-        });
+    /** The placement constraints of a Compose file's service. */
+    static Stream<Constraint> constraints(WorkloadSpec workload) {
+        return workload.swarm().stream()
+                .filter(any -> workload.kube().isEmpty())
+                .flatMap(terms -> terms.constraints().stream())
+                .map(Constraint::translated);
     }
 }

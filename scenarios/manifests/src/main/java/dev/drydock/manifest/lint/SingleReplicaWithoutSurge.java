@@ -1,5 +1,6 @@
 package dev.drydock.manifest.lint;
 
+import dev.drydock.orchestrator.kube.deployment.Fenceposts;
 import dev.drydock.sim.orchestration.KubeTerms.Rollout;
 import dev.drydock.sim.orchestration.KubeTerms.Strategy;
 import dev.drydock.sim.orchestration.SwarmTerms.Order;
@@ -43,7 +44,7 @@ final class SingleReplicaWithoutSurge implements LintRule {
         project.kube(workload).ifPresent(terms -> {
             Rollout rollout = terms.rollout();
             if (rollout.strategy() == Strategy.ROLLING_UPDATE
-                    && rollout.maxSurge().roundedUp(1) == 0) {
+                    && Fenceposts.of(rollout, 1).surge() == 0) {
                 report.add(
                         workload,
                         "spec/strategy/rollingUpdate/maxSurge",

@@ -2,6 +2,7 @@ package dev.drydock.manifest.lint;
 
 import dev.drydock.manifest.QuotaUse;
 import dev.drydock.manifest.VolumeUse;
+import dev.drydock.orchestrator.kube.deployment.Fenceposts;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTerms.Rollout;
@@ -91,9 +92,10 @@ final class UpdateCannotProceed implements LintRule {
         if (rollout.strategy() != Strategy.ROLLING_UPDATE) {
             return;
         }
-        int surge = rollout.maxSurge().roundedUp(workload.replicas());
+
         int unavailable = rollout.maxUnavailable().roundedDown(workload.replicas());
-        if (surge == 0 && unavailable == 0 && rollout.maxUnavailable().value() > 0) {
+        if (Fenceposts.of(rollout, workload.replicas()).unavailable() > unavailable
+                && rollout.maxUnavailable().value() > 0) {
             report.add(
                     workload,
                     "spec/strategy/rollingUpdate/maxUnavailable",

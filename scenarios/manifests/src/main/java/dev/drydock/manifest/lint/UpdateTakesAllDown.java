@@ -1,5 +1,6 @@
 package dev.drydock.manifest.lint;
 
+import dev.drydock.orchestrator.kube.deployment.Fenceposts;
 import dev.drydock.sim.orchestration.KubeTerms.Rollout;
 import dev.drydock.sim.orchestration.KubeTerms.Strategy;
 import dev.drydock.sim.orchestration.SwarmTerms.Order;
@@ -42,8 +43,7 @@ final class UpdateTakesAllDown implements LintRule {
                         "spec/strategy/type",
                         "Recreate stops all " + replicas + " replicas before the first new one starts",
                         "strategy.type: RollingUpdate");
-            } else if (rollout.strategy() == Strategy.ROLLING_UPDATE
-                    && rollout.maxUnavailable().roundedDown(replicas) >= replicas) {
+            } else if (Fenceposts.of(rollout, replicas).unavailable() >= replicas) {
                 report.add(
                         workload,
                         "spec/strategy/rollingUpdate/maxUnavailable",

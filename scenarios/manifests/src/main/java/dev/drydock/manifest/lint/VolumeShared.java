@@ -1,6 +1,7 @@
 package dev.drydock.manifest.lint;
 
 import dev.drydock.manifest.VolumeUse;
+import dev.drydock.orchestrator.kube.KubeRoom;
 import dev.drydock.sim.orchestration.Claim;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.WorkloadSpec;
@@ -64,11 +65,16 @@ final class VolumeShared implements LintRule {
     }
 
     private static boolean staysOnOneMachine(WorkloadSpec workload, KubeTerms terms, Project project) {
+        if (project.isSet(workload, "pod/nodeName")) {
+            return true;
+        }
+        if (!project.machines().isEmpty() && project.room() instanceof KubeRoom room) {
+            return room.nodesFor(workload) <= 1;
+        }
+        // Without machines, only what holds in any cluster counts.
         String host = "kubernetes.io/hostname";
         List<KubeTerms.NodeTerm> nodes = terms.affinity().requiredNodes();
-        return project.machines().size() == 1
-                || project.isSet(workload, "pod/nodeName")
-                || terms.nodeSelector().containsKey(host)
+        return terms.nodeSelector().containsKey(host)
                 || terms.affinity().requiredPods().stream()
                         .anyMatch(term -> term.topologyKey().equals(host))
                 || (nodes.size() == 1

@@ -64,7 +64,14 @@ class MachineRulesTest {
                 service("mode: global, resources: { reservations: { cpus: '50' } }", ""),
                 machines(2, 0),
                 4,
-                "2 of 2 replicas stay pending");
+                "2 of 2 replicas stay pending on 2 machines: insufficient resources on 2 nodes; it needs more CPU");
+        assertThat(lints.lint(
+                                new DoesNotFit(),
+                                manifest("DaemonSet", "", "", "resources: { requests: { cpu: 3 } }"),
+                                machines(2, 0))
+                        .toString())
+                .contains("2 machines: 2 Insufficient cpu")
+                .doesNotContain("NodeAffinity");
     }
 
     @Test
@@ -72,6 +79,7 @@ class MachineRulesTest {
         String requests = "resources: { requests: { cpu: 3 } }";
         String reserved = "resources: { reservations: { cpus: '3' } }, ";
         assertAdvice(manifest("Deployment", "replicas: 1", "", requests), "smaller requests");
+        assertAdvice(manifest("Deployment", "replicas: 221", "", "args: []"), "more machines");
         assertAdvice(
                 manifest("DaemonSet", "", "nodeSelector: { kubernetes.io/hostname: m2 }", requests),
                 "smaller requests");
@@ -97,6 +105,12 @@ class MachineRulesTest {
 
     @Test
     void whatTheMachinesDoNotSayIsNoError() {
+        lints.finds(
+                new DoesNotFit(),
+                service("placement: { constraints: [node.id == abc, node.labels.disk == ssd] }", ""),
+                machines(2, 0),
+                4,
+                "it needs 'node.labels.disk == ssd'");
         lints.passes(new DoesNotFit(), service("placement: { constraints: [node.id == abc] }", ""), machines(2, 0));
     }
 
@@ -111,7 +125,7 @@ class MachineRulesTest {
                         "args: []"),
                 machines(1, 0),
                 6,
-                "Too many pods");
+                "Too many pods):");
         lints.finds(
                 new UpdateCannotProceed(),
                 service(
@@ -119,7 +133,7 @@ class MachineRulesTest {
                         ""),
                 machines(2, 0),
                 4,
-                "no suitable node");
+                "max replicas per node");
     }
 
     @Test

@@ -15,14 +15,14 @@ import dev.drydock.sim.orchestration.WorkloadSpec.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /** Asks Kubernetes' scheduler which further pods fit beside those of a layout. */
 public final class KubeRoom implements UpdateRoom {
-    private static final int ANY_NODE = -1;
 
     private final ContainerLayout layout;
     private final Map<String, PodTemplate> templates = new TreeMap<>();
@@ -31,12 +31,19 @@ public final class KubeRoom implements UpdateRoom {
     /** By the lowest priority of the pods that stay on their nodes. */
     private final Map<Integer, KubeScheduler> schedulers = new TreeMap<>();
 
+    private final Set<String> daemonSets = new TreeSet<>();
+    private KubeScheduler withoutPodLimit;
+    private NodeLoss loss;
+
     /** Takes a layout with the workloads that it has placed. */
     public KubeRoom(ContainerLayout layout, List<WorkloadSpec> workloads) {
         this.layout = layout;
         for (WorkloadSpec each : workloads) {
             templates.put(each.name(), Derivation.template(each));
             running.put(each.name(), SchedulerPlacer.kind(each.name(), each.kind(), 1, templates.get(each.name())));
+            if (each.kind() == Kind.GLOBAL) {
+                daemonSets.add(each.name());
+            }
         }
     }
 
@@ -46,16 +53,11 @@ public final class KubeRoom implements UpdateRoom {
     @Override
     public Optional<String> refusal(WorkloadSpec workload) {
         PodClass pod = SchedulerPlacer.kind(workload.name(), workload.kind(), 2, templates.get(workload.name()));
-        if (workload.kind() != Kind.GLOBAL) {
-            return refusal(pod, attempt(pod, ANY_NODE));
-        }
-        // What even an empty node refuses here, such as a cordon, the controller tolerates.
-        return layout.replicas().stream()
-                .filter(each -> !each.isPending() && each.demand().group().equals(workload.name()))
-                .map(each -> attempt(pod, each.machine()))
-                .filter(attempt -> refusal(Integer.MAX_VALUE, attempt).isEmpty())
-                .flatMap(attempt -> refusal(pod, attempt).stream())
-                .findFirst();
+        // What even an empty node refuses here, such as a cordon, the controller of a DaemonSet tolerates.
+        List<Integer> hosts = daemonSets.contains(workload.name()) ? suitable(pod, hosts(workload)) : List.of();
+        return refusal(beside(Integer.MIN_VALUE), pod, hosts)
+                .filter(why -> !pod.terms().preempts()
+                        || refusal(beside(pod.terms().priority()), pod, hosts).isPresent());
     }
 
     @Override
@@ -63,60 +65,88 @@ public final class KubeRoom implements UpdateRoom {
         PodClass pod = running.get(workload.name());
         PodClass small =
                 new PodClass(pod.workload(), pod.labels(), Resources.NONE, pod.scored(), pod.images(), pod.terms());
-        IntStream nodes = workload.kind() != Kind.GLOBAL
-                ? IntStream.of(ANY_NODE)
-                : IntStream.range(0, layout.machines().size())
-                        .filter(node -> layout.on(node).stream()
-                                .noneMatch(each -> each.demand().group().equals(workload.name())))
-                        .filter(node ->
-                                refusal(Integer.MAX_VALUE, attempt(small, node)).isEmpty());
-        return nodes.boxed()
-                .findFirst()
-                .flatMap(node -> refusal(Integer.MIN_VALUE, attempt(pod, node))
-                        .map(why -> new PendingReason(
-                                why,
-                                refusal(Integer.MIN_VALUE, attempt(small, node)).isEmpty())));
+        List<Integer> waiting = suitable(small, others(workload));
+        if (withoutPodLimit == null) {
+            withoutPodLimit = scheduler(any -> true);
+            IntStream.range(0, layout.machines().size())
+                    .forEach(node -> withoutPodLimit.nodes().limitPods(node, Long.MAX_VALUE));
+        }
+        return refusal(beside(Integer.MIN_VALUE), pod, waiting)
+                .map(why -> new PendingReason(
+                        why, refusal(withoutPodLimit, small, waiting).isEmpty(), false));
     }
 
-    private ToIntFunction<KubeScheduler> attempt(PodClass pod, int node) {
-        return scheduler -> node == ANY_NODE
-                ? scheduler.schedule(pod, true)
-                : scheduler.scheduleOn(layout.replicas().size(), pod, node, true);
+    @Override
+    public int unplaceable(List<Integer> lost) {
+        if (loss == null) {
+            loss = new NodeLoss(layout, scheduler(any -> true));
+        }
+        return loss.unplaceable(lost, daemonSets);
+    }
+
+    /** Counts the nodes that run a pod of a workload, or would take the next one. */
+    public int nodesFor(WorkloadSpec workload) {
+        return layout.machines().size()
+                - beside(Integer.MIN_VALUE)
+                        .refusing(running.get(workload.name()), others(workload))
+                        .size();
+    }
+
+    private List<Integer> hosts(WorkloadSpec workload) {
+        return layout.replicas().stream()
+                .filter(each -> !each.isPending() && each.demand().group().equals(workload.name()))
+                .map(each -> each.machine())
+                .toList();
+    }
+
+    private List<Integer> others(WorkloadSpec workload) {
+        Set<Integer> hosts = new TreeSet<>(hosts(workload));
+        return IntStream.range(0, layout.machines().size())
+                .boxed()
+                .filter(node -> !hosts.contains(node))
+                .toList();
+    }
+
+    /** Returns those of these nodes that would take a pod if they were empty. */
+    private List<Integer> suitable(PodClass pod, List<Integer> nodes) {
+        Set<Integer> refusing = new TreeSet<>(beside(Integer.MAX_VALUE).refusing(pod, nodes));
+        return nodes.stream().filter(node -> !refusing.contains(node)).toList();
     }
 
     /** Adds pods of a workload until one is refused; empty if this many fit. Other workloads run only if it is not alone. */
     public Optional<Capacity> capacity(String workload, int wanted, boolean alone) {
-        NodeTable nodes = new NodeTable(layout.machines());
-        KubeScheduler scheduler =
-                scheduler(nodes, other -> !alone && !other.workload().equals(workload));
+
+        KubeScheduler scheduler = scheduler(other -> !alone && !other.workload().equals(workload));
         for (int pods = 0; pods < wanted; pods++) {
             int node = scheduler.schedule(running.get(workload), false);
             if (node == KubeScheduler.NOWHERE) {
-                scheduler.schedule(running.get(workload), true);
-                return Optional.of(new Capacity(pods, scheduler.failure()));
+
+                return Optional.of(new Capacity(pods, scheduler.failureClause()));
             }
-            nodes.add(node, new PlacedPod((long) layout.replicas().size() + pods, running.get(workload), 0));
+            scheduler
+                    .nodes()
+                    .add(node, new PlacedPod((long) layout.replicas().size() + pods, running.get(workload), 0));
         }
         return Optional.empty();
     }
 
-    private Optional<String> refusal(PodClass pod, ToIntFunction<KubeScheduler> attempt) {
-        return refusal(Integer.MIN_VALUE, attempt)
-                .filter(why -> !pod.terms().preempts()
-                        || refusal(pod.terms().priority(), attempt).isPresent());
-    }
-
-    private Optional<String> refusal(int lowest, ToIntFunction<KubeScheduler> attempt) {
-        KubeScheduler scheduler = schedulers.computeIfAbsent(
-                lowest,
-                any -> scheduler(
-                        new NodeTable(layout.machines()), pod -> pod.terms().priority() >= lowest));
-        return attempt.applyAsInt(scheduler) == KubeScheduler.NOWHERE
-                ? Optional.of(scheduler.failure())
+    /** Tries one more pod, or for a DaemonSet one on each of these nodes. */
+    private Optional<String> refusal(KubeScheduler scheduler, PodClass pod, List<Integer> ifGlobal) {
+        if (daemonSets.contains(pod.workload())) {
+            return scheduler.refusing(pod, ifGlobal).isEmpty() ? Optional.empty() : Optional.of(scheduler.reasons());
+        }
+        return scheduler.schedule(pod, false) == KubeScheduler.NOWHERE
+                ? Optional.of(scheduler.failureClause())
                 : Optional.empty();
     }
 
-    private KubeScheduler scheduler(NodeTable nodes, Predicate<PodClass> stays) {
+    private KubeScheduler beside(int lowest) {
+        return schedulers.computeIfAbsent(
+                lowest, any -> scheduler(pod -> pod.terms().priority() >= lowest));
+    }
+
+    private KubeScheduler scheduler(Predicate<PodClass> stays) {
+        NodeTable nodes = new NodeTable(layout.machines());
         KubeScheduler scheduler = SchedulerPlacer.scheduler(nodes, KubernetesOptions.DEFAULT, new Simulation(1));
         for (int id = 0; id < layout.replicas().size(); id++) {
             var replica = layout.replicas().get(id);

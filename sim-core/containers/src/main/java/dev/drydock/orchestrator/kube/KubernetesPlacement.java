@@ -14,6 +14,7 @@ import dev.drydock.orchestrator.kube.scheduling.PodClass;
 import dev.drydock.orchestrator.placement.ContainerLayout;
 import dev.drydock.orchestrator.placement.OrchestratorScheduler;
 import dev.drydock.orchestrator.placement.Scheduler;
+import dev.drydock.orchestrator.placement.UpdateRoom;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.protocol.placement.Resources;
 import dev.drydock.protocol.placement.Taint;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -46,6 +48,11 @@ public record KubernetesPlacement(KubernetesFactory factory, long seed) implemen
     @Override
     public ContainerLayout place(List<MachineSpec> machines, List<WorkloadSpec> workloads, Course course) {
         return new OrchestratorScheduler(factory, seed).place(machines, workloads, course);
+    }
+
+    @Override
+    public Optional<UpdateRoom> room(ContainerLayout layout, List<WorkloadSpec> workloads) {
+        return Optional.of(new KubeRoom(layout, workloads));
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -22,8 +23,8 @@ public final class BlastRadius {
      * @param lost number of lost replicas by workload
      * @param down workloads that have no replica left
      * @param quorumLost groups without a majority
-     * @param unplaceable lost replicas that do not fit on the remaining machines when placed one by one, first fit
-     *     decreasing; replicas of global workloads are not counted, because they are not placed elsewhere
+     * @param unplaceable lost replicas that do not fit on the remaining machines any more;
+     *     replicas of global workloads are not counted, because they are not placed elsewhere
      */
     public record Loss(
             Domain domain,
@@ -53,11 +54,19 @@ public final class BlastRadius {
      * Returns what is lost with each domain.
      *
      * @param groups workloads to treat as groups besides those recognised by {@link #isGroup}
+     * @param room of the orchestrator; without one, only resources count, first fit decreasing
      */
-    public static List<Loss> of(ContainerLayout layout, List<WorkloadSpec> workloads, Collection<String> groups) {
+    public static List<Loss> of(
+            ContainerLayout layout,
+            List<WorkloadSpec> workloads,
+            Collection<String> groups,
+            Optional<UpdateRoom> room) {
         List<Loss> losses = new ArrayList<>();
         for (Domain domain : Domain.of(layout.machines())) {
-            losses.add(loss(domain, layout, workloads, groups));
+            int unplaceable = room.isPresent()
+                    ? room.get().unplaceable(domain.machines())
+                    : unplaceable(domain, layout, workloads);
+            losses.add(loss(domain, layout, workloads, groups, unplaceable));
         }
         losses.sort(Comparator.comparingInt((Loss loss) -> -loss.quorumLost().size())
                 .thenComparingInt(loss -> -loss.down().size())
@@ -68,7 +77,11 @@ public final class BlastRadius {
     }
 
     private static Loss loss(
-            Domain domain, ContainerLayout layout, List<WorkloadSpec> workloads, Collection<String> groups) {
+            Domain domain,
+            ContainerLayout layout,
+            List<WorkloadSpec> workloads,
+            Collection<String> groups,
+            int unplaceable) {
         SortedMap<String, Integer> lost = new TreeMap<>();
         SortedMap<String, Integer> running = new TreeMap<>();
         for (PlacedReplica replica : layout.replicas()) {
@@ -93,7 +106,7 @@ public final class BlastRadius {
             }
         }
         double[] shares = shares(domain, layout);
-        return new Loss(domain, shares[0], shares[1], lost, down, quorumLost, unplaceable(domain, layout, workloads));
+        return new Loss(domain, shares[0], shares[1], lost, down, quorumLost, unplaceable);
     }
 
     /** Returns true if the running members of a group are a majority, but are none without those that are gone. */

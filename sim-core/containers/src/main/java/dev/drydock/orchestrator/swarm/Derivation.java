@@ -136,22 +136,31 @@ final class Derivation {
         kube.nodeSelector().forEach((key, value) -> constraints.add(constraint(key, "==", value)));
         List<NodeTerm> required = kube.affinity().requiredNodes();
         if (required.size() == 1) {
-            for (Requirement each : required.getFirst().requirements()) {
-                switch (each.operator()) {
-                    case IN -> {
-                        if (each.values().size() == 1) {
-                            constraints.add(
-                                    constraint(each.key(), "==", each.values().getFirst()));
-                        }
-                    }
-                    case NOT_IN -> each.values().forEach(value -> constraints.add(constraint(each.key(), "!=", value)));
-                    default -> {
-                        // Swarm has no equivalent.
-                    }
-                }
-            }
+            required.getFirst().requirements().forEach(each -> constraints.addAll(constraints(each)));
         }
         return constraints;
+    }
+
+    /** Returns none if Swarm has no equivalent. */
+    private static List<String> constraints(Requirement rule) {
+        return switch (rule.operator()) {
+            case IN ->
+                rule.values().size() == 1
+                        ? List.of(constraint(rule.key(), "==", rule.values().getFirst()))
+                        : List.of();
+            case NOT_IN ->
+                rule.values().stream()
+                        .map(value -> constraint(rule.key(), "!=", value))
+                        .toList();
+            default -> List.of();
+        };
+    }
+
+    static boolean translates(List<NodeTerm> required) {
+        return required.size() <= 1
+                && required.stream()
+                        .flatMap(term -> term.requirements().stream())
+                        .noneMatch(each -> constraints(each).isEmpty());
     }
 
     private static String constraint(String key, String operator, String value) {

@@ -4,6 +4,7 @@ import dev.drydock.orchestrator.placement.ContainerLayout;
 import dev.drydock.orchestrator.placement.OrchestratorScheduler;
 import dev.drydock.orchestrator.placement.Scheduler;
 import dev.drydock.orchestrator.placement.UpdateRoom;
+import dev.drydock.orchestrator.swarm.scheduling.Constraint;
 import dev.drydock.orchestrator.swarm.scheduling.NodeInfo;
 import dev.drydock.orchestrator.swarm.scheduling.SwarmScheduler;
 import dev.drydock.orchestrator.swarm.scheduling.TaskGroup;
@@ -11,6 +12,7 @@ import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.protocol.placement.Resources;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.orchestration.Course;
+import dev.drydock.sim.orchestration.KubeTerms.NodeTerm;
 import dev.drydock.sim.orchestration.KubeTermsBuilder;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import dev.drydock.sim.orchestration.WorkloadSpecBuilder;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
@@ -33,6 +36,19 @@ import java.util.function.Predicate;
 public record SwarmPlacement(SwarmFactory factory, long seed) implements Scheduler {
     /** The tasks of a replicated service. */
     private record Service(TaskGroup group, int replicas) {}
+
+    /** True if Swarm's constraints can say the same as a required node affinity. */
+    public static boolean follows(List<NodeTerm> required) {
+        return Derivation.translates(required);
+    }
+
+    /** True unless Swarm refuses a constraint of these workloads, so that it cannot try to place them. */
+    public static boolean accepts(List<WorkloadSpec> workloads) {
+        return workloads.stream()
+                .flatMap(each -> each.swarm().stream())
+                .flatMap(terms -> terms.constraints().stream())
+                .allMatch(each -> Constraint.refusal(each).isEmpty());
+    }
 
     /** Returns a workload with only the requests that Swarm reserves for it: those of its first container. */
     public static WorkloadSpec reserved(WorkloadSpec workload) {
@@ -51,8 +67,8 @@ public record SwarmPlacement(SwarmFactory factory, long seed) implements Schedul
         return new OrchestratorScheduler(factory, seed).place(machines, workloads, course);
     }
 
-    /** Returns the room for updates in a layout of these services. */
-    public UpdateRoom room(ContainerLayout layout, List<WorkloadSpec> workloads) {
+    @Override
+    public Optional<UpdateRoom> room(ContainerLayout layout, List<WorkloadSpec> workloads) {
         Batch batch = new Batch(layout.machines());
         Map<String, TaskGroup> groups = new TreeMap<>();
         workloads.forEach(
@@ -62,10 +78,17 @@ public record SwarmPlacement(SwarmFactory factory, long seed) implements Schedul
                 .forEach(each -> batch.nodes
                         .get(each.machine())
                         .put(++batch.lastTask, groups.get(each.demand().group()), true));
-        return new SwarmRoom(batch, groups);
+        return Optional.of(new SwarmRoom(
+                batch,
+                groups,
+                workloads.stream()
+                        .filter(each -> !Derivation.isGlobal(each))
+                        .map(WorkloadSpec::name)
+                        .toList()));
     }
 
-    private record SwarmRoom(Batch batch, Map<String, TaskGroup> groups) implements UpdateRoom {
+    private record SwarmRoom(Batch batch, Map<String, TaskGroup> groups, List<String> replicated)
+            implements UpdateRoom {
         @Override
         public Optional<String> refusal(WorkloadSpec service) {
             return batch.refusal(groups.get(service.name()), service, node -> node.active(service.name()) > 0);
@@ -76,11 +99,33 @@ public record SwarmPlacement(SwarmFactory factory, long seed) implements Schedul
             TaskGroup group = groups.get(service.name());
             Predicate<NodeInfo> waits = node -> node.active(service.name()) == 0
                     && group.constraints().stream().allMatch(each -> each.holds(node));
-            boolean lacksRoom = batch.refusal(certain(group, group.reservations()), service, waits)
-                            .isPresent()
+            Optional<String> certain = batch.refusal(certain(group, group.reservations()), service, waits);
+            boolean lacksRoom = certain.isPresent()
                     && batch.refusal(certain(group, Resources.NONE), service, waits)
                             .isEmpty();
-            return batch.refusal(group, service, waits).map(why -> new PendingReason(why, lacksRoom));
+            return certain.or(() -> batch.refusal(group, service, waits))
+                    .map(why -> new PendingReason(why, lacksRoom, certain.isEmpty()));
+        }
+
+        @Override
+        public int unplaceable(List<Integer> lost) {
+            List<NodeInfo> closed = lost.stream().map(batch.nodes::get).toList();
+            closed.forEach(node -> node.open(false));
+            Map<Long, Integer> moved = new TreeMap<>();
+            int unplaceable = 0;
+            for (String service : replicated) {
+                int left =
+                        closed.stream().mapToInt(node -> node.active(service)).sum();
+                // A task may get its node only in a later batch.
+                for (int before = 0; left > 0 && left != before; ) {
+                    before = left;
+                    left = batch.assign(groups.get(service), left, moved::put);
+                }
+                unplaceable += left;
+            }
+            moved.forEach((task, node) -> batch.nodes.get(node).remove(task));
+            closed.forEach(node -> node.open(true));
+            return unplaceable;
         }
 
         /** Leaves out the rules about what the model only assumes of a node. */
@@ -122,7 +167,7 @@ public record SwarmPlacement(SwarmFactory factory, long seed) implements Schedul
                 return false;
             }
             for (Service service : replicated) {
-                if (!batch.assigns(service)) {
+                if (batch.assign(service.group(), service.replicas(), (task, node) -> {}) > 0) {
                     // Spreading over labels can leave a task for the next batch although a node has room.
                     return batch.hasRoomFor(service.group()) && simulated.test(machines);
                 }
@@ -153,13 +198,18 @@ public record SwarmPlacement(SwarmFactory factory, long seed) implements Schedul
             return true;
         }
 
-        /** Adds the tasks of a replicated service; returns false if one gets no node. */
-        boolean assigns(Service service) {
+        /** Adds tasks of a replicated service, and reports the node of each; returns how many get none. */
+        int assign(TaskGroup group, int count, BiConsumer<Long, Integer> assigned) {
             List<Long> tasks = new ArrayList<>();
-            while (tasks.size() < service.replicas()) {
+            while (tasks.size() < count) {
                 tasks.add(++lastTask);
             }
-            return scheduler.schedule(service.group(), tasks, 0).nodes().getLast() >= 0;
+            List<Integer> found = scheduler.schedule(group, tasks, 0).nodes();
+            int placed = 0;
+            for (; placed < count && found.get(placed) >= 0; placed++) {
+                assigned.accept(tasks.get(placed), found.get(placed));
+            }
+            return count - placed;
         }
 
         boolean hasRoomFor(TaskGroup group) {
@@ -167,23 +217,13 @@ public record SwarmPlacement(SwarmFactory factory, long seed) implements Schedul
                     .anyMatch(look -> look.refusedBy().isEmpty());
         }
 
-        /** Tries one more task, or for a global service one on each of these nodes, and takes it back. */
+        /** Tries one more task, or for a global service one on each of these nodes. */
         Optional<String> refusal(TaskGroup group, WorkloadSpec service, Predicate<NodeInfo> ifGlobal) {
-            long task = ++lastTask;
-            List<SwarmScheduler.Placement> tries = Derivation.isGlobal(service)
-                    ? nodes.stream()
-                            .filter(ifGlobal)
-                            .map(node -> scheduler.confirm(group, task, node))
-                            .toList()
-                    : List.of(scheduler.schedule(group, List.of(task), 0));
-            tries.stream()
-                    .map(each -> each.nodes().getFirst())
-                    .filter(node -> node >= 0)
-                    .forEach(node -> nodes.get(node).remove(task));
-            return tries.stream()
-                    .filter(each -> each.nodes().getFirst() < 0)
-                    .map(SwarmScheduler.Placement::explanation)
-                    .findFirst();
+            if (Derivation.isGlobal(service)) {
+                return SwarmScheduler.refusal(
+                        group, nodes.stream().filter(ifGlobal).toList());
+            }
+            return hasRoomFor(group) ? Optional.empty() : SwarmScheduler.refusal(group, nodes);
         }
     }
 }

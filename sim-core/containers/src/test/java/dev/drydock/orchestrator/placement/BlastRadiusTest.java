@@ -61,7 +61,7 @@ class BlastRadiusTest {
                         replica("etcd", 2, 1000, 2),
                         replica("web", 0, 3000, 2),
                         replica("web", 1, 3000, ContainerLayout.NOWHERE)));
-        List<Loss> losses = BlastRadius.of(layout, workloads, List.of());
+        List<Loss> losses = BlastRadius.of(layout, workloads, List.of(), Optional.empty());
         assertThat(losses).hasSize(3 + 2 + 1);
         Loss region = losses.get(0);
         assertThat(region.domain().kind()).isEqualTo(Domain.Kind.REGION);
@@ -112,7 +112,7 @@ class BlastRadiusTest {
         assertThat(packing.cpuUse()).isEqualTo(1.5, within(1e-9));
         assertThat(packing.fragmentation()).isBetween(0.0, 1.0);
         List<WorkloadSpec> workloads = List.of(workload("a", Kind.REPLICATED, 2, 3000));
-        assertThat(BlastRadius.of(layout, workloads, List.of()))
+        assertThat(BlastRadius.of(layout, workloads, List.of(), Optional.empty()))
                 .filteredOn(loss -> loss.domain().name().equals("m1"))
                 .singleElement()
                 .satisfies(loss -> assertThat(loss.unplaceable()).isZero());

@@ -121,6 +121,16 @@ public final class KubeScheduler {
         return node;
     }
 
+    /** Returns those of these nodes that refuse a pod; {@link #reasons} then says why. */
+    public List<Integer> refusing(PodClass pod, List<Integer> among) {
+        forget();
+        unnamed = 0;
+        List<Filter> active = prepared(pod);
+        return among.stream()
+                .filter(node -> !isAccepted(active, pod, nodes.node(node), false))
+                .toList();
+    }
+
     private void forget() {
         keepsReasons = true;
         looks.clear();
@@ -259,13 +269,23 @@ public final class KubeScheduler {
 
     /** Explains why the last pod has no node, as the event FailedScheduling does (framework/types.go, FitError). */
     public String failure() {
+        return failureClause() + ".";
+    }
+
+    /** Returns the {@link #failure} for use within a sentence. */
+    public String failureClause() {
+        return "0/" + nodes.size() + " nodes are available: " + reasons();
+    }
+
+    /** Lists the reasons against the last pod, each after its number of nodes. */
+    public String reasons() {
         List<String> sorted = new ArrayList<>();
         reasons.forEach((reason, count) -> sorted.add(count + " " + reason));
         if (unnamed > 0) {
             sorted.add(unnamed + " " + UNNAMED);
         }
         sorted.sort(Comparator.naturalOrder());
-        return "0/" + nodes.size() + " nodes are available: " + String.join(", ", sorted) + ".";
+        return String.join(", ", sorted);
     }
 
     /** Returns the plugins that refused a node to the last pod. */
@@ -309,7 +329,7 @@ public final class KubeScheduler {
         return volumes;
     }
 
-    NodeTable nodes() {
+    public NodeTable nodes() {
         return nodes;
     }
 }

@@ -6,10 +6,13 @@ import dev.drydock.sim.machine.NodeLabels;
 import dev.drydock.sim.orchestration.Claim;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.KubeTerms.NodeTerm;
+import dev.drydock.sim.orchestration.KubeTerms.PodTerm;
 import dev.drydock.sim.orchestration.KubeTerms.Requirement;
 import dev.drydock.sim.orchestration.KubeTerms.Toleration;
+import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Labels, the requirements on them, and taints (apimachinery, pkg/labels/selector.go; api/core/v1, toleration.go). */
 public final class Labels {
@@ -85,6 +88,17 @@ public final class Labels {
         }
         List<NodeTerm> required = terms.affinity().requiredNodes();
         return required.isEmpty() || required.stream().anyMatch(term -> match(term, labels));
+    }
+
+    /** True if a pod affinity term of one workload selects the pods of another. */
+    public static boolean select(PodTerm term, WorkloadSpec of, WorkloadSpec other) {
+        return match(new OwnLabels(ofPods(of)).in(List.of(term)).getFirst().selector(), ofPods(other));
+    }
+
+    private static SortedMap<String, String> ofPods(WorkloadSpec workload) {
+        SortedMap<String, String> labels = new TreeMap<>(workload.labels());
+        labels.put(PodTerm.NAMESPACE, workload.kube().orElse(KubeTerms.DEFAULT).namespace());
+        return labels;
     }
 
     /** True if a node's labels meet the node affinity of a volume. */

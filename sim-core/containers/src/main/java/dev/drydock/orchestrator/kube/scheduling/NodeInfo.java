@@ -24,7 +24,7 @@ public final class NodeInfo {
     final SortedMap<String, String> labels;
     final long capacityCpu;
     final long capacityMemory;
-    final long capacityPods;
+    long capacityPods;
     List<Taint> taints;
     boolean unschedulable;
     long cpu;

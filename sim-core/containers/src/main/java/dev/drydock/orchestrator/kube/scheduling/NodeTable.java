@@ -213,6 +213,13 @@ public final class NodeTable {
         anyCordon |= unschedulable;
     }
 
+    /** Sets how many pods a node takes, and returns the previous limit. */
+    public long limitPods(int node, long most) {
+        long previous = nodes.get(node).capacityPods;
+        nodes.get(node).capacityPods = most;
+        return previous;
+    }
+
     /** True if any node has had a taint. */
     boolean anyTaints() {
         return anyTaints;

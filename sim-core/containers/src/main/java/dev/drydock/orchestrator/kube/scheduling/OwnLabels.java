@@ -38,7 +38,7 @@ final class OwnLabels {
                 .build();
     }
 
-    private List<PodTerm> in(List<PodTerm> terms) {
+    List<PodTerm> in(List<PodTerm> terms) {
         return terms.stream()
                 .map(term -> new PodTerm(inNamespace(selector(term.selector())), term.topologyKey(), term.weight()))
                 .toList();

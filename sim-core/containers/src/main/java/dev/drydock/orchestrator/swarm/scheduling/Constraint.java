@@ -2,6 +2,7 @@ package dev.drydock.orchestrator.swarm.scheduling;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -25,33 +26,36 @@ public record Constraint(String key, boolean equal, String value) {
      * @throws IllegalArgumentException with a message for the user
      */
     public static Constraint parse(String text) {
-        for (String operator : List.of("==", "!=")) {
-            int at = text.indexOf(operator);
-            if (at >= 0) {
-                String key = text.substring(0, at).strip();
-                String value = text.substring(at + 2).strip();
-                if (!KEY.matcher(key).matches()) {
-                    throw new IllegalArgumentException("key '" + key + "' of constraint '" + text + "' is invalid");
-                }
-                if (!VALUE.matcher(value).matches()) {
-                    throw new IllegalArgumentException("value '" + value + "' of constraint '" + text + "' is invalid");
-                }
-                return new Constraint(key, operator.equals("=="), value);
-            }
+        refusal(text).ifPresent(why -> {
+            throw new IllegalArgumentException(why);
+        });
+        return translated(text);
+    }
+
+    /** Says why Swarm refuses the key or value of a constraint; empty if both are valid. */
+    public static Optional<String> refusal(String text) {
+        Constraint read = translated(text);
+        if (!KEY.matcher(read.key).matches()) {
+            return Optional.of("key '" + read.key + "' of constraint '" + text
+                    + "' is invalid: Swarm needs a name of letters, digits, '-', '_' and '.'");
         }
-        throw new IllegalArgumentException("constraint '" + text + "' needs one of the operators == and !=");
+        return VALUE.matcher(read.value).matches()
+                ? Optional.empty()
+                : Optional.of("value '" + read.value + "' of constraint '" + text
+                        + "' is invalid: Swarm needs letters, digits or : - _ . * ( ) ? + [ ] \\ ^ $ | /");
     }
 
     /**
-     * Parses a constraint translated from a Kubernetes selector, where labels may contain slashes and values may be
-     * empty.
+     * Parses a constraint with any key and value, such as one translated from a Kubernetes selector.
      *
-     * @throws IllegalArgumentException if it has no operator
+     * @throws IllegalArgumentException unless it has a key and exactly one operator
      */
     public static Constraint translated(String text) {
         int at = Math.max(text.indexOf("=="), text.indexOf("!="));
-        if (at < 0) {
-            throw new IllegalArgumentException("constraint '" + text + "' needs one of the operators == and !=");
+        if (at <= 0 || text.indexOf('=') < at || text.lastIndexOf('=') > at + 1) {
+            throw new IllegalArgumentException(
+                    "a constraint must look like 'node.labels.zone == a' or 'node.role != manager', not '" + text
+                            + "'");
         }
         String value = text.substring(at + 2).strip();
         return new Constraint(text.substring(0, at).strip(), text.charAt(at) == '=', value);
@@ -90,7 +94,7 @@ public record Constraint(String key, boolean equal, String value) {
     }
 
     /** Returns the label named by a key such as {@code node.labels.zone}, or null. */
-    static String labelOf(String key) {
+    public static String labelOf(String key) {
         for (String prefix : List.of(NODE_LABEL, ENGINE_LABEL)) {
             if (key.length() > prefix.length() && key.regionMatches(true, 0, prefix, 0, prefix.length())) {
                 return key.substring(prefix.length());

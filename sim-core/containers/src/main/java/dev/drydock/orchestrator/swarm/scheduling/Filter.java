@@ -2,6 +2,7 @@ package dev.drydock.orchestrator.swarm.scheduling;
 
 import dev.drydock.protocol.text.CountText;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * Filters that can exclude a node for a task, in the order in which they are applied (swarmkit, {@code
@@ -50,6 +51,16 @@ enum Filter {
             case PLATFORM -> "unsupported platform on " + CountText.of(nodes, "node");
             case HOST_PORT -> "host-mode port already in use on " + CountText.of(nodes, "node");
             case MAX_REPLICAS -> "max replicas per node limit exceed";
+        };
+    }
+
+    /** Names what a node that this filter refuses lacks, which Swarm does not say. */
+    Stream<String> needs(TaskGroup group, NodeInfo node) {
+        return switch (this) {
+            case RESOURCE -> node.lacking(group.reservations()).map(name -> "more " + name);
+            case CONSTRAINT ->
+                group.constraints().stream().filter(each -> !each.holds(node)).map(each -> "'" + each + "'");
+            default -> Stream.empty();
         };
     }
 

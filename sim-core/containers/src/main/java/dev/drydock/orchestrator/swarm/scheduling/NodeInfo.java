@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A node as the scheduler sees it: free resources, tasks and recent failures (swarmkit, {@code
@@ -133,6 +134,16 @@ public final class NodeInfo {
         return wanted.cpuMillis() <= freeCpuMillis
                 && wanted.memoryBytes() <= freeMemoryBytes
                 && (wanted.others().isEmpty() || hasOthersFor(wanted));
+    }
+
+    /** Names the resources of which it has too little. */
+    Stream<String> lacking(Resources wanted) {
+        return Stream.concat(
+                        Stream.of(
+                                wanted.cpuMillis() > freeCpuMillis ? "CPU" : "",
+                                wanted.memoryBytes() > freeMemoryBytes ? "memory" : ""),
+                        wanted.others().keySet().stream().filter(name -> wanted.other(name) > freeOther(name)))
+                .filter(name -> !name.isEmpty());
     }
 
     private boolean hasOthersFor(Resources wanted) {

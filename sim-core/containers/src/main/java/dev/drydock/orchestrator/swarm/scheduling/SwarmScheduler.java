@@ -1,12 +1,14 @@
 package dev.drydock.orchestrator.swarm.scheduling;
 
 import dev.drydock.protocol.balance.Randomness;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.sim.orchestration.Decision.Look;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -71,6 +73,19 @@ public final class SwarmScheduler {
             node.put(task, group, true);
         }
         return new Placement(List.of(fits ? node.number() : NOWHERE), filters.explain());
+    }
+
+    /** Explains why some of these nodes refuse a task, and what they lack; empty if all accept it. */
+    public static Optional<String> refusal(TaskGroup group, List<NodeInfo> among) {
+        Pipeline filters = new Pipeline(group);
+        List<String> needs = among.stream()
+                .filter(node -> !filters.passes(node))
+                .flatMap(node -> filters.refusal(node).needs(group, node))
+                .distinct()
+                .toList();
+        return Optional.of(filters.explain())
+                .filter(why -> !why.isEmpty())
+                .map(why -> needs.isEmpty() ? why : why + "; it needs " + ListText.of(needs, "and"));
     }
 
     /**

@@ -38,7 +38,7 @@ final class ConstraintTest {
     void refusesWhatSwarmkitRefuses(String text) {
         assertThatThrownBy(() -> Constraint.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("constraint '" + text + "'");
+                .hasMessageContaining("'" + text + "'");
     }
 
     @ParameterizedTest
