@@ -119,17 +119,6 @@ final class EventList {
         return size;
     }
 
-    /** Returns true if it is plain, without sorting anything, that all entries are later than this. */
-    boolean isClearUntil(long limit) {
-        if (heap.size() > 0 && heap.time() <= limit) {
-            return false;
-        }
-        if (!run.isEmpty()) {
-            return run.time() > limit;
-        }
-        return middle.count() > 0 ? middle.isClearUntil(limit) : limit <= windowLast;
-    }
-
     void add(long time, long sequence, long what, long argument) {
         size++;
         if (time <= nearLast) {

@@ -47,16 +47,6 @@ final class MiddleRung {
         return count;
     }
 
-    /** Returns true if its first bucket, which must exist, begins after this time, or has only one entry and that is later. */
-    boolean isClearUntil(long limit) {
-        // Earlier buckets may still be filled, so the current word stays.
-        int current = word;
-        int bucket = firstBucket();
-        word = current;
-        return lastOf(bucket - 1) >= limit
-                || (links[heads[bucket]] == 0 && slab[heads[bucket] * EventList.WORDS] > limit);
-    }
-
     /** Adds an entry whose time is within the stretch and after all that has been taken. */
     void add(long time, long sequence, long what, long argument) {
         int node = free;

@@ -60,9 +60,6 @@ public final class Simulation implements World {
 
     private long sequence;
     private long events;
-
-    /** What is pending outside the calendar; null if nothing is. */
-    private Sequel sequel;
     /** Null until a timer that runs an action is created. */
     private Actions actions;
 
@@ -127,7 +124,6 @@ public final class Simulation implements World {
     }
 
     private void handOver() {
-        enterSequel();
         while (calendar.take(Long.MAX_VALUE)) {
             long time = calendar.time - now;
             long what = calendar.what;
@@ -162,7 +158,7 @@ public final class Simulation implements World {
         return now;
     }
 
-    /** Returns the number of events that have happened, without the {@linkplain Sequel sequels} that needed none. */
+    /** Returns the number of events that have happened. */
     public long events() {
         return main.events;
     }
@@ -193,41 +189,12 @@ public final class Simulation implements World {
      *     instant, 2^63 - 1 ns
      */
     public void schedule(Entity target, long delayNanos, int kind, long argument, Object payload) {
-        host.enter(instantAfter(delayNanos), host.sequence++, what(target, kind), argument, payload);
-    }
-
-    private void enter(long time, long number, long what, long argument, Object payload) {
-        calendar.add(
-                time, number, payload == null ? what : what | (long) payloads.keep(payload) << SLOT_SHIFT, argument);
-    }
-
-    /** Keeps a sequel outside the calendar. Returns false if there is one already, or if it has no delay: an endless loop must cost events. */
-    boolean hold(Sequel next, long delayNanos) {
-        if (host.sequel != null || delayNanos == 0) {
-            return false;
+        long time = instantAfter(delayNanos);
+        long what = what(target, kind);
+        if (payload != null) {
+            what |= (long) payloads.keep(payload) << SLOT_SHIFT;
         }
-        next.time = instantAfter(delayNanos);
-        next.sequence = host.sequence++;
-        host.sequel = next;
-        return true;
-    }
-
-    @SuppressWarnings("ReferenceEquality") // Sequels have no other equality.
-    void drop(Sequel held) {
-        if (host.sequel == held) {
-            host.sequel = null;
-        }
-    }
-
-    /** Turns the sequel, if there is one, into an ordinary event. */
-    private void enterSequel() {
-        Sequel held = sequel;
-        sequel = null;
-        if (held != null && held.timer != null) {
-            enter(held.timer, held.time, held.sequence);
-        } else if (held != null) {
-            enter(held.time, held.sequence, what(held.target, held.kind), held.argument, held.takePayload());
-        }
+        host.calendar.add(time, host.sequence++, what, argument);
     }
 
     /**
@@ -255,15 +222,13 @@ public final class Simulation implements World {
     }
 
     void arm(SimTimer timer, long delayNanos) {
-        host.enter(timer, instantAfter(delayNanos), host.sequence++);
-    }
-
-    private void enter(SimTimer timer, long time, long number) {
+        long time = instantAfter(delayNanos);
+        long number = host.sequence++;
         if (timers.arm(slot(timer.what), time, number)) {
-            calendar.add(time, number, timer.what, timer.argument);
+            host.calendar.add(time, number, timer.what, timer.argument);
             // During a prelude, the idle entries may be in the other calendar.
-            if (timers.idle() > FEW_IDLE && timers.idle() > calendar.size() / 2 && !inPrelude()) {
-                clearIdle();
+            if (timers.idle() > FEW_IDLE && timers.idle() > host.calendar.size() / 2 && !inPrelude()) {
+                host.clearIdle();
             }
         }
     }
@@ -324,17 +289,16 @@ public final class Simulation implements World {
 
     /** Returns the number of scheduled events and set timers. */
     public int pending() {
-        return main.queued() + (main.prelude == null ? 0 : main.prelude.queued()) - timers.idle();
+        return main.calendar.size() + (main.prelude == null ? 0 : main.prelude.calendar.size()) - timers.idle();
     }
 
-    /** Returns the number of entries in the calendar, including idle ones and the sequel. */
+    /** Returns the number of entries in the calendar, including idle ones. */
     int queued() {
-        return calendar.size() + (sequel == null ? 0 : 1);
+        return calendar.size();
     }
 
     /** Returns the time of the next event; empty when there is none. */
     public OptionalLong nextTime() {
-        enterSequel();
         while (calendar.take(Long.MAX_VALUE)) {
             long time = calendar.time;
             long entry = calendar.sequence;
@@ -398,16 +362,13 @@ public final class Simulation implements World {
     }
 
     /**
-     * Runs the events that are due by this time.
+     * Runs the events that are due by this time. This is the only place where the clock moves to an event.
      *
      * @param once true to return after one event, as after {@link #stop}
      * @return false if it returns because no event is due
      */
     private boolean advance(long limit, boolean once) {
-        while (sequel == null || !runSequels(limit, once)) {
-            if (!calendar.take(limit)) {
-                return false;
-            }
+        while (calendar.take(limit)) {
             EventList taken = calendar;
             long time = taken.time;
             long what = taken.what;
@@ -435,25 +396,6 @@ public final class Simulation implements World {
                 return true;
             }
         }
-        return true;
-    }
-
-    /** Runs sequels until the calendar has something earlier; returns true if the loop must return first. */
-    private boolean runSequels(long limit, boolean once) {
-        while (sequel != null && sequel.time <= limit && calendar.isClearUntil(sequel.time)) {
-            Sequel next = sequel;
-            int kind = next.kind;
-            sequel = null;
-            moveClock(next.time);
-            next.target.handle(kind, next.argument, next.takePayload());
-            if (main.hooks != null) {
-                main.hooks.after(next.target, kind);
-            }
-            if (once || stopped) {
-                return true;
-            }
-        }
-        enterSequel();
         return false;
     }
 

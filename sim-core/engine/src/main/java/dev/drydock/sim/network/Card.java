@@ -2,7 +2,7 @@ package dev.drydock.sim.network;
 
 import dev.drydock.record.MessageLoss;
 import dev.drydock.sim.Entity;
-import dev.drydock.sim.Sequel;
+import dev.drydock.sim.SimTimer;
 import dev.drydock.sim.Simulation;
 import java.util.Arrays;
 
@@ -38,7 +38,7 @@ final class Card extends Entity {
 
     private final Simulation simulation;
     private final long bitsPerSecond;
-    private final Sequel timer;
+    private final SimTimer timer;
     private Queue[] busy;
     private int busyCount;
     private Unsent unused;
@@ -55,7 +55,7 @@ final class Card extends Entity {
         super(simulation);
         this.simulation = simulation;
         this.bitsPerSecond = bitsPerSecond;
-        this.timer = Sequel.timer(simulation, this);
+        this.timer = simulation.timer(this, 0, 0);
         this.busy = new Queue[links];
     }
 

@@ -2,7 +2,6 @@ package dev.drydock.sim.node;
 
 import dev.drydock.protocol.Bytes;
 import dev.drydock.protocol.ClientRequest;
-import dev.drydock.sim.Sequel;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.processor.Processor;
 import dev.drydock.sim.random.Distribution;
@@ -31,7 +30,6 @@ final class NodeProcessor {
     private final SimNode<?, ?> node;
     private final CpuSpec cpu;
     private final RandomStream random;
-    private final Sequel done;
 
     /** Null if messages take no time. */
     private final Distribution perMessage;
@@ -81,7 +79,6 @@ final class NodeProcessor {
         this.node = node;
         this.cpu = cpu;
         this.random = random;
-        this.done = Sequel.of(simulation, node);
         this.costs = TransferCosts.of(cpu, simulation, node.name());
         this.perMessage = cpu.perMessage().orElse(null);
         this.messageNanos = perMessage == null ? 0 : perMessage.mean();
@@ -275,7 +272,7 @@ final class NodeProcessor {
         long delay = Math.min(busy + amountOf(nanos), Distribution.LONGEST);
         workUntil(clock() + delay);
         if (thread == null) {
-            done.schedule(delay, kind, argument, message);
+            simulation.schedule(node, delay, kind, argument, message);
         } else {
             idealFreeAt = Math.max(idealFreeAt, simulation.now() - lost) + timeFor(delay) - timeFor(busy);
             thread.schedule(delay, idealFreeAt, kind, argument, message);
