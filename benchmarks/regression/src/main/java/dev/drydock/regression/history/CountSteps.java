@@ -2,11 +2,12 @@ package dev.drydock.regression.history;
 
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.Benchmark;
-import dev.drydock.stats.Steps;
+import dev.drydock.stats.Samples;
 import dev.drydock.stats.Steps.Step;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 
 /**
  * Finds steps in exact counts: every change is one. Only allocated bytes vary slightly, and more so in whole scenarios,
@@ -16,8 +17,11 @@ final class CountSteps {
     /** Smallest relevant step of a count that is not exact. */
     private static final double MIN_STEP = 0.04;
 
-    /** A count that changes in more than one out of this many measurements is not exact. */
-    private static final int OFTEN = 4;
+    /** A count that rises and falls back in more than one out of this many measurements is not exact. */
+    private static final int OFTEN = 8;
+
+    /** A change that is this many times the usual fall of such a count is a step at once. */
+    private static final int JUMP = 4;
 
     private CountSteps() {}
 
@@ -43,9 +47,25 @@ final class CountSteps {
                 level = values[i];
             }
         }
-        if (steps.size() <= 2 || OFTEN * steps.size() <= values.length) {
+        // Only falls are evidence of noise, so that a further regression cannot hide the earlier ones.
+        List<Step> falls = IntStream.range(1, steps.size())
+                .filter(i -> steps.get(i - 1).change() > 0 && steps.get(i).change() < 0)
+                .mapToObj(steps::get)
+                .toList();
+        if (falls.size() <= 2 || OFTEN * falls.size() <= values.length) {
             return steps;
         }
-        return Arrays.stream(values).allMatch(value -> value > 0) ? Steps.of(values, MIN_STEP) : List.of();
+        double size = JUMP * median(falls, fall -> fall.before() - fall.after());
+        double share = Math.max(MIN_STEP, JUMP * median(falls, fall -> -fall.change()));
+        List<Integer> jumps = IntStream.range(1, values.length)
+                .filter(i -> Math.abs(values[i] - values[i - 1])
+                        > Math.max(size, share * Math.min(values[i], values[i - 1])))
+                .boxed()
+                .toList();
+        return NoisySteps.of(values, jumps, MIN_STEP);
+    }
+
+    private static double median(List<Step> steps, ToDoubleFunction<Step> value) {
+        return Samples.of(steps.stream().mapToDouble(value).toArray()).quantile(0.5);
     }
 }

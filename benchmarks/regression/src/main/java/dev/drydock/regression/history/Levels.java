@@ -1,5 +1,8 @@
 package dev.drydock.regression.history;
 
+import dev.drydock.regression.BuildVerdict;
+import dev.drydock.regression.ComparedBenchmark.Change;
+import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.history.Curve.Point;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,41 +15,57 @@ import java.util.Map;
  * was compared with, times the measured ratio. An older build that was not measured itself starts a separate scale,
  * because nothing connects it with the others.
  *
- * <p>A build whose comparison showed no significant change takes the older build's level. Otherwise, in a chain in
- * which each commit is compared with the previous one, small errors would accumulate and look like steps.
+ * <p>A build whose comparison showed no change takes the older build's level. Otherwise, in a chain in which each commit
+ * is compared with the previous one, small errors would accumulate and look like steps.
  */
 final class Levels {
     private final Map<String, Level> levels = new HashMap<>();
     private final Map<String, List<Point>> points = new LinkedHashMap<>();
 
-    private final boolean withReference;
+    private final Map<String, List<Double>> confirmed = new HashMap<>();
 
-    /**
-     * @param withReference whether the first older build of a scale is also a point
-     */
-    Levels(boolean withReference) {
-        this.withReference = withReference;
+    /** @param unclear the factor in the value that comes from unclear comparisons */
+    private record Level(String reference, double value, double unclear) {}
+
+    /** Adds a change of time. Later builds also inherit an unclear one, if it exceeds the margin. */
+    void addTime(String oldBuild, String newBuild, String at, Change time, double margin) {
+        Level old = levels.computeIfAbsent(oldBuild, build -> new Level(build, 1, 1));
+        double ratio = 1 + time.value();
+        boolean large = time.verdict() == BuildVerdict.UNCLEAR && Math.abs(time.value()) > margin;
+        boolean changed = large || time.verdict() == BuildVerdict.SLOWER || time.verdict() == BuildVerdict.FASTER;
+        double unclear = large && time.low() <= 0 && time.high() >= 0 ? ratio : 1;
+        add(old, new Point(newBuild, at, old.value * ratio), changed, unclear);
     }
 
-    private record Level(String reference, double value) {}
-
-    /**
-     * Adds a measurement.
-     *
-     * @param before of the older build, in the same unit as {@code after}
-     * @param changed whether the difference is significant
-     */
-    void add(String oldBuild, String newBuild, String at, double before, double after, boolean changed) {
-        Level old = levels.computeIfAbsent(oldBuild, build -> new Level(build, before));
-        // Counts can differ between environments; only the ratio is comparable.
-        double value = before == old.value || before == 0 ? after : old.value * after / before;
-        points.computeIfAbsent(old.reference, reference -> start(reference, before))
-                .add(new Point(newBuild, at, value));
-        levels.putIfAbsent(newBuild, changed ? new Level(old.reference, value) : old);
+    /** Adds a count. The first older build of a scale is a point too. */
+    void addCount(String oldBuild, String newBuild, String at, Count count, double tolerance) {
+        if (!levels.containsKey(oldBuild)) {
+            add(new Level(oldBuild, count.before(), 1), new Point(oldBuild, "", count.before()), false, 1);
+        }
+        Level old = levels.get(oldBuild);
+        double value = count.after();
+        if (CountSteps.isStep(old.value, count.before(), tolerance)) {
+            // The environment changed the older build's count, so only the ratio is comparable, or near 0 the
+            // difference.
+            value = CountSteps.isStep(0, Math.min(old.value, count.before()), tolerance)
+                    ? old.value * count.after() / count.before()
+                    : Math.max(0, old.value + count.after() - count.before());
+        }
+        add(old, new Point(newBuild, at, value), CountSteps.isStep(old.value, value, tolerance), 1);
     }
 
-    private List<Point> start(String reference, double value) {
-        return new ArrayList<>(withReference ? List.of(new Point(reference, "", value)) : List.of());
+    private void add(Level old, Point point, boolean changed, double unclear) {
+        points.computeIfAbsent(old.reference, reference -> new ArrayList<>()).add(point);
+        confirmed.computeIfAbsent(old.reference, reference -> new ArrayList<>()).add(point.value() / old.unclear);
+        levels.putIfAbsent(
+                point.build(), changed ? new Level(old.reference, point.value(), old.unclear * unclear) : old);
+    }
+
+    /** Returns the values of a scale without inherited changes that may be chance: repeating those is no evidence. */
+    double[] confirmed(String reference) {
+        return confirmed.get(reference).stream()
+                .mapToDouble(Double::doubleValue)
+                .toArray();
     }
 
     /** Points of each scale, by the build at which it starts. */

@@ -45,7 +45,7 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
      */
     public static ResultHistory read(Path file, double margin, Predicate<Benchmark> wanted) {
         Collector collector = new Collector(wanted);
-        Optional<String> warning = ResultFile.read(file, collector::add);
+        Optional<String> warning = ResultFile.read(file, result -> collector.add(result, margin));
         List<Curve> curves = collector.lines().parallelStream()
                 .map(line -> curve(line, margin))
                 .toList();
@@ -53,10 +53,11 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
     }
 
     private static Curve curve(Line line, double margin) {
-        double[] values = line.points.stream().mapToDouble(Point::value).toArray();
+        double[] values = line.levels.confirmed(line.reference);
+        boolean unclear = Math.abs(line.points.getLast().value() / values[values.length - 1] - 1) > margin;
         boolean isTime = Curve.isTime(line.quantity);
         List<Step> steps = isTime
-                ? Steps.of(values, margin)
+                ? NoisySteps.ofTimes(values, margin)
                 : CountSteps.of(values, CountSteps.tolerance(line.benchmark, line.quantity));
         double[] last =
                 Arrays.copyOfRange(values, steps.isEmpty() ? 0 : steps.getLast().at(), values.length);
@@ -66,11 +67,11 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
                 line.reference,
                 line.points,
                 steps,
-                isTime && Steps.mayHide(last, margin));
+                isTime && (unclear || Steps.mayHide(last, margin)));
     }
 
     /** A curve without its steps. */
-    private record Line(Benchmark benchmark, String quantity, String reference, List<Point> points) {}
+    private record Line(Benchmark benchmark, String quantity, String reference, List<Point> points, Levels levels) {}
 
     private static final class Collector {
         private final Predicate<Benchmark> wanted;
@@ -85,7 +86,7 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
             this.wanted = wanted;
         }
 
-        void add(ComparedBenchmark result) {
+        void add(ComparedBenchmark result, double margin) {
             if (!wanted.test(result.benchmark())) {
                 return;
             }
@@ -103,27 +104,17 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
                     .removeIf(time -> !(time.value() > -1 && Double.isFinite(time.value()))
                             || time.verdict() == BuildVerdict.NOT_CHECKED);
             times.forEach((quantity, time) -> quantities
-                    .computeIfAbsent(quantity, name -> new Levels(false))
-                    .add(
-                            oldBuild,
-                            newBuild,
-                            result.at(),
-                            1,
-                            1 + time.value(),
-                            time.verdict() == BuildVerdict.SLOWER || time.verdict() == BuildVerdict.FASTER));
+                    .computeIfAbsent(quantity, name -> new Levels())
+                    .addTime(oldBuild, newBuild, result.at(), time, margin));
             result.counts()
                     .forEach((name, count) -> quantities
-                            .computeIfAbsent(name, any -> new Levels(true))
-                            .add(
+                            .computeIfAbsent(name, any -> new Levels())
+                            .addCount(
                                     oldBuild,
                                     newBuild,
                                     result.at(),
-                                    count.before(),
-                                    count.after(),
-                                    CountSteps.isStep(
-                                            count.before(),
-                                            count.after(),
-                                            CountSteps.tolerance(result.benchmark(), name))));
+                                    count,
+                                    CountSteps.tolerance(result.benchmark(), name)));
         }
 
         List<Line> lines() {
@@ -133,7 +124,7 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
                     .forEach(benchmark -> levels.get(benchmark)
                             .forEach((quantity, scales) -> scales.byReference()
                                     .forEach((reference, points) ->
-                                            lines.add(new Line(benchmark, quantity, reference, points)))));
+                                            lines.add(new Line(benchmark, quantity, reference, points, scales)))));
             return lines;
         }
     }

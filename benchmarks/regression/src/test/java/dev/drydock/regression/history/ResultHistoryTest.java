@@ -9,15 +9,19 @@ import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.history.Curve.Point;
+import dev.drydock.stats.Steps.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.DoubleStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -136,6 +140,159 @@ class ResultHistoryTest {
             count("v1", "c" + i, "collisions", 1_000, 1_000 + random.nextInt(9));
         }
         assertThat(only(history()).steps()).isEmpty();
+    }
+
+    @Test
+    void everyRiseOfBytesIsAStep() throws Exception {
+        for (int[] bytes :
+                new int[][] {{100, 200, 200, 400, 400, 400, 800}, {0, 0, 64, 64, 64, 128, 128, 128, 256, 256}}) {
+            lines.clear();
+            Arrays.stream(bytes).forEach(each -> count("v1", "c" + lines.size(), "bytes", bytes[0], each));
+
+            assertThat(only(history()).steps()).hasSize(3);
+        }
+    }
+
+    @Test
+    void aBaselineNearZeroScalesNothing() throws Exception {
+        count("v1", "c1", "bytes", 0, 0);
+        count("v1", "c2", "bytes", 1, 500);
+        count("v1", "c3", "bytes", 16, 516);
+
+        assertThat(only(history()).steps()).containsExactly(new Step(2, 0, 500));
+    }
+
+    @Test
+    void anUnclearChangeStaysInAChainButIsNoStepIfItMayBeChance() throws Exception {
+        for (double low : new double[] {0.01, -0.05}) {
+            lines.clear();
+            for (int i = 0; i < 30; i++) {
+                if (i == 8) {
+                    add(
+                            "c8",
+                            "c9",
+                            Optional.of(new Change(
+                                    BuildVerdict.UNCLEAR, "cpu", 0.25, low, 0.5, 0.99, MARGIN, List.of(), 1)),
+                            Map.of());
+                } else {
+                    time("c" + i, "c" + (i + 1), 0);
+                }
+            }
+
+            Curve curve = only(history());
+            assertThat(curve.points().subList(8, 30)).extracting(Point::value).containsOnly(1.25);
+            assertThat(curve.steps()).hasSize(low > 0 ? 1 : 0);
+            assertThat(curve.unsettled()).isEqualTo(low < 0);
+        }
+    }
+
+    /** Each build is compared with any earlier one; the oracle compares the true counts of neighbours. */
+    @Test
+    @Tag("simulation")
+    void stepsOfCountsAreTheTrueChanges() throws Exception {
+        Random random = new Random(5);
+        for (int run = 0; run < 300; run++) {
+            lines.clear();
+            String name = random.nextBoolean() ? "bytes" : "events";
+            double[] truth = new double[2 + random.nextInt(20)];
+            truth[0] = 64 * random.nextInt(2);
+            List<Step> expected = new ArrayList<>();
+            int falls = 0;
+            for (int i = 1; i < truth.length; i++) {
+                boolean fall = random.nextInt(6) == 0 && falls++ < 2;
+                truth[i] = fall ? 8 * random.nextInt(2) : truth[i - 1] + 32 * random.nextInt(3);
+                int old = random.nextInt(i);
+                double environment = i > 1 && truth[old] > 0 ? 1 + random.nextInt(2) : 1;
+                double stray = i > 1 && truth[old] == 0 && name.equals("bytes") ? random.nextInt(2) : 0;
+                count("c" + old, "c" + i, name, environment * truth[old] + stray, environment * truth[i]);
+                if (truth[i] != truth[i - 1]) {
+                    expected.add(new Step(i, truth[i - 1], truth[i]));
+                }
+            }
+            assertThat(only(history()).steps()).as(Arrays.toString(truth)).isEqualTo(expected);
+        }
+    }
+
+    /** After every result, all steps are true, and none with five results on each side is missing. */
+    @Test
+    @Tag("simulation")
+    void aFurtherSlowdownHidesNoEarlierOne() throws Exception {
+        Random random = new Random(6);
+        for (int run = 0; run < 40; run++) {
+            lines.clear();
+            boolean chain = random.nextBoolean();
+            List<Integer> expected = new ArrayList<>();
+            List<Integer> truth = new ArrayList<>();
+            double level = 1;
+            int shown = 0;
+            for (int step = 0; step < 4; step++) {
+                double factor = step == 0 ? 1 : 1.1 + random.nextDouble();
+                level *= factor;
+                truth.add(lines.size());
+                int length = 5 + random.nextInt(4);
+                for (int i = 0; i < length; i++) {
+                    int build = lines.size();
+                    double ratio = !chain ? level : i == 0 ? factor : 1;
+                    time(
+                            chain ? "c" + build : "c0",
+                            "c" + (build + 1),
+                            ratio * (0.99 + 0.02 * random.nextDouble()) - 1);
+                    if (step > 0 && i == 4) {
+                        expected.add(build - 4);
+                    }
+                    List<Integer> found =
+                            only(history()).steps().stream().map(Step::at).toList();
+                    assertThat(found)
+                            .as("run %d, result %d", run, build)
+                            .containsAll(expected)
+                            .isSubsetOf(truth)
+                            .hasSizeGreaterThanOrEqualTo(shown);
+                    shown = found.size();
+                }
+            }
+        }
+    }
+
+    @Test
+    @Tag("simulation")
+    void aFurtherRiseOfAnyCountAddsARegression() {
+        Random random = new Random(7);
+        for (int run = 0; run < 1_000; run++) {
+            int noise = 1 + random.nextInt(20);
+            int start = 1_000 * random.nextInt(2);
+            double[] counts = random.ints(1 + random.nextInt(40), start, start + noise)
+                    .asDoubleStream()
+                    .toArray();
+            for (int added = 0; added < 4; added++) {
+                long before = rises(counts);
+                counts = Arrays.copyOf(counts, counts.length + 1);
+                counts[counts.length - 1] = 6 * counts[counts.length - 2] + 100;
+
+                assertThat(rises(counts)).as(Arrays.toString(counts)).isGreaterThan(before);
+            }
+        }
+    }
+
+    private static long rises(double[] counts) {
+        return CountSteps.of(counts, 0).stream()
+                .filter(step -> step.after() > step.before())
+                .count();
+    }
+
+    @Test
+    @Tag("simulation")
+    void noiseInTimesIsRarelyAStep() {
+        Random random = new Random(8);
+        int alarms = 0;
+        for (int run = 0; run < 400; run++) {
+            boolean twoLevels = run % 2 == 0;
+            double[] times = DoubleStream.generate(
+                            () -> 1 + 0.05 * (twoLevels ? random.nextInt(2) : random.nextGaussian()))
+                    .limit(60)
+                    .toArray();
+            alarms += NoisySteps.ofTimes(times, MARGIN).isEmpty() ? 0 : 1;
+        }
+        assertThat(alarms).isLessThanOrEqualTo(20);
     }
 
     @Test

@@ -1,0 +1,68 @@
+package dev.drydock.regression.history;
+
+import dev.drydock.stats.Samples;
+import dev.drydock.stats.Steps;
+import dev.drydock.stats.Steps.Step;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Finds steps in values that vary. Jumps far beyond the noise come first, and the search for {@link Steps} runs between
+ * them, because it would take a later regression for noise that explains an earlier one.
+ */
+final class NoisySteps {
+    /** Number of values before a jump that show the noise, if there are that many. */
+    private static final int RECENT = 20;
+
+    private NoisySteps() {}
+
+    /** Finds steps in times. A jump leaves a gap that exceeds the margin, and the ranges of both sides together. */
+    static List<Step> ofTimes(double[] values, double margin) {
+        List<Integer> jumps = new ArrayList<>();
+        for (int at = Steps.SHORTEST; at + Steps.SHORTEST <= values.length; at++) {
+            Samples left = part(values, Math.max(jumps.isEmpty() ? 0 : jumps.getLast(), at - RECENT), at);
+            Samples right = part(values, at, at + Steps.SHORTEST);
+            double gap = Math.max(right.min() / left.max(), left.min() / right.max());
+            if (left.size() >= Steps.SHORTEST
+                    && gap > Math.max(1 + margin, left.max() / left.min() * right.max() / right.min())) {
+                jumps.add(at);
+            }
+        }
+        return of(values, jumps, margin);
+    }
+
+    /** Returns the jumps at these ascending indices, and the steps between them. */
+    static List<Step> of(double[] values, List<Integer> jumps, double margin) {
+        List<Integer> borders = new ArrayList<>(List.of(0));
+        for (int i = 0; i <= jumps.size(); i++) {
+            int from = borders.getLast();
+            int until = i < jumps.size() ? jumps.get(i) : values.length;
+            // The search takes logarithms, but a count may be 0.
+            double least = part(values, from, until).min();
+            double[] positive = Arrays.stream(values, from, until)
+                    .map(value -> least > 0 ? value : value - least + 1)
+                    .toArray();
+            for (Step step : Steps.of(positive, margin)) {
+                // The search pads a short new level with older values, whose builds are not to blame.
+                int at = step.at();
+                while (Math.abs(positive[at] - step.before()) < Math.abs(positive[at] - step.after()) / 2) {
+                    at++;
+                }
+                borders.add(from + at);
+            }
+            borders.add(until);
+        }
+        return IntStream.range(1, borders.size() - 1)
+                .mapToObj(i -> new Step(
+                        borders.get(i),
+                        part(values, borders.get(i - 1), borders.get(i)).quantile(0.5),
+                        part(values, borders.get(i), borders.get(i + 1)).quantile(0.5)))
+                .toList();
+    }
+
+    private static Samples part(double[] values, int from, int until) {
+        return Samples.of(Arrays.copyOfRange(values, from, until));
+    }
+}
