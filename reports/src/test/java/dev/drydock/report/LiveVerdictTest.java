@@ -105,8 +105,8 @@ class LiveVerdictTest {
     }
 
     @Test
-    void aLargeOrSmallRatioHasTwoDigitsAndNoExponent() {
-        Map.of(383.0, "380", 1234.0, "1,200", 9.97, "10", 3.0, "3.0", 0.0341, "0.034")
+    void aLargeOrSmallRatioHasNoExponent() {
+        Map.of(117.2, "117", 1234.0, "1,234", 9.97, "10", 3.0, "3.0", 0.0341, "0.034")
                 .forEach((ratio, text) -> assertThat(
                                 LiveAnswer.of(RUN, single(compared("write.p99", ratio, 0, Status.OUTSIDE)))
                                         .orElseThrow())
@@ -150,6 +150,33 @@ class LiveVerdictTest {
         assertThat(summary(RUN, alike))
                 .contains("There is no ranking to confirm")
                 .doesNotContain("too few");
+    }
+
+    @Test
+    void aValueWithoutAnIntervalClaimsAndPromisesNothing() {
+        LiveComparison once = single(compared("all.p99", 1.55, 0, Status.UNDECIDED));
+
+        assertThat(LiveAnswer.of(PASSED, once).orElseThrow()).endsWith(" live and 1.00 ms in the simulation.");
+        assertThat(summary(PASSED, once)).contains("too few").doesNotContain("should be enough");
+    }
+
+    @Test
+    void zeroInBothRunsNeitherConfirmsNorNeedsMoreTrials() {
+        Compared zero = new Compared(
+                Measures.LEADERLESS_MEAN,
+                CLOSE.unit(),
+                estimate(0, 0),
+                estimate(0, 0),
+                Basis.RATIO,
+                estimate(1, 0),
+                0.2,
+                Status.UNDECIDED,
+                List.of());
+
+        assertThat(summary(RUN, single(CLOSE, zero)))
+                .contains("both 0")
+                .endsWith("✓ The simulation is within tolerance for the p99 write latency.\n");
+        assertThat(summary(RUN, single(zero))).contains("does not judge");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.drydock.live.comparison;
 
 import dev.drydock.record.LatencyBlock;
 import dev.drydock.record.Measures;
+import dev.drydock.stats.Samples;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -19,6 +20,10 @@ import org.HdrHistogram.HistogramIterationValue;
  */
 final class BlockQuantile {
     private static final String MEAN = "mean";
+    private static final int DRAWS = 1_000;
+
+    /** The same seed for all intervals, so that the same record gives the same comparison. */
+    private static final long SEED = 0x5ea_d0c;
 
     private final double[] values;
     private final List<long[][]> trials = new ArrayList<>();
@@ -54,20 +59,23 @@ final class BlockQuantile {
         return values.length == 0;
     }
 
-    /** Returns a generator of bootstrap draws for a statistic: its mean over trials, scaled to the measured value. */
-    ComparedSide.Resampler resampler(double percentile, double value) {
+    /** Widens the interval of a statistic to that of the bootstrap: of its mean over trials, scaled to the measured value. */
+    ComparedSide widen(ComparedSide side, double percentile, double confidence) {
         double asItWas = 0;
         for (long[][] trial : trials) {
             asItWas += figure(summed(trial, null), percentile) / trials.size();
         }
-        double usual = asItWas;
-        return random -> {
+        SplittableRandom random = new SplittableRandom(SEED);
+        double[] draws = new double[DRAWS];
+        for (int draw = 0; draw < DRAWS; draw++) {
             double sum = 0;
             for (int i = 0; i < trials.size(); i++) {
-                sum += figure(summed(trials.get(random.nextInt(trials.size())), random), percentile);
+                sum += figure(summed(trials.get(random.nextInt(trials.size())), random), percentile) / trials.size();
             }
-            return usual > 0 ? value * sum / trials.size() / usual : value;
-        };
+            draws[draw] = asItWas > 0 ? side.value() * (sum / asItWas) : side.value();
+        }
+        Samples all = Samples.of(draws);
+        return side.including(all.quantile((1 - confidence) / 2), all.quantile((1 + confidence) / 2));
     }
 
     /** Adds up the counts of blocks: each once, or a random sample of the same size. */

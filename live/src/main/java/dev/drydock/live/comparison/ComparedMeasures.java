@@ -11,6 +11,7 @@ import dev.drydock.record.Measure.Unit;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.stats.Intervals;
+import dev.drydock.stats.Resolution;
 import dev.drydock.stats.Samples;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -103,10 +104,8 @@ final class ComparedMeasures {
     }
 
     private Compared median(String name, List<Double> theirs, List<Double> ours) {
-        ComparedSide left = ComparedSide.median(theirs);
-        ComparedSide right = ours.size() < ENOUGH_TRIALS
-                ? outage(ComparedSide.medianLike(ours, theirs).orWider(ComparedSide.median(ours)), ours.size())
-                : ComparedSide.median(ours);
+        ComparedSide left = ComparedSide.median(Samples.of(theirs), Samples.of(ours), confidence);
+        ComparedSide right = outage(ComparedSide.median(Samples.of(ours), Samples.of(theirs), confidence));
         double tolerance = tolerances.ofLeaderlessMedian();
         return judged(new Named(name, Unit.NANOSECONDS, middle(theirs), middle(ours)), left, right, tolerance);
     }
@@ -118,7 +117,7 @@ final class ComparedMeasures {
     private Compared compared(MeasureSummary theirs, MeasureSummary ours, double tolerance) {
         Measure measure = ours.measure();
         Named named = new Named(measure.name(), measure.unit(), theirs.mean(), ours.mean());
-        Compared all = judged(named, ComparedSide.mean(theirs.samples()), side(theirs, ours), tolerance);
+        Compared all = judged(named, mean(theirs, ours), live(measure, mean(ours, theirs)), tolerance);
         boolean complete =
                 IncompleteMeasures.isComplete(simulated, theirs) && IncompleteMeasures.isComplete(measured, ours);
         return complete || all.status() != Status.INSIDE ? all : undecided(all);
@@ -137,33 +136,30 @@ final class ComparedMeasures {
                 all.suggestions());
     }
 
-    private ComparedSide side(MeasureSummary theirs, MeasureSummary ours) {
-        if (ours.samples().size() >= ENOUGH_TRIALS) {
-            return ComparedSide.mean(ours.samples());
-        }
-        ComparedSide likeSimulated = ComparedSide.meanLike(ours.samples(), theirs.samples());
-        String name = ours.measure().name();
+    private ComparedSide mean(MeasureSummary summary, MeasureSummary other) {
+        Measure measure = summary.measure();
+        boolean counted =
+                measure.unit() == Unit.COUNT && summary.samples().stream().allMatch(each -> each == Math.rint(each));
+        return ComparedSide.mean(summary, Samples.of(other.samples()), confidence)
+                .roundedTo(counted ? 1 : Resolution.of(measure, simulated, measured));
+    }
+
+    /** Widens the interval of a few live trials by the variation within them, or else by that of a real store. */
+    private ComparedSide live(Measure measure, ComparedSide side) {
+        String name = measure.name();
         int dot = name.lastIndexOf('.');
-        if (dot > 0) {
+        if (dot > 0 && side.samples() < ENOUGH_TRIALS) {
             BlockQuantile quantile =
                     quantiles.computeIfAbsent(name.substring(0, dot), kind -> new BlockQuantile(ofKind(kind)));
             if (!quantile.isEmpty()) {
-                double percentile = BlockQuantile.percentile(name.substring(dot + 1));
-                // The parts of one trial do not show how much whole trials differ, as those of a loaded queue do.
-                return new ComparedSide(
-                                ours.mean().value(),
-                                quantile.resampler(percentile, ours.mean().value()))
-                        .orWider(likeSimulated);
+                return quantile.widen(side, BlockQuantile.percentile(name.substring(dot + 1)), confidence);
             }
         }
-        ComparedSide side = likeSimulated.orWider(ComparedSide.mean(ours.samples()));
-        return ours.measure().unit() == Unit.NANOSECONDS
-                ? outage(side, ours.samples().size())
-                : side;
+        return measure.unit() == Unit.NANOSECONDS ? outage(side) : side;
     }
 
-    private ComparedSide outage(ComparedSide side, int samples) {
-        return ofRealStore ? side.orWider(RealStore.outage(side.value(), samples)) : side;
+    private ComparedSide outage(ComparedSide side) {
+        return ofRealStore && side.samples() < ENOUGH_TRIALS ? RealStore.outage(side, confidence) : side;
     }
 
     /** Returns the blocks of one kind of operation; for {@code all} those of all kinds together. */

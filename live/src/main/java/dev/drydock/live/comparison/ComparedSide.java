@@ -1,116 +1,81 @@
 package dev.drydock.live.comparison;
 
-import java.util.Arrays;
-import java.util.List;
-import java.util.SplittableRandom;
-import java.util.function.ToDoubleFunction;
-import java.util.stream.DoubleStream;
-import org.apache.commons.math3.distribution.NormalDistribution;
-import org.apache.commons.math3.distribution.TDistribution;
+import dev.drydock.record.Estimate;
+import dev.drydock.record.MeasureSummary;
+import dev.drydock.stats.Intervals;
+import dev.drydock.stats.Samples;
+import dev.drydock.stats.Summaries;
 import org.apache.commons.math3.stat.StatUtils;
 
 /**
- * A number from one of the two runs with its sampling distribution.
+ * A number from one of the two runs, with its confidence interval. A few trials can agree by chance, so the interval is
+ * widened for all that is known about the number's variation.
  *
- * @param value measured value
- * @param resampler draws from the sampling distribution; null if that is unknown
+ * @param samples number of values behind it
  */
-record ComparedSide(double value, Resampler resampler) {
-    private static final int DRAWS = 200;
+record ComparedSide(double value, double low, double high, int samples) {
+    /** Stands for any factor, because the ends of an interval must be finite. */
+    static final double UNBOUNDED = 1_000;
 
-    /** Draws from a sampling distribution. */
-    @FunctionalInterface
-    interface Resampler {
-        double draw(SplittableRandom random);
+    /** Returns the mean over trials. A run with fewer trials, or only equal ones, is assumed to vary at least as much as the other. */
+    static ComparedSide mean(MeasureSummary summary, Samples other, double confidence) {
+        ComparedSide own = of(
+                summary.mean().confidence() == confidence
+                        ? summary.mean()
+                        : Summaries.summarise(summary.measure(), summary.samples(), confidence)
+                                .mean());
+        return own.samples > other.size() && own.low < own.high
+                ? own
+                : own.like(other, StatUtils.mean(other.toSortedArray()), Math.sqrt(own.samples), confidence);
     }
 
-    /** Returns the mean over trials. */
-    static ComparedSide mean(List<Double> trials) {
-        return of(array(trials), ComparedSide::average);
+    /** Returns the median of independent durations. If they give no interval, it varies like a single one. */
+    static ComparedSide median(Samples times, Samples other, double confidence) {
+        Estimate median = Intervals.median(times, confidence);
+        if (median.low() < median.high() && median.confidence() >= confidence) {
+            return of(median);
+        }
+        Estimate mean = Intervals.mean(times, confidence);
+        return of(median).including(mean.low(), mean.high()).like(other, other.quantile(0.5), 1, confidence);
     }
 
-    /** Returns the median of independent durations. */
-    static ComparedSide median(List<Double> times) {
-        return of(array(times), ComparedSide::middle);
+    private static ComparedSide of(Estimate estimate) {
+        return new ComparedSide(estimate.value(), estimate.low(), estimate.high(), estimate.samples());
+    }
+
+    /** Widens the interval to include a range. */
+    ComparedSide including(double from, double to) {
+        return new ComparedSide(value, Math.min(low, from), Math.max(high, to), samples);
+    }
+
+    /** Widens the interval by the error of rounding each trial to a step, such as one request. */
+    ComparedSide roundedTo(double step) {
+        double half = step / 2 / Math.sqrt(samples);
+        return including(value - half, value + half);
     }
 
     /**
-     * Returns the mean over too few trials to estimate their variation: it is assumed to vary, in proportion, like that
-     * of the other run.
+     * Widens the interval by the variation of the other run: in proportion, and also in absolute terms, so that 0 varies
+     * too. The tails count beside the standard deviation, which understates rare values.
+     *
+     * @param steadier by which factor this number varies less than a single value
      */
-    static ComparedSide meanLike(List<Double> trials, List<Double> other) {
-        return like(array(trials), array(other), ComparedSide::average);
-    }
-
-    /** Returns the median, with the assumption of {@link #meanLike}. */
-    static ComparedSide medianLike(List<Double> times, List<Double> other) {
-        return like(array(times), array(other), ComparedSide::middle);
-    }
-
-    /** Returns this or another estimate of the same number, whichever is less certain. */
-    ComparedSide orWider(ComparedSide other) {
-        return other.variance() > variance() ? other : this;
-    }
-
-    private double variance() {
-        SplittableRandom random = new SplittableRandom(DRAWS);
-        return resampler == null
-                ? 0
-                : StatUtils.variance(DoubleStream.generate(() -> resampler.draw(random))
-                        .limit(DRAWS)
-                        .toArray());
-    }
-
-    private static ComparedSide like(double[] few, double[] other, ToDoubleFunction<double[]> statistic) {
-        double value = statistic.applyAsDouble(few);
-        double usual = statistic.applyAsDouble(other);
-        if (other.length < 2) {
-            return new ComparedSide(value, null);
+    private ComparedSide like(Samples other, double usual, double steadier, double confidence) {
+        if (other.min() == other.max()) {
+            return this;
         }
-        return new ComparedSide(value, random -> {
-            double drawn = statistic.applyAsDouble(resampled(other, few.length, random));
-            return usual > 0 ? value * drawn / usual : value + drawn - usual;
-        });
-    }
-
-    /**
-     * Resamples with replacement. Percentile intervals are too narrow for small samples, so draws are stretched to
-     * match Student's distribution.
-     */
-    private static ComparedSide of(double[] samples, ToDoubleFunction<double[]> statistic) {
-        double value = statistic.applyAsDouble(samples);
-        int count = samples.length;
-        if (count < 2) {
-            return new ComparedSide(value, null);
+        Estimate mean = Intervals.mean(other, confidence);
+        int beyond = (int) (other.size() * (1 - confidence) / 2);
+        double tails = Math.max(usual - other.ranked(1 + beyond), other.ranked(other.size() - beyond) - usual);
+        double reach = Math.max(tails, (mean.high() - mean.value()) * Math.sqrt(other.size())) / steadier;
+        ComparedSide wider = including(value - reach, value + reach);
+        if (usual <= 0) {
+            return wider;
         }
-        double stretch = Math.sqrt(count / (count - 1.0))
-                * new TDistribution(null, count - 1.0).inverseCumulativeProbability(0.975)
-                / new NormalDistribution(null, 0, 1).inverseCumulativeProbability(0.975);
-        return new ComparedSide(
-                value,
-                random -> value + stretch * (statistic.applyAsDouble(resampled(samples, count, random)) - value));
-    }
-
-    private static double[] resampled(double[] samples, int count, SplittableRandom random) {
-        double[] drawn = new double[count];
-        for (int i = 0; i < count; i++) {
-            drawn[i] = samples[random.nextInt(samples.length)];
-        }
-        return drawn;
-    }
-
-    private static double average(double[] values) {
-        return Arrays.stream(values).average().orElseThrow();
-    }
-
-    static double middle(double[] values) {
-        double[] sorted = values.clone();
-        Arrays.sort(sorted);
-        int half = sorted.length / 2;
-        return sorted.length % 2 == 1 ? sorted[half] : (sorted[half - 1] + sorted[half]) / 2;
-    }
-
-    private static double[] array(List<Double> values) {
-        return values.stream().mapToDouble(Double::doubleValue).toArray();
+        // If these trials can all be 0 by chance, they do not show how large other trials are.
+        double least = Math.max(other.ranked(1 + beyond), usual - reach);
+        double most = least > 0 ? value * usual / least : UNBOUNDED * Math.max(value, usual);
+        double factor = 1 + reach / usual;
+        return wider.including(value / factor, Math.max(value * factor, most));
     }
 }

@@ -3,57 +3,76 @@ package dev.drydock.live.comparison;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.LiveComparison.Basis;
 import dev.drydock.record.LiveComparison.Status;
-import java.util.Arrays;
 import java.util.Optional;
-import java.util.SplittableRandom;
 
-/**
- * The difference between two numbers with its interval, by the bootstrap (Efron, "Bootstrap Methods", Annals of
- * Statistics 7, 1979).
- */
+/** The difference or ratio of two independent numbers. Its interval adds their margins of error in quadrature. */
 final class Differences {
-    private static final int DRAWS = 1_000;
-
-    /** The same seed for all intervals, so that the same record gives the same comparison. */
-    private static final long SEED = 0x5ea_d0c;
+    /**
+     * Minimum product of the two numbers of trials. Suppose that a trial has two outcomes, such as with and without an
+     * election. With 1 and 8, 2 and 4, or 3 and 3 trials, the chance that one side has only the first outcome and the
+     * other side only the second is below 5 %.
+     */
+    static final int FEWEST_PAIRS = 8;
 
     private Differences() {}
 
-    /** Returns the difference; empty for a ratio to 0, unless both numbers are 0. */
+    /**
+     * Returns the difference; empty for a ratio to 0, unless both numbers are 0. It has no interval if both are 0, or if
+     * the trials are too few.
+     */
     static Optional<Estimate> of(ComparedSide simulated, ComparedSide measured, Basis basis, double confidence) {
-        if (basis == Basis.RATIO && !(simulated.value() > 0)) {
-            return measured.value() == simulated.value()
-                    ? Optional.of(new Estimate(1, 1, 1, confidence, 1))
-                    : Optional.empty();
+        double x = measured.value();
+        double y = simulated.value();
+        if (basis == Basis.RATIO && !(y > 0)) {
+            return x == y ? Optional.of(withoutInterval(1, confidence)) : Optional.empty();
         }
-        double value = apart(simulated.value(), measured.value(), basis);
-        if (simulated.resampler() == null || measured.resampler() == null) {
-            return Optional.of(new Estimate(value, value, value, confidence, 1));
+        double value = basis == Basis.RATIO ? x / y : x - y;
+        if (x < 0 || (x == 0 && y == 0) || !areEnough(simulated.samples(), measured.samples())) {
+            return Optional.of(withoutInterval(value, confidence));
         }
-        SplittableRandom random = new SplittableRandom(SEED);
-        double[] draws = new double[DRAWS];
-        // Stretched draws can leave the valid range: durations may fall to 0 or below, where there is no ratio, and
-        // shares below 0 or above 1.
-        double least = simulated.value() / 1_000;
-        for (int i = 0; i < DRAWS; i++) {
-            double left = simulated.resampler().draw(random);
-            double right = measured.resampler().draw(random);
-            draws[i] = basis == Basis.RATIO
-                    ? apart(Math.max(least, left), Math.max(0, right), basis)
-                    : apart(Math.clamp(left, 0, 1), Math.clamp(right, 0, 1), basis);
+        double xDown = x - Math.max(0, measured.low());
+        double low;
+        double high;
+        if (basis == Basis.RATIO) {
+            low = xDown == x ? 0 : 1 / highestRatio(y, simulated.high() - y, x, xDown);
+            high = highestRatio(x, measured.high() - x, y, y - Math.max(y / ComparedSide.UNBOUNDED, simulated.low()));
+        } else {
+            low = value - StrictMath.hypot(xDown, Math.min(1, simulated.high()) - y);
+            high = value + StrictMath.hypot(Math.min(1, measured.high()) - x, y - Math.max(0, simulated.low()));
         }
-        Arrays.sort(draws);
-        double tail = (1 - confidence) / 2;
-        double low = draws[(int) (tail * (DRAWS - 1))];
-        double high = draws[(int) Math.ceil((1 - tail) * (DRAWS - 1))];
-        return Optional.of(new Estimate(value, Math.min(value, low), Math.max(value, high), confidence, DRAWS));
+        return Optional.of(
+                simulated.low() == simulated.high() && measured.low() == measured.high()
+                        ? withoutInterval(value, confidence)
+                        : new Estimate(
+                                value,
+                                Math.min(value, low),
+                                Math.max(value, high),
+                                confidence,
+                                simulated.samples() + measured.samples()));
+    }
+
+    /** Returns the larger r for which {@code x - r y} equals its margin of error, given those of x and y. */
+    private static double highestRatio(double x, double xUp, double y, double yDown) {
+        double square = (y - yDown) * (y + yDown);
+        return (x * y + Math.sqrt(x * x * yDown * yDown + xUp * xUp * square)) / square;
+    }
+
+    static boolean areEnough(int trials, int otherTrials) {
+        return (long) trials * otherTrials >= FEWEST_PAIRS;
+    }
+
+    static Estimate withoutInterval(double value, double confidence) {
+        return new Estimate(value, value, value, confidence, 1);
     }
 
     /**
      * Compares a difference with a tolerance. It is inside only if its whole interval is, because a point estimate
-     * alone would claim too much, and outside if none of the interval is inside.
+     * alone would claim too much, and outside if none of the interval is inside. Without an interval it is undecided.
      */
     static Status status(Estimate apart, Basis basis, double tolerance) {
+        if (apart.low() == apart.high()) {
+            return Status.UNDECIDED;
+        }
         double middle = basis == Basis.RATIO ? 1 : 0;
         double least = middle - tolerance;
         double most = middle + tolerance;
@@ -61,9 +80,5 @@ final class Differences {
             return Status.INSIDE;
         }
         return apart.high() < least || apart.low() > most ? Status.OUTSIDE : Status.UNDECIDED;
-    }
-
-    private static double apart(double simulated, double measured, Basis basis) {
-        return basis == Basis.RATIO ? measured / simulated : measured - simulated;
     }
 }

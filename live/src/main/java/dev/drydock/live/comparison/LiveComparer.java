@@ -180,20 +180,19 @@ public final class LiveComparer {
                 .forEach(notes::add);
         boolean few = variants.stream().anyMatch(each -> each.measuredTrials() < ComparedMeasures.ENOUGH_TRIALS);
         notes.add(
-                few
-                        ? "Intervals are bootstrap intervals: for the simulated run over its trials. The live run has"
-                                + " fewer than " + ComparedMeasures.ENOUGH_TRIALS
-                                + " trials, so its latencies are resampled by"
-                                + " trial and by twentieths of each, and every measure is assumed to vary at least as much"
-                                + " as in the simulated run."
-                        : "Intervals are bootstrap intervals over the trials of both runs.");
+                "Intervals come from the trials of both runs. The run with fewer trials is assumed to vary at least as much"
+                        + " as the other. An interval needs at least 3 trials of each run, or 2 and 4, or 1 and 8.");
+        if (few) {
+            notes.add("The live run has fewer than " + ComparedMeasures.ENOUGH_TRIALS
+                    + " trials, so its latencies are also resampled by twentieths of each trial.");
+        }
         if (few
                 && input.measured().variants().stream()
                         .anyMatch(each -> RealStore.of(input.measured(), each).isPresent())) {
             notes.add(RealStore.ASSUMPTION);
         }
         notes.add("A measure is inside its tolerance if its whole interval is, outside if none of the interval is, and"
-                + " otherwise undecided.");
+                + " otherwise undecided, as it is without an interval.");
         notes.addAll(incomplete);
         variants.stream()
                 .map(OfVariant::againstItself)

@@ -41,15 +41,24 @@ final class Rankings {
                                 VariantMatching.label(simulated, left),
                                 VariantMatching.label(simulated, right),
                                 pair.interval(),
-                                live.interval(),
+                                hasInterval(live)
+                                        ? live.interval()
+                                        : Differences.withoutInterval(
+                                                live.interval().value(), confidence),
                                 agreement(live, ours.get()))));
             }
         }
         return Optional.of(new Ranking(measure, status(pairs), pairs));
     }
 
+    private static boolean hasInterval(Comparison.Pair live) {
+        int trials = live.difference().trials();
+        return Differences.areEnough(trials, trials)
+                && live.interval().low() < live.interval().high();
+    }
+
     private static Agreement agreement(Comparison.Pair live, Comparison comparison) {
-        if (live.finding() != Finding.CANNOT_TELL) {
+        if (hasInterval(live) && live.finding() != Finding.CANNOT_TELL) {
             return live.finding() == Finding.BETTER ? Agreement.AGREES : Agreement.CONTRADICTS;
         }
         double difference = live.difference().mean().value();

@@ -6,6 +6,7 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import java.util.List;
 import java.util.Optional;
+import org.apache.commons.math3.distribution.NormalDistribution;
 import org.apache.commons.math3.util.FastMath;
 
 /**
@@ -29,10 +30,11 @@ record RealStore(String name) {
                 .map(RealStore::new);
     }
 
-    /** Returns the mean of too few outages to show how they vary. */
-    static ComparedSide outage(double nanos, int samples) {
-        return new ComparedSide(
-                nanos, random -> nanos * FastMath.exp(SPREAD * random.nextGaussian() / Math.sqrt(samples)));
+    /** Widens the interval of too few outages to show how they vary. */
+    static ComparedSide outage(ComparedSide side, double confidence) {
+        double errors = new NormalDistribution(null, 0, 1).inverseCumulativeProbability((1 + confidence) / 2);
+        double factor = FastMath.exp(SPREAD * errors / Math.sqrt(side.samples()));
+        return side.including(side.value() / factor, side.value() * factor);
     }
 
     List<Suggestion> suggestions() {

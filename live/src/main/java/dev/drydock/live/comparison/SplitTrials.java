@@ -47,7 +47,9 @@ public final class SplitTrials {
 
     private void add(String name, double[] left, double[] right) {
         names.add(name);
-        pValues.add(PairedDifference.of(left, right, 1 - level).tTest());
+        PairedDifference difference = PairedDifference.of(left, right, 1 - level);
+        // A few counts can differ by the same amount by chance, which a t test takes for certainty.
+        pValues.add(difference.deviation() == 0 ? difference.signedRank() : difference.tTest());
     }
 
     private AgainstItself result(int pairs) {

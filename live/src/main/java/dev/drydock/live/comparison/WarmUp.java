@@ -3,6 +3,7 @@ package dev.drydock.live.comparison;
 import dev.drydock.record.SeriesPoint;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
+import dev.drydock.stats.Samples;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,7 +41,7 @@ final class WarmUp {
                 .mapToDouble(trial -> fall(trial, warmupNanos))
                 .filter(Double::isFinite)
                 .toArray();
-        return falls.length == 0 ? 1 : ComparedSide.middle(falls);
+        return falls.length == 0 ? 1 : Samples.of(falls).quantile(0.5);
     }
 
     private static double fall(TrialRecord trial, long warmupNanos) {
@@ -56,7 +57,7 @@ final class WarmUp {
     }
 
     private static double middle(List<Long> values) {
-        return ComparedSide.middle(
-                values.stream().mapToDouble(Long::doubleValue).toArray());
+        return Samples.of(values.stream().mapToDouble(Long::doubleValue).toArray())
+                .quantile(0.5);
     }
 }

@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.drydock.live.plan.Delays;
 import dev.drydock.record.Circumstance;
-import dev.drydock.record.Estimate;
 import dev.drydock.record.LatencyBlock;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveComparison.Agreement;
-import dev.drydock.record.LiveComparison.Basis;
 import dev.drydock.record.LiveComparison.Compared;
 import dev.drydock.record.LiveComparison.OfVariant;
 import dev.drydock.record.LiveComparison.Status;
@@ -45,7 +43,10 @@ class LiveComparerTest {
     @Test
     void theSameDistributionsAreInside() {
         OfVariant variant = compared(1, 12, Runs.NOTHING_SEEN).variants().getFirst();
-        assertThat(variant.measures()).hasSizeGreaterThan(5).allMatch(each -> each.status() == Status.INSIDE);
+        assertThat(variant.measures())
+                .hasSizeGreaterThan(5)
+                .allMatch(each ->
+                        each.status() == (each.name().equals(Measures.ERRORS) ? Status.UNDECIDED : Status.INSIDE));
         assertThat(variant.faults()).singleElement().satisfies(fault -> {
             assertThat(fault.name()).isEqualTo("1. crash");
             assertThat(fault.status()).isEqualTo(Status.INSIDE);
@@ -179,19 +180,6 @@ class LiveComparerTest {
                         .orElseThrow()
                         .status())
                 .isEqualTo(Status.OUTSIDE);
-    }
-
-    @Test
-    void oneLiveTrialIsNotOutsideIfSimulatedTrialsDifferAsMuch() {
-        ComparedSide steadyWithin = new ComparedSide(140, random -> 139 + 2 * random.nextDouble());
-        List<Double> trials = List.of(70.0, 85.0, 100.0, 105.0, 140.0);
-        ComparedSide live = steadyWithin.orWider(ComparedSide.meanLike(List.of(140.0), trials));
-
-        Estimate apart = Differences.of(ComparedSide.mean(trials), live, Basis.RATIO, 0.95)
-                .orElseThrow();
-
-        assertThat(apart.low()).isLessThan(1);
-        assertThat(steadyWithin.orWider(new ComparedSide(140, null))).isSameAs(steadyWithin);
     }
 
     @Test

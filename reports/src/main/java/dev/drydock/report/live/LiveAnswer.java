@@ -94,7 +94,7 @@ public final class LiveAnswer {
     private static String apart(Compared compared) {
         double value = compared.apart().value();
         if (isFar(compared)) {
-            return Quantities.ratio(value) + " times";
+            return (value < 100 ? Quantities.ratio(value) : Quantities.count(Math.round(value))) + " times";
         }
         double difference = 100 * (compared.basis() == Basis.RATIO ? value - 1 : value);
         String size = String.format(Locale.ROOT, "%.1f", Math.abs(difference));

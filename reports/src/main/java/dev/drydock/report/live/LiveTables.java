@@ -15,6 +15,7 @@ import dev.drydock.report.block.Cells;
 import dev.drydock.report.block.Tables;
 import dev.drydock.report.wording.Quantities;
 import dev.drydock.report.wording.Titles;
+import dev.drydock.verdict.LiveMeasure;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,11 +35,11 @@ final class LiveTables {
         blocks.add(table(
                 "",
                 all.stream()
-                        .filter(each -> !isZero(each))
+                        .filter(each -> !LiveMeasure.isZero(each))
                         .map(each -> row(title(each), each))
                         .toList()));
         List<String> zero =
-                all.stream().filter(LiveTables::isZero).map(LiveWords::title).toList();
+                all.stream().filter(LiveMeasure::isZero).map(LiveWords::title).toList();
         if (!zero.isEmpty()) {
             blocks.add(new Block.Note("0 in both runs: " + String.join("; ", zero) + "."));
         }
@@ -69,10 +70,6 @@ final class LiveTables {
         return blocks;
     }
 
-    private static boolean isZero(Compared compared) {
-        return compared.simulated().value() == 0 && compared.measured().value() == 0;
-    }
-
     static Cell title(Compared compared) {
         return Cell.of(LiveWords.title(compared))
                 .withDetail(Measures.named(compared.name()).isPresent() ? compared.name() : "");
@@ -100,7 +97,10 @@ final class LiveTables {
                 Cell.of(LiveWords.apart(compared)),
                 Cell.of(LiveWords.isVague(compared) ? "" : LiveWords.interval(compared)),
                 Cell.of(LiveWords.tolerance(compared)),
-                Cells.judged(LiveWords.verdict(compared.status()), Cell.of(LiveWords.word(compared.status()))));
+                LiveMeasure.isZero(compared)
+                        ? Cell.of("both 0")
+                        : Cells.judged(
+                                LiveWords.verdict(compared.status()), Cell.of(LiveWords.word(compared.status()))));
     }
 
     static List<Block> ranking(Ranking ranking) {

@@ -69,17 +69,22 @@ final class LiveWords {
         return one(compared, compared.apart().value());
     }
 
-    /** Returns true if the trials are so few that the interval is far wider than the tolerance, and says nothing. */
+    /** Returns true if the trials are so few that there is no interval, or one far wider than the tolerance. */
     static boolean isVague(Compared compared) {
         return compared.status() == Status.UNDECIDED
                 && compared.apart() != null
-                && compared.apart().high() - compared.apart().low() > VAGUE * 2 * compared.tolerance();
+                && (!hasInterval(compared)
+                        || compared.apart().high() - compared.apart().low() > VAGUE * 2 * compared.tolerance());
+    }
+
+    static boolean hasInterval(Compared compared) {
+        return compared.apart() != null
+                && compared.apart().low() < compared.apart().high();
     }
 
     /** Interval of that ratio. */
     static String interval(Compared compared) {
-        if (compared.apart() == null
-                || compared.apart().low() == compared.apart().high()) {
+        if (!hasInterval(compared)) {
             return "";
         }
         return one(compared, compared.apart().low()) + " – "
@@ -203,8 +208,10 @@ final class LiveWords {
         return all(comparison).filter(each -> each.status() == status).count();
     }
 
+    /** Returns all comparisons, except those that are 0 in both runs. */
     static Stream<Compared> all(LiveComparison comparison) {
         return comparison.variants().stream()
-                .flatMap(variant -> Stream.concat(variant.measures().stream(), variant.faults().stream()));
+                .flatMap(variant -> Stream.concat(variant.measures().stream(), variant.faults().stream()))
+                .filter(each -> !LiveMeasure.isZero(each));
     }
 }

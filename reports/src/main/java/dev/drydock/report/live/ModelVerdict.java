@@ -22,7 +22,9 @@ import java.util.Optional;
 record ModelVerdict(Verdict.Status status, String text, Optional<String> command) {
 
     static ModelVerdict of(RunRecord live, LiveComparison comparison) {
-        List<LiveMeasure> keys = LiveMeasure.of(live, comparison);
+        List<LiveMeasure> keys = LiveMeasure.of(live, comparison).stream()
+                .filter(key -> !key.judged().isEmpty())
+                .toList();
         if (Circumstance.BUSY.of(live).isPresent()) {
             return undecided("This run does not judge the simulation, because the machine was too busy.");
         } else if (comparison.variants().stream()
@@ -31,7 +33,7 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
                     + " the machine changed.");
         } else if (keys.isEmpty()) {
             return undecided("This run does not judge the simulation: it has no latency, rate or expected measure"
-                    + " that both runs have.");
+                    + " that both runs have and that is above 0.");
         }
         Verdict.Status ranking = ranking(comparison);
         List<String> sentences = new ArrayList<>();

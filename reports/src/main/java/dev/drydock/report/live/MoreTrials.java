@@ -15,7 +15,7 @@ import java.util.List;
  *
  * @param live trials of each variant
  * @param simulated trials of each variant
- * @param enough false if more would be needed than are worth proposing
+ * @param enough false if more would be needed than are worth proposing, or if no interval shows how many
  */
 record MoreTrials(int live, int simulated, boolean enough) {
     /** With fewer, a run cannot check that the machine was steady. */
@@ -33,9 +33,12 @@ record MoreTrials(int live, int simulated, boolean enough) {
     /** Estimates it from the intervals, whose squared width is proportional to 1/live + 1/simulated trials. */
     static MoreTrials toDecide(List<LiveMeasure> measures, LiveComparison comparison) {
         OfVariant first = comparison.variants().getFirst();
-        double narrower = measures.stream()
-                .flatMap(measure -> measure.variants().stream())
-                .filter(each -> each.status() == Status.UNDECIDED && each.apart() != null)
+        List<Compared> open = measures.stream()
+                .flatMap(measure -> measure.judged().stream())
+                .filter(each -> each.status() == Status.UNDECIDED)
+                .toList();
+        double narrower = open.stream()
+                .filter(LiveWords::hasInterval)
                 .mapToDouble(MoreTrials::narrower)
                 .max()
                 .orElse(1);
@@ -43,7 +46,10 @@ record MoreTrials(int live, int simulated, boolean enough) {
         double needed = narrower * narrower * (1 + 1.0 / SIMULATED_PER_LIVE) / now;
         int fewest = Math.max(FEWEST, 2 * first.measuredTrials());
         int live = (int) Math.max(fewest, Math.min(MOST, Math.ceil(needed)));
-        return new MoreTrials(live, Math.max(first.simulatedTrials(), SIMULATED_PER_LIVE * live), live >= needed);
+        return new MoreTrials(
+                live,
+                Math.max(first.simulatedTrials(), SIMULATED_PER_LIVE * live),
+                live >= needed && open.stream().allMatch(LiveWords::hasInterval));
     }
 
     /** Returns by which factor an interval must shrink. */

@@ -65,7 +65,7 @@ public record LiveMeasure(Measure measure, List<Compared> variants) {
                 .map(first -> new Finding.Explanation.Live(comparison, first));
     }
 
-    /** Returns false if a ratio has no interval, and so would look more certain than it is. */
+    /** Returns false if a variant has no ratio, because only its simulated value is 0. */
     public boolean hasIntervals() {
         return variants.stream().allMatch(each -> each.apart() != null);
     }
@@ -96,11 +96,21 @@ public record LiveMeasure(Measure measure, List<Compared> variants) {
                 : Optional.of(new LiveMeasure(measure, all));
     }
 
-    /** Returns the worst status of any variant. */
+    /** Returns true if a value is 0 in both runs, which leaves nothing to judge, however many trials there are. */
+    public static boolean isZero(Compared compared) {
+        return compared.simulated().value() == 0 && compared.measured().value() == 0;
+    }
+
+    /** Returns the comparisons that are not 0 in both runs. */
+    public List<Compared> judged() {
+        return variants.stream().filter(each -> !isZero(each)).toList();
+    }
+
+    /** Returns the worst status of the judged variants; undecided if there are none. */
     public Status status() {
-        return Stream.of(Status.OUTSIDE, Status.UNDECIDED)
-                .filter(status -> variants.stream().anyMatch(each -> each.status() == status))
+        return Stream.of(Status.OUTSIDE, Status.UNDECIDED, Status.INSIDE)
+                .filter(status -> judged().stream().anyMatch(each -> each.status() == status))
                 .findFirst()
-                .orElse(Status.INSIDE);
+                .orElse(Status.UNDECIDED);
     }
 }
