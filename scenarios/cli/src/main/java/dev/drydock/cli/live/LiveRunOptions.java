@@ -20,6 +20,9 @@ import picocli.CommandLine.Option;
 final class LiveRunOptions {
     private static final int DEFAULT_SIMULATED = 20;
 
+    /** With fewer, a single live trial gets no verdict. */
+    private static final int FEWEST_SIMULATED = 8;
+
     @Option(
             names = "--trials",
             paramLabel = "N",
@@ -38,7 +41,7 @@ final class LiveRunOptions {
     @Option(
             names = "--simulated-trials",
             paramLabel = "N",
-            description = "Number of simulated trials. Default: the scenario's, but at most 20.")
+            description = "Number of simulated trials. Default: the scenario's, but from 8 to 20.")
     Integer simulatedTrials;
 
     @Mixin
@@ -142,6 +145,6 @@ final class LiveRunOptions {
     int simulated(Scenario scenario) {
         return simulatedTrials != null
                 ? simulatedTrials
-                : Math.min(DEFAULT_SIMULATED, Math.max(2, scenario.measure().trials()));
+                : Math.clamp(scenario.measure().trials(), FEWEST_SIMULATED, DEFAULT_SIMULATED);
     }
 }
