@@ -1,6 +1,7 @@
 package dev.drydock.live.calibration;
 
 import dev.drydock.live.plan.Delays;
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.LiveRecord.Kind;
 import dev.drydock.record.LiveRecord.Sampled;
@@ -8,7 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SplittableRandom;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -21,7 +23,7 @@ public final class Calibration {
     /** Minimum number of container starts for fitting their duration. */
     static final int FEWEST_STARTS = 3;
 
-    private final LiveRecord live;
+    private final List<Sampled> sampled;
     private final Given given;
     private final List<Entry> entries = new ArrayList<>();
     private final List<String> missing = new ArrayList<>();
@@ -30,10 +32,19 @@ public final class Calibration {
      * What the scenario of the run specifies.
      *
      * @param jitter added to every message's latency in addition to the topology's; empty for none
-     * @param services whose work may be fitted, with the speed of each server by its process's name, such as {@code
-     *     api-s2}
+     * @param stretched true for the durations of a node or a link that a fault made longer
+     * @param swept the keys that variants set
      */
-    public record Given(Optional<Delays> jitter, Map<String, Map<String, Double>> services) {}
+    public record Given(
+            Optional<Delays> jitter, List<Service> services, Predicate<Sampled> stretched, List<String> swept) {}
+
+    /**
+     * A service as its scenario has it.
+     *
+     * @param latency between a balancer and a server
+     * @param simulated service times in a simulation of the same trials, by the server's process, such as {@code api-s2}
+     */
+    public record Service(String name, Delays work, Optional<Delays> latency, Map<String, Sampled> simulated) {}
 
     /**
      * One fitted key of a scenario.
@@ -62,7 +73,19 @@ public final class Calibration {
     }
 
     private Calibration(LiveRecord live, Given given) {
-        this.live = live;
+        this.sampled =
+                live.sampled().stream().filter(given.stretched().negate()).toList();
+        List<String> places = live.sampled().stream()
+                .filter(given.stretched())
+                .map(Sampled::subject)
+                .distinct()
+                .sorted()
+                .toList();
+        if (!places.isEmpty()) {
+            missing.add("Times that a fault made longer at " + ListText.of(places, "and")
+                    + " are left out, because a simulation"
+                    + " applies the fault itself. To fit them, measure without it.");
+        }
         this.given = given;
     }
 
@@ -90,11 +113,17 @@ public final class Calibration {
         }
         starts();
         given.services().forEach(this::service);
+        for (Entry entry : List.copyOf(entries)) {
+            if (given.swept().stream().anyMatch(key -> (key + ".").startsWith(entry.path() + "."))) {
+                entries.remove(entry);
+                missing.add(entry.path() + " is not in the model, because the sweep sets it.");
+            }
+        }
         return new Result(entries, missing, costs.checks());
     }
 
     private void plain(String path, Kind kind, String about, int fewest) {
-        fit(path, PooledDurations.of(live.sampled(), kind), about, fewest);
+        fit(path, PooledDurations.of(sampled, kind), about, fewest);
     }
 
     /**
@@ -103,16 +132,16 @@ public final class Calibration {
      */
     private void starts() {
         String about = "container starts, until the process was ready";
-        Optional<PooledDurations> alone = PooledDurations.of(live.sampled(), Kind.START);
+        Optional<PooledDurations> alone = PooledDurations.of(sampled, Kind.START);
         if (alone.filter(times -> times.count() >= FEWEST_STARTS).isPresent()) {
             fit("nodes.cpu.start", alone, about, FEWEST_STARTS);
             return;
         }
-        List<Sampled> all = live.sampled().stream()
+        List<Sampled> all = sampled.stream()
                 .filter(each -> each.kind() == Kind.START || each.kind() == Kind.START_TOGETHER)
                 .map(each -> new Sampled(Kind.START, each.subject(), each.count(), each.quantiles()))
                 .toList();
-        long together = PooledDurations.of(live.sampled(), Kind.START_TOGETHER)
+        long together = PooledDurations.of(sampled, Kind.START_TOGETHER)
                 .map(PooledDurations::count)
                 .orElse(0L);
         fit(
@@ -123,12 +152,28 @@ public final class Calibration {
     }
 
     private void fit(String path, Optional<PooledDurations> times, String about, int fewest) {
-        long count = times.map(PooledDurations::count).orElse(0L);
+        fit(path, times.map(PooledDurations::count).orElse(0L), about, fewest, () -> Fit.of(times.orElseThrow()));
+    }
+
+    /** Fits a delay that was measured beyond the scenario's own, which the fitted one replaces and so must include. */
+    private void fitSum(String path, Optional<PooledDurations> beyond, Optional<Delays> own, String about) {
+        long count = beyond.map(PooledDurations::count).orElse(0L);
+        fit(
+                path,
+                count,
+                about,
+                FEWEST,
+                () -> own.isEmpty()
+                        ? Fit.of(beyond.orElseThrow())
+                        : Fit.of(own.get(), Double::sum, beyond.orElseThrow().values(), count));
+    }
+
+    private void fit(String path, long count, String about, int fewest, Supplier<Fitted> fit) {
         if (count < fewest) {
             missing.add(path + " is not in the model: fitting it needs at least " + fewest + " " + about
                     + ", but the run has " + (count == 0 ? "none" : count) + ".");
         } else {
-            Fitted fitted = Fit.of(times.orElseThrow());
+            Fitted fitted = fit.get();
             entries.add(new Entry(path, about, fitted.chosen().value(), Optional.of(fitted)));
         }
     }
@@ -137,23 +182,22 @@ public final class Calibration {
      * Fits the latency of messages beyond the delay that the transport adds on purpose, which the topology already
      * contains: the real network and the processing at both ends. For each link the two distributions are measured, not
      * the difference for each message; it is computed quantile by quantile, which is exact if one of them hardly
-     * varies. The scenario's own jitter is added, because the fitted one replaces it.
+     * varies.
      */
     private void jitter() {
         List<Sampled> beyond = new ArrayList<>();
-        for (Sampled way : live.sampled()) {
+        for (Sampled way : sampled) {
             if (way.kind() == Kind.ONE_WAY && way.count() > 0) {
                 Optional<PooledDurations> whole = PooledDurations.of(List.of(way), Kind.ONE_WAY);
-                Optional<PooledDurations> added =
-                        PooledDurations.of(live.sampled(), Kind.DELAY_ADDED, way.subject()::equals);
+                Optional<PooledDurations> added = PooledDurations.of(sampled, Kind.DELAY_ADDED, way.subject()::equals);
                 whole.ifPresent(all -> beyond.add(difference(way, all, added)));
             }
         }
-        fit(
+        fitSum(
                 "network.jitter",
-                PooledDurations.of(withOwnJitter(beyond), Kind.ONE_WAY),
-                "message latencies without the delay added on purpose",
-                FEWEST);
+                PooledDurations.of(beyond, Kind.ONE_WAY),
+                given.jitter(),
+                "message latencies without the delay added on purpose");
     }
 
     private static Sampled difference(Sampled way, PooledDurations whole, Optional<PooledDurations> added) {
@@ -172,41 +216,30 @@ public final class Calibration {
                 quantiles.stream().sorted().toList());
     }
 
-    private List<Sampled> withOwnJitter(List<Sampled> beyond) {
-        if (given.jitter().isEmpty() || given.jitter().get().isNone()) {
-            return beyond;
-        }
-        SplittableRandom random = new SplittableRandom(1);
-        return beyond.stream()
-                .map(way -> new Sampled(
-                        way.kind(),
-                        way.subject(),
-                        way.count(),
-                        way.quantiles().stream()
-                                .map(each -> each + given.jitter().get().sample(random::nextDouble))
-                                .sorted()
-                                .toList()))
+    private void service(Service service) {
+        String name = service.name();
+        List<Sampled> work = sampled.stream()
+                .filter(each -> each.kind() == Kind.WORK && !each.quantiles().isEmpty())
+                .filter(each -> service.simulated().containsKey(each.subject()))
                 .toList();
-    }
-
-    private void service(String name, Map<String, Double> speeds) {
-        List<Sampled> work = live.sampled().stream()
-                .filter(each -> each.kind() == Kind.WORK && speeds.containsKey(each.subject()))
-                .map(each -> each.stretched(speeds.get(each.subject())))
-                .toList();
+        double[] ratios = WorkRatios.of(work, service.simulated());
+        long count = work.stream().mapToLong(Sampled::count).sum()
+                * Math.min(ratios.length, PooledDurations.VALUES)
+                / PooledDurations.VALUES;
         fit(
                 "services." + name + ".work",
-                PooledDurations.of(work, Kind.WORK),
+                count,
                 "service times of requests, on a core of speed 1",
-                FEWEST);
-        List<Sampled> proxies = live.sampled().stream()
+                FEWEST,
+                () -> Fit.of(service.work(), (own, ratio) -> own * ratio, ratios, count));
+        List<Sampled> proxies = sampled.stream()
                 .filter(each -> each.kind() == Kind.PROXY && each.subject().matches(Pattern.quote(name) + "-b\\d+"))
                 .map(each -> each.stretched(0.5))
                 .toList();
-        fit(
+        fitSum(
                 "services." + name + ".balancer.latency",
                 PooledDurations.of(proxies, Kind.PROXY),
-                "delays of requests in balancers, half for each direction",
-                FEWEST);
+                service.latency(),
+                "delays of requests in balancers, half for each direction");
     }
 }

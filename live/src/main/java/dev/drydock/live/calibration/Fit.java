@@ -1,20 +1,24 @@
 package dev.drydock.live.calibration;
 
+import dev.drydock.live.plan.Delays;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.DoubleBinaryOperator;
 import org.apache.commons.math3.distribution.AbstractRealDistribution;
 import org.apache.commons.math3.distribution.ExponentialDistribution;
 import org.apache.commons.math3.distribution.GammaDistribution;
 import org.apache.commons.math3.distribution.LogNormalDistribution;
 import org.apache.commons.math3.distribution.NormalDistribution;
+import org.apache.commons.math3.random.Well19937c;
 import org.apache.commons.math3.special.Gamma;
 import org.apache.commons.math3.stat.StatUtils;
 import org.apache.commons.math3.stat.inference.KolmogorovSmirnovTest;
 import org.apache.commons.math3.util.FastMath;
+import org.apache.commons.math3.util.MathArrays;
 
 /** Fits distributions to durations by maximum likelihood and selects the best. */
 public final class Fit {
@@ -62,10 +66,28 @@ public final class Fit {
         return new Fit(Arrays.stream(values).map(each -> Math.max(0.5, each)).toArray(), count).fitted();
     }
 
+    /** Fits the times of a scenario, each combined with a random one of the values that represent {@code count} measured ones. */
+    static Fitted of(Delays own, DoubleBinaryOperator combine, double[] measured, long count) {
+        long[] times = own.quantiles();
+        double[] values = new double[PooledDurations.VALUES];
+        int[] order = MathArrays.natural(values.length);
+        MathArrays.shuffle(order, new Well19937c(1));
+        Arrays.setAll(
+                values,
+                i -> combine.applyAsDouble(
+                        (double) times[i * times.length / order.length],
+                        measured[order[i] * measured.length / order.length]));
+        Arrays.sort(values);
+        // The scenario's shape is known exactly, so few measurements do not excuse a poor fit.
+        Fitted fitted = of(values, values.length);
+        return new Fitted(count, fitted.variation(), fitted.candidates(), fitted.chosen());
+    }
+
     private Fitted fitted() {
+        double variation = Math.sqrt(StatUtils.variance(values)) / StatUtils.mean(values);
         Optional<CandidateFit> constant = constant();
         if (constant.isPresent()) {
-            return new Fitted(count, List.of(constant.get()), constant.get());
+            return new Fitted(count, variation, List.of(constant.get()), constant.get());
         }
         exponential();
         erlang();
@@ -75,13 +97,13 @@ public final class Fit {
         candidates.sort(Comparator.comparingDouble(CandidateFit::aic));
         CandidateFit best = candidates.getFirst();
         double farthest = Math.max(FARTHEST, BY_CHANCE / Math.sqrt((double) count));
-        return new Fitted(count, candidates, best.distance() <= farthest ? best : empirical());
+        return new Fitted(count, variation, candidates, best.distance() <= farthest ? best : empirical());
     }
 
     private Optional<CandidateFit> constant() {
         double median = values[values.length / 2];
         double spread = values[(int) (0.99 * (values.length - 1))] - values[(int) (0.01 * (values.length - 1))];
-        return spread > ONE_TIME * median
+        return Math.max(spread, StatUtils.mean(values) - median) > ONE_TIME * median
                 ? Optional.empty()
                 : Optional.of(new CandidateFit("constant", ModelNumbers.text(median), 0, Double.NaN));
     }

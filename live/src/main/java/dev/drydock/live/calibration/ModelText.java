@@ -102,6 +102,7 @@ public final class ModelText {
         Fitted fitted = entry.fitted().get();
         text.append(indent).append(String.format(Locale.ROOT, "# %,d %s: ", fitted.count(), entry.about()));
         text.append(fitted.chosen().family()).append(".\n");
+        text.append(indent).append("#   Standard error of the mean: " + fitted.errorPercent() + " %.\n");
         List<CandidateFit> tried = fitted.candidates();
         if (tried.size() > 1) {
             text.append(indent)

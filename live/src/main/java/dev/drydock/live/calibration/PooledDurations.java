@@ -52,7 +52,9 @@ public final class PooledDurations {
             int below = (int) place;
             double low = quantiles.get(below);
             double high = quantiles.get(Math.min(below + 1, quantiles.size() - 1));
-            values[i] = low + (place - below) * (high - low);
+            // The maximum of many durations is often a single stall, so the tail below it falls off as 1 / duration.
+            boolean tail = below >= Sampled.STEPS - 1 && below == quantiles.size() - 2 && low > 0;
+            values[i] = tail ? low / (1 - (place - below) * (1 - low / high)) : low + (place - below) * (high - low);
         }
         return values;
     }

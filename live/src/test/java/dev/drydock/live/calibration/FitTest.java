@@ -9,6 +9,7 @@ import dev.drydock.record.LiveRecord.Kind;
 import dev.drydock.record.LiveRecord.Sampled;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,7 +85,18 @@ class FitTest {
                 List.of(),
                 List.of());
         Calibration.Given given = new Calibration.Given(
-                Optional.of(Delays.of(100_000)), Map.of("api", Map.of("api-s1", 0.5, "api-s2", 1.0)));
+                Optional.of(Delays.of(100_000)),
+                List.of(new Calibration.Service(
+                        "api",
+                        Delays.of(8_000_000),
+                        Optional.empty(),
+                        Map.of(
+                                "api-s1",
+                                new Sampled(Kind.WORK, "api-s1", 500, List.of(16_000_000L)),
+                                "api-s2",
+                                new Sampled(Kind.WORK, "api-s2", 500, List.of(8_000_000L))))),
+                times -> false,
+                List.of());
         Calibration.Result result = Calibration.of(live, given);
         assertThat(result.missing())
                 .contains("nodes.cpu.start is not in the model: fitting it needs at least 3 container"
@@ -113,9 +125,31 @@ class FitTest {
         assertThat(start(starts).value()).isEqualTo("900ms");
     }
 
+    @Test
+    void oneStallDoesNotBecomeATail() {
+        List<Long> quantiles = new ArrayList<>(Collections.nCopies(Sampled.STEPS, 1_000_000L));
+        quantiles.add(2_000_000_000L);
+        PooledDurations times = PooledDurations.of(
+                        List.of(new Sampled(Kind.DISK_SYNC, "n1", 10_000, quantiles)), Kind.DISK_SYNC)
+                .orElseThrow();
+        assertThat(times.quantile(0.9975)).isLessThan(3 * MS);
+    }
+
+    @Test
+    void rareLongWorkIsKept() {
+        long[] work = new long[200];
+        Arrays.fill(work, 1_000_000);
+        work[199] = 100_000_000;
+        assertThat(Fit.of(Delays.of(work), Double::sum, new double[] {0}, 20)
+                        .chosen()
+                        .value()
+                        .toString())
+                .endsWith(" 1ms, 100ms]}");
+    }
+
     private static Calibration.Entry start(List<Sampled> starts) {
         LiveRecord live = new LiveRecord("Docker", List.of(), starts, List.of(), List.of());
-        return Calibration.of(live, new Calibration.Given(Optional.empty(), Map.of()))
+        return Calibration.of(live, new Calibration.Given(Optional.empty(), List.of(), times -> false, List.of()))
                 .entries()
                 .getFirst();
     }

@@ -10,17 +10,30 @@ import dev.drydock.cli.terminal.StopsImmediately;
 import dev.drydock.live.calibration.Calibration;
 import dev.drydock.live.calibration.GroupCalibration;
 import dev.drydock.live.calibration.ModelText;
+import dev.drydock.protocol.EnvironmentException;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.LiveRecord;
+import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.RunFolder;
+import dev.drydock.report.wording.Quantities;
 import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.scenario.model.GroupLoads;
-import dev.drydock.scenario.model.WorldModel;
+import dev.drydock.scenario.model.ModelTrials;
+import dev.drydock.scenario.model.ModelTrials.Figure;
+import dev.drydock.scenario.model.PlannedTimes;
+import dev.drydock.scenario.text.Mistakes;
+import dev.drydock.scenario.text.ScenarioFiles;
+import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.scenario.text.Setting;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -74,7 +87,7 @@ public final class CalibrateCommand implements Callable<Integer>, StopsImmediate
                 new LiveFiles(folder).counters(),
                 GroupLoads.of(loaded.variants(), protocols, each -> Console.warn(spec.commandLine(), each)),
                 run.command());
-        Calibration.Result result = Calibration.of(live, WorldModel.given(loaded.scenario()), group);
+        Calibration.Result result = Calibration.of(live, PlannedTimes.of(run, loaded, protocols), group);
         result.missing().forEach(each -> Console.warn(spec.commandLine(), each));
         if (result.entries().isEmpty()) {
             throw new InputException(folder.path() + " contains too few measurements to fit a model");
@@ -82,6 +95,10 @@ public final class CalibrateCommand implements Callable<Integer>, StopsImmediate
         String text = ModelText.of(
                 result,
                 run.title() + ", " + live.engine() + ", " + run.machine().startedAt());
+        Optional<Figure> harm = ModelTrials.harm(run, modelled(run, folder, text, protocols), loaded, protocols);
+        if (harm.isPresent()) {
+            throw new InputException(refusal(harm.get()));
+        }
         PrintWriter console = spec.commandLine().getOut();
         if (model.isEmpty()) {
             console.print(text);
@@ -92,5 +109,40 @@ public final class CalibrateCommand implements Callable<Integer>, StopsImmediate
         }
         console.flush();
         return Exit.OK;
+    }
+
+    /** Applies the model from a file, as {@code --model} will. */
+    private static Loaded modelled(RunRecord run, RunFolder folder, String model, Protocols protocols) {
+        String name = folder.file(RunFolder.RUN).toString();
+        try {
+            Path file = Files.createTempFile("drydock-model", ".yaml");
+            try {
+                Files.writeString(file, model);
+                ScenarioFiles files = (path, kind) -> kind == ScenarioFiles.Kind.MODEL
+                        ? file
+                        : ScenarioFiles.beside(name).locate(path, kind);
+                return new ScenarioLoader(protocols)
+                        .load(new ScenarioText(name, run.scenario(), files), List.of(Setting.parse("model=fitted")));
+            } finally {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw new EnvironmentException("cannot write a temporary file: " + e.getMessage(), e);
+        } catch (Mistakes e) {
+            throw new InputException("no model was written, because the run's scenario is not valid with it: "
+                    + e.all().getFirst().message());
+        }
+    }
+
+    private static String refusal(Figure figure) {
+        Measure measure = figure.measure();
+        return "no model was written, because it fits the run worse than none: " + measure.name()
+                + (figure.variant().settings().isEmpty()
+                        ? ""
+                        : " of '" + figure.variant().label() + "'")
+                + " was " + Quantities.format(figure.measured(), measure.unit()) + " live, and is "
+                + Quantities.format(figure.with(), measure.unit()) + " with the model and "
+                + Quantities.format(figure.without(), measure.unit())
+                + " without it. Use the scenario as it is, or measure again on an idle machine, without faults";
     }
 }

@@ -1,6 +1,5 @@
 package dev.drydock.scenario.model;
 
-import dev.drydock.live.calibration.Calibration;
 import dev.drydock.live.comparison.ModelAssumptions;
 import dev.drydock.live.plan.Delays;
 import dev.drydock.record.LiveRecord.Kind;
@@ -55,15 +54,6 @@ public final class WorldModel {
         times.put(Kind.STEP_MESSAGE, optional(nodes.cpu().perMessage()));
         times.put(Kind.STEP_REQUEST, optional(nodes.cpu().perRequest()));
         times.put(Kind.START, optional(nodes.cpu().start()));
-    }
-
-    /** The settings of the scenario that a calibration needs. */
-    public static Calibration.Given given(Scenario scenario) {
-        Map<String, Map<String, Double>> services = new LinkedHashMap<>();
-        for (ServiceSpec service : scenario.services()) {
-            services.put(service.name(), speeds(service));
-        }
-        return new Calibration.Given(scenario.network().jitter().map(WorldModel::delays), services);
     }
 
     /** The speed of each server, by the name of its process. */

@@ -15,7 +15,7 @@ import dev.drydock.protocol.balance.Servers;
 public interface ServiceWitness {
 
     /** There is a service; called for each, in order, before anything happens. */
-    void service(int service, Described what);
+    default void service(int service, Described what) {}
 
     /**
      * A service for people.
@@ -27,25 +27,25 @@ public interface ServiceWitness {
     record Described(String name, int balancers, String policy, String rule) {}
 
     /** There is a new server. */
-    void opened(long now, int service, int server, int cores);
+    default void opened(long now, int service, int server, int cores) {}
 
     /** A server's speed or its faults have changed; a core does this much work per nanosecond. */
-    void changed(long now, int service, int server, double speed, Condition condition);
+    default void changed(long now, int service, int server, double speed, Condition condition) {}
 
     /** The number of requests at a server has changed, or the number of its busy cores. */
-    void holds(long now, int service, int server, int requests, int busy);
+    default void holds(long now, int service, int server, int requests, int busy) {}
 
     /** A balancer now chooses among these servers, because the list or their health has changed. */
-    void uses(long now, int service, int balancer, Servers servers);
+    default void uses(long now, int service, int balancer, Servers servers) {}
 
     /** A request has arrived at a balancer. */
-    void arrived(long now, int service, int balancer, int request);
+    default void arrived(long now, int service, int balancer, int request) {}
 
     /** A balancer has decided where to send a request's next attempt. */
-    void decided(long now, int service, int request, Decision decision);
+    default void decided(long now, int service, int request, Decision decision) {}
 
     /** The attempt that was decided on last has a number now. */
-    void sent(long now, int service, int request, int attempt);
+    default void sent(long now, int service, int request, int attempt) {}
 
     /** What can happen between an attempt and its connection. */
     enum Connecting {
@@ -67,7 +67,7 @@ public interface ServiceWitness {
      * @param server its server; negative if it has none
      * @param why as {@link Decision#why}; null if the reason of its decision still holds
      */
-    void connecting(long now, int service, int attempt, Connecting what, int server, String why);
+    default void connecting(long now, int service, int attempt, Connecting what, int server, String why) {}
 
     /**
      * A server answers an attempt, which its balancer may no longer need.
@@ -75,13 +75,16 @@ public interface ServiceWitness {
      * @param arrived time of its arrival at the server
      * @param waited how long it waited there for a core
      */
-    void served(long now, int service, int attempt, Ended how, long arrived, long waited);
+    default void served(long now, int service, int attempt, Ended how, long arrived, long waited) {}
+
+    /** A server has done its own work for an attempt or a health check in this time, without waiting and calls. */
+    default void worked(long now, int service, int server, long nanos) {}
 
     /** A balancer has got the answer to an attempt, or has given it up. */
-    void ended(long now, int service, int attempt, Ended how);
+    default void ended(long now, int service, int attempt, Ended how) {}
 
     /** A balancer has answered a request. */
-    void over(long now, int service, int request, Ended how);
+    default void over(long now, int service, int request, Ended how) {}
 
     /** What a balancer does apart from attempts. */
     enum Errand {

@@ -23,6 +23,9 @@ public interface ServerObserver {
     /** A job has left a server; its sender has not been notified yet. */
     void letGo(SimServer server);
 
+    /** A job's own work is done, and it calls other services. */
+    default void calls(SimServer server, Job job) {}
+
     /** A server is about to answer a job, and may add a report. */
     void answers(SimServer server, Job job, Ended ended);
 }

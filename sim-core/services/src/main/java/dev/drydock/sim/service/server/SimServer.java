@@ -301,6 +301,7 @@ public abstract class SimServer extends Entity {
         if (all.asksOthers(job) && !all.holdsCore) {
             away = away == null ? new JobList(jobs) : away;
             away.add(job);
+            all.observer.calls(this, job);
             all.downstream.call(job);
         } else {
             answer(job, ended);

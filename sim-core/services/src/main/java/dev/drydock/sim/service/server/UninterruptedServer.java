@@ -114,6 +114,7 @@ final class UninterruptedServer extends SimServer {
         calling.add(job);
         job.state = Job.CALLING;
         if (all.asksOthers(job)) {
+            all.observer.calls(this, job);
             all.downstream.call(job);
         } else {
             resume(job, Ended.OK);

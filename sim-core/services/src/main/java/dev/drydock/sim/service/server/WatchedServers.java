@@ -78,6 +78,19 @@ final class WatchedServers implements ServerObserver {
         if (job.request >= Job.NOBODY) {
             witness.served(simulation.now(), service, job.row, ended, job.arrived, job.waited);
         }
+        if (ended == Ended.OK && !server.all.asksOthers(job)) {
+            worked(server, job);
+        }
         usual.answers(server, job, ended);
+    }
+
+    @Override
+    public void calls(SimServer server, Job job) {
+        worked(server, job);
+        usual.calls(server, job);
+    }
+
+    private void worked(SimServer server, Job job) {
+        witness.worked(simulation.now(), service, server.number, simulation.now() - job.arrived - job.waited);
     }
 }

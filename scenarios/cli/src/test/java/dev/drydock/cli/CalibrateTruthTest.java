@@ -1,0 +1,271 @@
+package dev.drydock.cli;
+
+import static dev.drydock.cli.Done.drydock;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import dev.drydock.record.LiveRecord;
+import dev.drydock.record.LiveRecord.Sampled;
+import dev.drydock.record.files.LiveFiles;
+import dev.drydock.scenario.Scenario;
+import dev.drydock.scenario.load.ScenarioLoader.Loaded;
+import dev.drydock.sim.random.Distribution;
+import dev.drydock.trial.TrialSpec;
+import dev.drydock.trial.Trials;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.IntFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code calibrate} gets simulated runs in place of live ones, and must find the model that they had. */
+class CalibrateTruthTest {
+    private static final Pattern FITTED = Pattern.compile("of the mean: (\\d+) %\\.\\n(?: *#.*\\n)? *(\\w+):");
+    private static final String HEAD = "scenario: Known truth\nduration: 5s\nmeasure: { warmup: 1s, trials: 2 }\n";
+    private static final String SERVICE = """
+            services:
+              api:
+                traffic: { arrivals: %s }
+                work: %s
+                servers: { count: 2, cores: 8, %s }
+                balancer: { latency: 2ms, policy: %s }
+            """;
+    private static final String SLOW =
+            SERVICE.formatted("{ poisson: 30/s }", "50ms", "faults: [{ at: 0s, slow: all, factor: 4 }]", "random");
+    private static final String SLOW_TRUTH = "services: { api: { work: 55ms, balancer: { latency: 2.4ms } } }";
+    private static final String GROUP = """
+            network: { latency: 1ms, jitter: 200us }
+            nodes: { group: { protocol: %s, count: 3 }, disk: { sync: 1ms } }
+            workload: { arrivals: { poisson: 40/s }, operations: { write: 100%% } }
+            faults: [%s]
+            """;
+    private static final String GROUP_TRUTH = """
+            network: { jitter: 300us }
+            nodes: { disk: { sync: %s }, cpu: { perMessage: { exponential: 30us }, perRequest: 80us } }
+            """;
+
+    @TempDir
+    Path folder;
+
+    private int runs;
+
+    @Test
+    @Tag("simulation")
+    void faultsSpeedsOfVariantsAndPlannedDelaysAreNoCosts() throws Exception {
+        assertThat(check(SLOW + "sweep: { services.api.servers.speed: [0.5, 2] }", SLOW_TRUTH, 0))
+                .containsExactly("work", "latency");
+    }
+
+    @Test
+    @Tag("simulation")
+    void onlyDisksWithoutAFaultAreFitted() throws Exception {
+        String truth = GROUP_TRUTH.formatted("1ms");
+        assertThat(check(GROUP.formatted("raft", "{ at: 0s, slowDisk: all, factor: 4 }"), truth, 0))
+                .containsExactly("jitter", "perMessage", "perRequest");
+        assertThat(check(GROUP.formatted("raft", "{ at: 2s, slowDisk: n2, factor: 4 }"), truth, 0))
+                .contains("sync");
+    }
+
+    @Test
+    @Tag("simulation")
+    void aSweptKeyIsLeftToTheSweep() throws Exception {
+        assertThat(check(SLOW + "sweep: { services.api.work: [5ms, 20ms] }", SLOW_TRUTH, 0))
+                .containsExactly("latency");
+    }
+
+    @Test
+    @Tag("simulation")
+    void aModelThatFitsWorseThanNoneIsNotWritten() throws Exception {
+        LiveFiles files = PretendedLiveRun.write(
+                file("scenario", HEAD + SLOW), file("truth", SLOW_TRUTH), folder.resolve("live"), 0);
+        List<Sampled> wrong = files.live().orElseThrow().sampled().stream()
+                .map(each -> each.stretched(1.6))
+                .toList();
+        files.write(new LiveRecord("Simulator", List.of(), wrong, List.of(), List.of()));
+
+        Done done = drydock("calibrate", files.folder().path(), "--out", folder.resolve("model.yaml"));
+
+        assertThat(done.status()).isEqualTo(2);
+        assertThat(done.err()).contains("worse than none: sojourn.p50 was 225 ms live", "204 ms without it");
+        assertThat(folder.resolve("model.yaml")).doesNotExist();
+    }
+
+    @TestFactory
+    @Tag("simulation")
+    Stream<DynamicTest> aFewGeneratedScenarios() {
+        return generated(0, 3);
+    }
+
+    @TestFactory
+    @Tag("long")
+    Stream<DynamicTest> manyGeneratedScenarios() {
+        return generated(3, Integer.getInteger("drydock.long.percent", 100));
+    }
+
+    private Stream<DynamicTest> generated(int first, int count) {
+        return IntStream.range(first, first + count)
+                .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> {
+                    if (seed % 3 == 0) {
+                        group(new SplittableRandom(seed));
+                    } else {
+                        services(new SplittableRandom(seed));
+                    }
+                }));
+    }
+
+    private void group(SplittableRandom random) throws Exception {
+        String faults = fault(
+                        random,
+                        "slowDisk: leader, factor: 4",
+                        "slowDisk: n2, factor: 4",
+                        "slow: n1, factor: 4",
+                        "pause: n3")
+                + ", "
+                + fault(
+                        random,
+                        "crash: leader",
+                        "isolate: follower",
+                        "network: { loss: 5% }",
+                        "network: { slower: 3 }");
+        String sweep =
+                any(random, "", "sweep: { nodes.group.count: [3, 5] }", "sweep: { network.latency: [1ms, 5ms] }");
+        assertThat(check(
+                        seed(random) + GROUP.formatted(any(random, "raft", "multi-paxos"), faults) + sweep,
+                        GROUP_TRUTH.formatted(shape(random).apply(random.nextInt(500, 3000))),
+                        0))
+                // Every busy link may end at a slowed or paused leader.
+                .contains("perMessage", faults.contains("slowDisk") ? "jitter" : "sync");
+    }
+
+    private void services(SplittableRandom random) throws Exception {
+        IntFunction<String> work = shape(random);
+        String servers =
+                any(random, "", "speed: 2, ", "drift: [{ at: 4s, speed: 0.4 }], ", "warmup: { from: 30%, over: 3s }, ")
+                        + "faults: [" + fault(random, "slow: s1, factor: 4", "slow: all, factor: 2") + ", "
+                        + fault(random, "crash: s2", "pause: s2", "slow: s2, factor: 3", "drain: s2") + "]";
+        String db =
+                "\n  db: { work: 15ms, servers: { count: 1, cores: 32 }, balancer: { policy: random, latency: 1ms } }\n";
+        String scenario = seed(random)
+                + SERVICE.formatted(
+                        any(random, "{ poisson: 100/s }", "{ poisson: 1/s }, load: 10%", "{ closed: { clients: 4 } }"),
+                        work.apply(10_000),
+                        servers,
+                        any(
+                                random,
+                                "random",
+                                "round-robin",
+                                "least-outstanding",
+                                "random, health: { active: { interval: 100ms, timeout: 50ms } }"))
+                + any(
+                        random,
+                        "",
+                        "    caller: { timeout: 200ms, retries: { most: 1 } }\n",
+                        "    calls: [{ service: db }]" + db)
+                + any(
+                        random,
+                        "",
+                        "sweep: { services.api.servers.speed: [0.5, 1] }",
+                        "sweep: { services.api.servers.count: [2, 4] }");
+        String truth = "services: { api: { work: %s, balancer: { latency: 2.2ms } }, db: { work: 15ms } }"
+                .formatted(work.apply(10_000 + 1_500 * random.nextInt(3)));
+        assertThat(check(scenario, truth, random.nextInt(2))).contains("work", "latency");
+    }
+
+    private static String seed(SplittableRandom random) {
+        return "seed: " + random.nextInt(1, 1000) + "\n";
+    }
+
+    private static IntFunction<String> shape(SplittableRandom random) {
+        String shape = any(
+                random,
+                "A",
+                "{ exponential: A }",
+                "{ lognormal: { median: A, p99: B } }",
+                "{ empirical: [A, A, A, B] }");
+        return micros -> shape.replace("A", micros + "us").replace("B", 4 * micros + "us");
+    }
+
+    private static String fault(SplittableRandom random, String... kinds) {
+        return "{ at: " + random.nextInt(3000) + "ms, for: " + random.nextInt(300, 3000) + "ms, " + any(random, kinds)
+                + " }";
+    }
+
+    private static String any(SplittableRandom random, String... choices) {
+        return choices[random.nextInt(choices.length)];
+    }
+
+    /** Calibrates, checks each fitted mean and the model's median latency, and returns the fitted keys. */
+    private List<String> check(String text, String truthText, int luck) throws Exception {
+        Path scenario = file("scenario", HEAD + text);
+        Path truthFile = file("truth", truthText);
+        Path live = folder.resolve("live" + ++runs);
+        Path modelFile = folder.resolve("model" + runs + ".yaml");
+        PretendedLiveRun.write(scenario, truthFile, live, luck);
+
+        Done done = drydock("calibrate", live, "--out", modelFile);
+
+        assertThat(done.status()).as("%s%s", done.err(), text).isZero();
+        Loaded truth = PretendedLiveRun.load(scenario, truthFile);
+        Loaded model = PretendedLiveRun.load(scenario, modelFile);
+        List<String> keys = new ArrayList<>();
+        int noise = 0;
+        for (Matcher fitted = FITTED.matcher(Files.readString(modelFile)); fitted.find(); ) {
+            String key = fitted.group(2);
+            int service = Collections.frequency(keys, key);
+            // Four standard errors, because the long search checks hundreds of means.
+            int percent = 4 * Integer.parseInt(fitted.group(1));
+            assertThat(mean(model.scenario(), key, service))
+                    .as("%s, luck %d, %s", key, luck, text)
+                    .isCloseTo(mean(truth.scenario(), key, service), withinPercentage(percent));
+            noise = Math.max(noise, percent);
+            keys.add(key);
+        }
+        double real = latency(truth);
+        assertThat(Math.abs(latency(model) - real))
+                .as("error of the latency, %s", text)
+                .isLessThan(Math.abs(latency(PretendedLiveRun.load(scenario, null)) - real) + noise / 100.0);
+        return keys;
+    }
+
+    private static double mean(Scenario scenario, String key, int service) {
+        Optional<Distribution> times = switch (key) {
+            case "work" -> Optional.of(scenario.services().get(service).work());
+            case "latency" -> scenario.services().get(service).balancer().latency();
+            case "jitter" -> scenario.network().jitter();
+            case "sync" -> scenario.nodes().orElseThrow().disk().sync();
+            case "perMessage" -> scenario.nodes().orElseThrow().cpu().perMessage();
+            case "perRequest" -> scenario.nodes().orElseThrow().cpu().perRequest();
+            default -> throw new AssertionError(key);
+        };
+        return times.orElseThrow().mean();
+    }
+
+    /** Returns the logarithm of the last variant's median latency, on seeds that the calibration has not seen. */
+    private static double latency(Loaded loaded) {
+        TrialSpec spec = loaded.variants().getLast().scenario().trial(PretendedLiveRun.PROTOCOLS);
+        return Math.log(IntStream.range(0, 5)
+                .mapToDouble(seed -> Trials.run(spec, seed, 1)
+                        .record()
+                        .measures()
+                        .get(spec.cluster().isPresent() ? "all.p50" : "sojourn.p50"))
+                .sorted()
+                .toArray()[2]);
+    }
+
+    private Path file(String name, String text) throws IOException {
+        return Files.writeString(folder.resolve(name + ".yaml"), text);
+    }
+}

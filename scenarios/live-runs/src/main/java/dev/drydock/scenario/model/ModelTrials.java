@@ -1,0 +1,97 @@
+package dev.drydock.scenario.model;
+
+import dev.drydock.record.Measure;
+import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.RunRecord;
+import dev.drydock.record.VariantRecord;
+import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.Variant;
+import dev.drydock.scenario.load.ScenarioLoader.Loaded;
+import dev.drydock.trial.Trials;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Simulates a live run with a model and without it, to find out whether the model does harm. */
+public final class ModelTrials {
+    /** Tails vary too much between trials to judge by. */
+    private static final List<String> MEASURES = List.of("all.p50", "throughput", "sojourn.p50", "goodput");
+
+    /** By chance, all with the model are worse than all without it once in 252 times, even without the margin. */
+    private static final int TRIALS = 5;
+
+    /** For the noise of the live run: the factor by which the product of all errors may grow. */
+    private static final double MARGIN = 1.25;
+
+    /** A measure of a variant: the median of the live trials, and a simulated trial with and without the model. */
+    public record Figure(Variant variant, Measure measure, double measured, double with, double without) {
+        private double error(double simulated) {
+            return Math.abs(Math.log(Math.max(1e-6, simulated / measured)));
+        }
+    }
+
+    private ModelTrials() {}
+
+    /** Returns the figure that the model harms most, if every trial with it fits clearly worse than every one without. */
+    public static Optional<Figure> harm(RunRecord run, Loaded modelled, Loaded plain, Protocols protocols) {
+        double bestWith = Double.POSITIVE_INFINITY;
+        double worstWithout = 0;
+        List<Figure> figures = new ArrayList<>();
+        for (int trial = 0; trial < TRIALS; trial++) {
+            figures.clear();
+            for (int i = 0; i < run.variants().size(); i++) {
+                figures.addAll(figures(
+                        run.variants().get(i),
+                        trial,
+                        modelled.variants().get(i),
+                        plain.variants().get(i),
+                        protocols));
+            }
+            bestWith = Math.min(
+                    bestWith,
+                    figures.stream()
+                            .mapToDouble(each -> each.error(each.with()))
+                            .sum());
+            worstWithout = Math.max(
+                    worstWithout,
+                    figures.stream()
+                            .mapToDouble(each -> each.error(each.without()))
+                            .sum());
+            if (bestWith <= worstWithout + Math.log(MARGIN)) {
+                return Optional.empty();
+            }
+        }
+        return figures.stream()
+                .max(Comparator.comparingDouble(each -> each.error(each.with()) - each.error(each.without())));
+    }
+
+    private static List<Figure> figures(
+            VariantRecord live, int trial, Variant modelled, Variant plain, Protocols protocols) {
+        List<Figure> figures = new ArrayList<>();
+        int done = live.trials().size();
+        if (done > 0) {
+            long seed = live.trials().get(trial % done).seed() + trial / done;
+            Map<String, Double> with = Trials.run(modelled.scenario().trial(protocols), seed, 1)
+                    .record()
+                    .measures();
+            Map<String, Double> without = Trials.run(plain.scenario().trial(protocols), seed, 1)
+                    .record()
+                    .measures();
+            for (MeasureSummary summary : live.summary()) {
+                String name = summary.measure().name();
+                double measured = summary.median().value();
+                if (MEASURES.contains(name) && measured > 0) {
+                    figures.add(new Figure(
+                            plain,
+                            summary.measure(),
+                            measured,
+                            with.getOrDefault(name, 0.0),
+                            without.getOrDefault(name, 0.0)));
+                }
+            }
+        }
+        return figures;
+    }
+}

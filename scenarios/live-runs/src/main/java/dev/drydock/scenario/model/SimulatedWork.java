@@ -1,0 +1,44 @@
+package dev.drydock.scenario.model;
+
+import dev.drydock.engine.balance.ServiceWitness;
+import dev.drydock.live.process.Timings;
+import dev.drydock.record.LiveRecord.Kind;
+import dev.drydock.record.LiveRecord.Sampled;
+import dev.drydock.record.TrialRecord;
+import dev.drydock.sim.service.spec.ServerSpec;
+import dev.drydock.sim.service.spec.ServicesSpec;
+import dev.drydock.trial.TrialSpec;
+import dev.drydock.trial.Trials;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Times the work of simulated servers as live ones time theirs. */
+final class SimulatedWork implements ServiceWitness {
+    private final Map<String, Map<String, Timings>> services = new TreeMap<>();
+    private ServicesSpec running;
+
+    /** Simulates a trial, if it has services, and adds its times. */
+    void add(TrialSpec spec, TrialRecord live) {
+        if (spec.services().isPresent()) {
+            running = spec.services().get();
+            Trials.of(spec, live.seed(), null, null, this).run(live.seed(), live.number(), () -> false);
+        }
+    }
+
+    /** Returns the times of a service, by the name of each server's process. */
+    Map<String, Sampled> of(String service) {
+        Map<String, Sampled> sampled = new TreeMap<>();
+        services.getOrDefault(service, Map.of()).forEach((process, times) -> sampled.put(process, times.sampled()));
+        return sampled;
+    }
+
+    @Override
+    public void worked(long now, int service, int server, long nanos) {
+        if (now >= running.measure().warmupNanos()) {
+            String name = running.services().get(service).name();
+            services.computeIfAbsent(name, any -> new TreeMap<>())
+                    .computeIfAbsent(name + "-" + ServerSpec.name(server), process -> new Timings(Kind.WORK, process))
+                    .add(nanos);
+        }
+    }
+}
