@@ -141,11 +141,15 @@ final class KeyHistoryBuilder {
     /** Finds pairs of operations of one process in which the first returned exactly when the second was invoked. */
     private static void chainProcesses(List<Coded> all, int[] after, boolean[] special) {
         Map<Integer, Map<Long, Integer>> returned = new HashMap<>();
-        for (int i = 0; i < after.length; i++) {
+        long[] byPlace = new long[after.length];
+        Arrays.setAll(byPlace, i -> ((long) all.get(i).place() << Integer.SIZE) | i);
+        Arrays.sort(byPlace);
+        for (long placeAndNumber : byPlace) {
+            int i = (int) placeAndNumber;
             Operation operation = all.get(i).source();
             Map<Long, Integer> ofProcess = returned.computeIfAbsent(operation.process(), process -> new HashMap<>());
             Integer before = ofProcess.get(operation.invokedNanos());
-            if (before != null && all.get(before).place() < all.get(i).place()) {
+            if (before != null) {
                 after[i] = before;
                 special[before] = true;
                 special[i] = true;

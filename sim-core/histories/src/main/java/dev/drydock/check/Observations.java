@@ -7,10 +7,11 @@ import dev.drydock.record.edn.FailureReason;
 import dev.drydock.record.edn.RecordedHistory;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What the clients of a recorded history saw. Jepsen's {@code :fail} says only that an operation had no effect, but its error
@@ -22,8 +23,7 @@ import java.util.Optional;
 public final class Observations {
     private final RecordedHistory recorded;
 
-    /** For each failed operation that counts as a read, that read. */
-    private final Map<Operation, Operation> reads = new LinkedHashMap<>();
+    private final List<Operation> reads = new ArrayList<>();
 
     private final List<Operation> operations;
     private final List<String> notes = new ArrayList<>();
@@ -36,51 +36,47 @@ public final class Observations {
      */
     public Observations(RecordedHistory recorded, CheckOptions options, boolean missingKeys) {
         this.recorded = recorded;
-        List<Operation> missing = recorded.reasons().entrySet().stream()
-                .filter(failure -> missingKeys && failure.getValue() == FailureReason.NO_KEY)
-                .map(Map.Entry::getKey)
-                .filter(each -> options.failedCas() != FailedCas.IGNORED || !(each.action() instanceof Action.Cas))
-                .toList();
-        List<Operation> early = new ArrayList<>();
+        operations = new ArrayList<>(recorded.history().operations());
         String initial = options.initial().orElse(OperationValues.NIL);
-        Map<String, Long> written = missing.isEmpty() || initial.equals(OperationValues.NIL) ? null : written(initial);
-        Map<Operation, Operation> replaced = new HashMap<>();
-        for (Operation each : missing) {
-            if (written == null
-                    || each.invokedNanos() > written.getOrDefault(each.action().key(), Long.MAX_VALUE)) {
-                reads.put(each, asRead(each, Outcome.OK));
-            } else {
-                early.add(each);
-                replaced.put(each, asRead(each, Outcome.FAIL));
+        List<Operation> early = new ArrayList<>();
+        // When each key was first known to be written, and which processes know that.
+        Map<String, Long> written = new HashMap<>();
+        Set<List<Object>> witnesses = new LinkedHashSet<>();
+        boolean startsEmpty = initial.equals(OperationValues.NIL);
+        for (int i = 0, end = recorded.has(FailureReason.NO_KEY) ? operations.size() : 0; i < end; i++) {
+            Operation each = operations.get(i);
+            String key = each.action().key();
+            boolean isCas = each.action() instanceof Action.Cas;
+            if (!startsEmpty && showsWrite(each, initial)) {
+                if (written.merge(key, each.completedNanos(), Math::min) == each.completedNanos()) {
+                    witnesses.add(List.of(key, each.process()));
+                }
+            } else if (each.outcome() == Outcome.FAIL
+                    && recorded.reason(each) == FailureReason.NO_KEY
+                    && (isCas ? options.failedCas() != FailedCas.IGNORED : missingKeys)) {
+                boolean counts = missingKeys
+                        && (startsEmpty
+                                || each.invokedNanos() > written.getOrDefault(key, Long.MAX_VALUE)
+                                || witnesses.contains(List.of(key, each.process())));
+                operations.set(i, asRead(each, counts ? Outcome.OK : Outcome.FAIL));
+                (counts ? reads : early).add(operations.get(i));
             }
         }
-        replaced.putAll(reads);
-        operations = missing.isEmpty()
-                ? recorded.history().operations()
-                : recorded.history().operations().stream()
-                        .map(each -> replaced.getOrDefault(each, each))
-                        .toList();
         if (!reads.isEmpty()) {
-            notes.add("An operation whose key did not exist, as in "
-                    + where(reads.keySet().iterator().next()) + ", counts as a read of nil.");
+            notes.add("An operation whose key did not exist, as in " + where(reads.getFirst())
+                    + ", counts as a read of nil.");
         }
-        if (!early.isEmpty()) {
+        if (missingKeys && !early.isEmpty()) {
             notes.add("This ignores that a key did not exist before its first write, as in " + where(early.getFirst())
                     + ": the store may keep no key for the initial value.");
         }
     }
 
-    /** Returns, for each key, the earliest end of an operation that wrote it or read what was written. */
-    private Map<String, Long> written(String initial) {
-        Map<String, Long> written = new HashMap<>();
-        for (Operation each : recorded.history().operations()) {
-            if (each.outcome() == Outcome.OK
-                    && !recorded.unclear().contains(each)
-                    && !(each.action() instanceof Action.Read && initial.equals(OperationValues.seen(each)))) {
-                written.merge(each.action().key(), each.completedNanos(), Math::min);
-            }
-        }
-        return written;
+    /** Returns true if an operation wrote its key, or read what was written. */
+    private boolean showsWrite(Operation each, String initial) {
+        return each.outcome() == Outcome.OK
+                && !recorded.unclear().contains(each)
+                && !(each.action() instanceof Action.Read && initial.equals(OperationValues.seen(each)));
     }
 
     private static Operation asRead(Operation failed, Outcome outcome) {
@@ -104,7 +100,7 @@ public final class Observations {
 
     /** Returns the operations that are reads of nil in {@link #operations} because they found no key. */
     public List<Operation> foundNoKey() {
-        return List.copyOf(reads.values());
+        return List.copyOf(reads);
     }
 
     /** Returns sentences about what was assumed or ignored. */

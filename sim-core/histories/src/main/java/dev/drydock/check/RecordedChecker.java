@@ -36,8 +36,7 @@ public final class RecordedChecker {
         this.recorded = recorded;
         this.options = options;
         observations = new Observations(recorded, options, missingKeys);
-        byReason = options.failedCas() == FailedCas.UNCERTAIN
-                && recorded.reasons().containsValue(FailureReason.OTHER_VALUE);
+        byReason = options.failedCas() == FailedCas.UNCERTAIN && recorded.has(FailureReason.OTHER_VALUE);
     }
 
     public Observations observations() {
@@ -97,7 +96,7 @@ public final class RecordedChecker {
                 ? operations.stream()
                         .filter(each -> each.outcome() != Outcome.FAIL
                                 || !(each.action() instanceof Action.Cas)
-                                || recorded.reasons().get(each) == FailureReason.OTHER_VALUE)
+                                || recorded.reason(each) == FailureReason.OTHER_VALUE)
                         .toList()
                 : operations;
     }

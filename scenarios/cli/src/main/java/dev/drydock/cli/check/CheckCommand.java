@@ -253,7 +253,7 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
             out.print(text.verdict());
             out.flush();
         }
-        Optional<Explained> why = history.history().explain(verdict, deadline.toExplain());
+        Optional<Explained> why = decision.explain(deadline.toExplain());
         if (json) {
             out.print(JsonTree.text(CheckJson.of(decision, why)) + "\n");
         } else if (why.isPresent() && !isShort) {
@@ -282,7 +282,7 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
         return finish(exitStatus(verdict), unwritten);
     }
 
-    private static int exitStatus(HistoryVerdict verdict) {
+    static int exitStatus(HistoryVerdict verdict) {
         return switch (verdict) {
             case HistoryVerdict.Linearizable yes -> HOLDS;
             case HistoryVerdict.NotLinearizable no -> CONTRADICTED;

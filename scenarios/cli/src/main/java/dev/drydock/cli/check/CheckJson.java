@@ -54,7 +54,7 @@ public record CheckJson(
     record Explanation(
             @Json("The reason.") Cause cause,
 
-            @Json("Whether the cause was found in time; for registers, core is then minimal.")
+            @Json("Whether the cause was found in time; for a conflict on one register, core is then minimal.")
             boolean explanationFinished,
 
             @Json("The operation that fits nowhere.") Operation culprit,

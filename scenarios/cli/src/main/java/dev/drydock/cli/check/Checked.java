@@ -1,6 +1,7 @@
 package dev.drydock.cli.check;
 
 import dev.drydock.check.HistoryVerdict;
+import dev.drydock.check.model.JointOrder;
 import dev.drydock.record.ClientOperation;
 import dev.drydock.record.edn.HistorySource;
 import java.util.List;
@@ -30,6 +31,9 @@ non-sealed interface Checked extends HistoryContent {
     List<String> notes();
 
     HistoryVerdict verdict(Deadline deadline);
+
+    /** Returns whether the keys have an order together, after {@link #verdict} has found one for each. */
+    JointOrder together(Deadline deadline);
 
     /** Returns the verdict if an end and a start at the same time are concurrent, whatever the order of their lines. */
     HistoryVerdict verdictWithTies(Deadline deadline);

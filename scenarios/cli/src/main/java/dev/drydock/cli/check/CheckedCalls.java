@@ -4,6 +4,7 @@ import dev.drydock.check.HistoryVerdict;
 import dev.drydock.check.OperationText;
 import dev.drydock.check.model.CallChecker;
 import dev.drydock.check.model.CallException;
+import dev.drydock.check.model.JointOrder;
 import dev.drydock.check.model.MissingKeys;
 import dev.drydock.check.model.Spec;
 import dev.drydock.check.model.Violation;
@@ -45,6 +46,8 @@ final class CheckedCalls<S> implements Checked {
 
     /** Null before the verdict. */
     private volatile CallChecker<S> checker;
+
+    private volatile JointOrder together;
 
     /** @param initial as the user wrote it; empty for that of the model */
     CheckedCalls(String file, Spec<S> spec, Optional<String> initial, RecordedCalls recorded, boolean missingKeys) {
@@ -125,8 +128,15 @@ final class CheckedCalls<S> implements Checked {
     public HistoryVerdict verdict(Deadline deadline) {
         return decided(deadline, () -> {
             checker = new CallChecker<>(spec, initial, operations());
-            return checker.verdict(deadline);
+            HistoryVerdict verdict = checker.verdict(deadline);
+            together = verdict instanceof HistoryVerdict.Linearizable ? checker.together(deadline) : null;
+            return verdict;
         });
+    }
+
+    @Override
+    public JointOrder together(Deadline deadline) {
+        return together;
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.drydock.check.cause.CauseFinder;
 import dev.drydock.check.cause.CauseText;
 import dev.drydock.check.cause.Remedy;
 import dev.drydock.check.cause.RemedyFinder;
+import dev.drydock.check.model.JointOrder;
 import dev.drydock.check.transaction.LookalikeKeys;
 import dev.drydock.record.Action;
 import dev.drydock.record.ClientOperation;
@@ -20,6 +21,7 @@ import dev.drydock.record.History;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.edn.EdnHistory;
+import dev.drydock.record.edn.FailureReason;
 import dev.drydock.record.edn.HistoryForm;
 import dev.drydock.record.edn.HistorySource;
 import dev.drydock.record.edn.RecordedHistory;
@@ -88,7 +90,7 @@ record CheckedRegisters(RecordedHistory recorded, CheckOptions options, Recorded
     public Map<String, List<ClientOperation>> byKey() {
         Map<String, List<ClientOperation>> byKey = new LinkedHashMap<>();
         Stream<Operation> otherFailures =
-                recorded.failed().stream().filter(each -> !recorded.reasons().containsKey(each));
+                recorded.failed().stream().filter(each -> recorded.reason(each) == FailureReason.UNSTATED);
         Stream.concat(operations().stream(), otherFailures)
                 .distinct()
                 .sorted(Comparator.comparingLong(Operation::invokedNanos))
@@ -127,6 +129,12 @@ record CheckedRegisters(RecordedHistory recorded, CheckOptions options, Recorded
     }
 
     @Override
+    public JointOrder together(Deadline deadline) {
+        return JointOrder.ofRegisters(
+                checker.certain(operations()), options.initial().orElseThrow(), checker.decisive(), deadline);
+    }
+
+    @Override
     public HistoryVerdict verdictWithTies(Deadline deadline) {
         List<Operation> tied = checker.certain(operations()).stream()
                 .map(each -> new Operation(
@@ -159,8 +167,7 @@ record CheckedRegisters(RecordedHistory recorded, CheckOptions options, Recorded
         CheckOptions limited = within(Deadline.brief()).withFailedCas(reading);
         // A delete that found no key cannot be the reason why there was none.
         List<Operation> failed = onKey(key, recorded.failed()).stream()
-                .filter(each -> each.action() instanceof Action.Cas
-                        || !recorded.reasons().containsKey(each))
+                .filter(each -> each.action() instanceof Action.Cas || recorded.reason(each) == FailureReason.UNSTATED)
                 .toList();
         Cause cause = new CauseFinder(limited).find(found.wrong(), operations, failed);
         Optional<Remedy> remedy =

@@ -2,6 +2,7 @@ package dev.drydock.cli.check;
 
 import dev.drydock.check.HistoryVerdict;
 import dev.drydock.check.RecordedChecker;
+import dev.drydock.check.model.JointOrder;
 import dev.drydock.record.Outcome;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,8 +14,10 @@ import java.util.stream.Stream;
  * The verdict on a history, with everything that a reader must know beside it.
  *
  * @param vacuous true if no operation succeeded, so that the history proves nothing
+ * @param acrossKeys the violation, if no key or element has one alone
  */
-record Decision(HistoryFile file, HistoryVerdict verdict, boolean vacuous, List<String> notes) {
+record Decision(
+        HistoryFile file, HistoryVerdict verdict, boolean vacuous, List<String> notes, Optional<Explained> acrossKeys) {
     static final String NOTHING_SUCCEEDED = "no operation succeeded";
 
     static Decision of(HistoryFile file, Deadline deadline) {
@@ -24,6 +27,16 @@ record Decision(HistoryFile file, HistoryVerdict verdict, boolean vacuous, List<
         if (verdict instanceof HistoryVerdict.NotLinearizable
                 && history.source().hasBrokenTies()) {
             ties(history.verdictWithTies(deadline.toExplain())).ifPresent(notes::add);
+        }
+        JointOrder joint =
+                verdict instanceof HistoryVerdict.Linearizable ? history.together(deadline) : JointOrder.FITS;
+        Optional<Explained> acrossKeys = Optional.empty();
+        if (!joint.conflict().isEmpty()) {
+            acrossKeys = Optional.of(Explained.of(joint, new FilePlaces(history.source())));
+            verdict = new HistoryVerdict.NotLinearizable(acrossKeys.get().key());
+        } else if (!joint.finished()) {
+            notes.add("At equal times, the order of each process was checked only within each key or element, because"
+                    + " the search across them reached its limit; a finer clock avoids this.");
         }
         long succeeded = history.operations().stream()
                 .filter(operation -> operation.outcome() == Outcome.OK)
@@ -45,7 +58,8 @@ record Decision(HistoryFile file, HistoryVerdict verdict, boolean vacuous, List<
                 file,
                 vacuous ? new HistoryVerdict.Undecided("", NOTHING_SUCCEEDED) : verdict,
                 vacuous,
-                List.copyOf(notes));
+                List.copyOf(notes),
+                acrossKeys);
     }
 
     private static Optional<String> ties(HistoryVerdict ifConcurrent) {
@@ -56,6 +70,10 @@ record Decision(HistoryFile file, HistoryVerdict verdict, boolean vacuous, List<
             case HistoryVerdict.Linearizable yes ->
                 Optional.of("A tie decided: " + lines + " If they count as concurrent, the history is linearizable.");
         };
+    }
+
+    Optional<Explained> explain(Deadline deadline) {
+        return acrossKeys.or(() -> history().explain(verdict, deadline));
     }
 
     Checked history() {

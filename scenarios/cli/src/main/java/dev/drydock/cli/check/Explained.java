@@ -1,6 +1,9 @@
 package dev.drydock.cli.check;
 
+import dev.drydock.check.model.JointOrder;
+import dev.drydock.record.Call;
 import dev.drydock.record.ClientOperation;
+import dev.drydock.record.Operation;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +32,28 @@ record Explained(
         boolean finished,
         List<ClientOperation> order,
         String orderWords) {
+    /** Explains a conflict between keys or elements. */
+    static Explained of(JointOrder joint, FilePlaces places) {
+        ClientOperation culprit = joint.conflict().getFirst();
+        String key = culprit instanceof Call call
+                ? call.key()
+                : ((Operation) culprit).action().key();
+        String sentence = "each key or element has a valid order alone, but no order of them all gets past "
+                + places.where(culprit).orElseThrow() + ", because each process keeps its own order at equal times.";
+        return new Explained(
+                key,
+                "no-common-order",
+                "No common order",
+                sentence,
+                Optional.empty(),
+                List.of(culprit),
+                culprit,
+                joint.conflict(),
+                true,
+                List.of(),
+                "");
+    }
+
     /** Operations to show, in order of invocation: those that conflict and those named by the cause. */
     List<ClientOperation> shown() {
         return Stream.concat(core.stream(), named.stream())

@@ -91,7 +91,7 @@ class DamagedHistoryTest {
                         (Checked) ModelChoice.of(model, List.of(), null, null).read("h", new StringReader(text));
                 Deadline deadline = Deadline.in(Duration.ofMinutes(5));
                 Decision decision = Decision.of(new HistoryFile("h", history, List.of()), deadline);
-                Optional<Explained> why = history.explain(decision.verdict(), deadline);
+                Optional<Explained> why = decision.explain(deadline);
                 assertThat(new CheckText(decision, 80, true).verdict() + JsonTree.text(CheckJson.of(decision, why)))
                         .contains("h");
                 why.ifPresent(new CheckText(decision, 80, true)::explanation);

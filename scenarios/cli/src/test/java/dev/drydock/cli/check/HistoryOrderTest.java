@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.cli.Done;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -128,6 +130,53 @@ class HistoryOrderTest {
                 + (WRITER + READER).replace("\"process\": 1", "\"process\": 0").replaceAll("1\\d}", "7}"));
 
         assertThat(done.out()).contains("not linearizable", "each process keeps its own");
+    }
+
+    /** Two processes each miss what the other has just done, on two elements of a set or on two keys. */
+    @Test
+    void aProcessKeepsItsOrderAcrossElementsAndKeys() {
+        String set = """
+                {"process":0,"op":"add","value":1,"start":0,"end":5}
+                {"process":1,"op":"add","value":2,"start":0,"end":5}
+                {"process":0,"op":"contains","value":2,"result":false,"start":5,"end":9}
+                {"process":1,"op":"contains","value":1,"result":false,"start":5,"end":9}
+                """;
+        String keys = set.replace("value", "key")
+                .replace("\"add\"", "\"put\",\"value\":7")
+                .replace("contains", "get")
+                .replace("false", "null");
+        String many = IntStream.range(10, 20_010)
+                .mapToObj(time -> "{:process 2 :f :put :key 1 :value 8 :start " + time + " :end " + time + "}\n")
+                .collect(Collectors.joining());
+
+        assertThat(check(set, "--model", "set").out()).contains("not linearizable", "No common order:");
+        assertThat(check(keys, "--html", folder.resolve("why.html")).out())
+                .contains("not linearizable", "No common order on key");
+        assertThat(check(keys + many).out()).contains("checked only within each key");
+        assertThat(check(keys + many.replace(":key 1", ":key 3")).out()).contains("No common order");
+    }
+
+    @Test
+    void equalOperationsAtEqualTimesKeepTheirOwnErrors() {
+        String history = """
+                {"process":0,"op":"get","start":1,"end":1,"status":"fail","error":"not-found"}
+                {"process":0,"op":"put","value":1,"start":1,"end":1}
+                {"process":0,"op":"get","start":1,"end":1,"status":"fail","error":"timeout"}
+                """;
+
+        assertThat(check(history).status()).isZero();
+        assertThat(check(history, "--model", "string").status()).isZero();
+    }
+
+    @Test
+    void aWriteWithAnUnknownOutcomeFollowsTheReadBeforeIt() {
+        String history = """
+                {"process":0,"op":"get","result":2,"start":1,"end":1}
+                {"process":0,"op":"put","value":2,"start":1}
+                {"process":0,"op":"put","value":3,"start":1,"end":1}
+                """;
+
+        assertThat(check(history).out()).contains("not linearizable");
     }
 
     @Test

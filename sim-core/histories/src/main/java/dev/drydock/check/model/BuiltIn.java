@@ -1,7 +1,6 @@
 package dev.drydock.check.model;
 
 import dev.drydock.record.Call;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,9 +11,9 @@ interface BuiltIn<S> extends Spec<S> {
         return new Guide<>() {};
     }
 
-    /** Splits the calls of an object into parts that do not affect each other. */
-    default Collection<List<Call>> parts(List<Call> calls) {
-        return List.of(calls);
+    /** Returns true if those calls of an object that have different inputs do not affect each other. */
+    default boolean splitsByInput(List<Call> calls) {
+        return false;
     }
 
     /** Returns a title for a call that was impossible. */

@@ -2,12 +2,16 @@ package dev.drydock.check.model;
 
 import dev.drydock.check.HistoryVerdict;
 import dev.drydock.record.Call;
+import dev.drydock.record.Outcome;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -21,6 +25,7 @@ public final class CallChecker<S> {
     private final S initial;
     private final List<Call> calls;
     private final Map<String, List<Call>> byKey = new LinkedHashMap<>();
+    private final Set<String> splitKeys = new LinkedHashSet<>();
 
     /** The part in which a violation was found; null before. */
     private List<Call> wrong;
@@ -36,10 +41,15 @@ public final class CallChecker<S> {
         calls.forEach(call ->
                 byKey.computeIfAbsent(call.key(), key -> new ArrayList<>()).add(call));
         SpecCalls.check(spec, initial, calls);
+        byKey.forEach((key, object) -> {
+            if (spec instanceof BuiltIn<S> builtIn && builtIn.splitsByInput(object)) {
+                splitKeys.add(key);
+            }
+        });
     }
 
     /**
-     * Decides. Each object first gets a short search, so that a hard one does not hide a violation in another.
+     * Decides for each part alone; see {@link #together}. Each first gets a short search, so that a hard one does not hide a violation in another.
      *
      * @param stop checked periodically; the search ends if it returns true
      * @throws CallException if the model fails
@@ -72,8 +82,26 @@ public final class CallChecker<S> {
         return new HistoryVerdict.Linearizable(calls.size(), byKey.size(), Optional.empty());
     }
 
+    /** Checks whether the parts have an order together, once each has one. */
+    public JointOrder together(BooleanSupplier stop) {
+        return new JointOrder.Parts<Call, S>(
+                        calls,
+                        call -> call.outcome() != Outcome.FAIL,
+                        call -> splitKeys.contains(call.key()) ? Arrays.asList(call.key(), call.input()) : call.key(),
+                        spec::isReadOnly,
+                        initial,
+                        (state, call) -> SpecCalls.step(spec, state, call))
+                .search(stop);
+    }
+
     private Collection<List<Call>> parts(List<Call> object) {
-        return spec instanceof BuiltIn<S> builtIn ? builtIn.parts(object) : List.of(object);
+        if (!splitKeys.contains(object.getFirst().key())) {
+            return List.of(object);
+        }
+        Map<Object, List<Call>> byInput = new LinkedHashMap<>();
+        object.forEach(call ->
+                byInput.computeIfAbsent(call.input(), any -> new ArrayList<>()).add(call));
+        return byInput.values();
     }
 
     private Guide<S> guide(List<Call> part) {

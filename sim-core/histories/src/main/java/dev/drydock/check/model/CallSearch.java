@@ -66,6 +66,12 @@ final class CallSearch<S> {
         return Result.ORDERED;
     }
 
+    /** Estimates the cost of a step, in comparisons of two calls. */
+    long workPerStep() {
+        long open = 10L + agenda.meanOpen();
+        return open * (open + agenda.optional.length);
+    }
+
     /** Of steps that are worth the same, the latest comes first. */
     private void enqueue(Step<S> step) {
         int guesses = step.guesses + (step.tried > step.open.length ? 1 : 0);

@@ -4,9 +4,7 @@ import dev.drydock.record.Call;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.edn.RecordedCalls;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -22,27 +20,29 @@ public record MissingKeys(List<Call> calls, List<String> notes) {
      *     either
      */
     public static MissingKeys read(RecordedCalls recorded, Spec<?> spec, boolean startsEmpty) {
-        Map<Call, Call> answered = new LinkedHashMap<>();
+        List<Call> calls = new ArrayList<>(recorded.calls());
+        List<Call> answered = new ArrayList<>();
         List<Call> ignored = new ArrayList<>();
-        for (Call call : recorded.foundNoKey()) {
+        for (RecordedCalls.NoKey missing : recorded.foundNoKey()) {
+            Call call = calls.get(missing.position());
             Optional<Object> output =
-                    startsEmpty && spec instanceof BuiltIn<?> known ? known.outputWithoutKey(call) : Optional.empty();
-            output.ifPresentOrElse(seen -> answered.put(call, answered(call, seen)), () -> ignored.add(call));
+                    spec instanceof BuiltIn<?> known ? known.outputWithoutKey(call) : Optional.empty();
+            if (startsEmpty && (output.isPresent() || missing.meansNil())) {
+                calls.set(missing.position(), answered(call, output.orElse(null)));
+                answered.add(call);
+            } else {
+                ignored.add(call);
+            }
         }
         List<String> notes = new ArrayList<>();
         if (!answered.isEmpty()) {
-            notes.add("A read whose key did not exist, as in "
-                    + where(recorded, answered.keySet().iterator().next()) + ", counts as one of an empty object.");
+            notes.add("A read whose key did not exist, as in " + where(recorded, answered.getFirst())
+                    + ", counts as one of an empty object.");
         }
         if (!ignored.isEmpty()) {
             notes.add("This ignores that a key did not exist, as in " + where(recorded, ignored.getFirst())
                     + recorded.source().inNotation("; to have that checked, record :ok and the answer that it means."));
         }
-        List<Call> calls = answered.isEmpty()
-                ? recorded.calls()
-                : recorded.calls().stream()
-                        .map(call -> answered.getOrDefault(call, call))
-                        .toList();
         return new MissingKeys(calls, List.copyOf(notes));
     }
 

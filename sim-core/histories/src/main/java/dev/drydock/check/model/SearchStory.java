@@ -36,12 +36,7 @@ record SearchStory<S>(Spec<S> spec, S initial, List<Call> calls) {
         for (Step<S> step = search.deepest(); step.before != null && order.size() < MOST_IN_ORDER; step = step.before) {
             order.addFirst(calls.get(step.call));
         }
-        List<Call> around = calls.stream()
-                .filter(call -> call.isAnswered()
-                        && call.invokedNanos() <= culprit.completedNanos()
-                        && call.completedNanos() >= culprit.invokedNanos())
-                .limit(MOST_IN_ORDER)
-                .toList();
+        List<Call> around = around(culprit, calls);
         if (!finished) {
             return new Violation(
                     Violation.UNEXPLAINED, List.of("no order was found that gets past ", culprit, "."), around, order);
@@ -60,6 +55,16 @@ record SearchStory<S>(Spec<S> spec, S initial, List<Call> calls) {
                 words,
                 around,
                 order);
+    }
+
+    /** Returns the first few answered calls that overlap the culprit. */
+    static List<Call> around(Call culprit, List<Call> calls) {
+        return calls.stream()
+                .filter(call -> call.isAnswered()
+                        && call.invokedNanos() <= culprit.completedNanos()
+                        && call.completedNanos() >= culprit.invokedNanos())
+                .limit(MOST_IN_ORDER)
+                .toList();
     }
 
     private static String either(List<String> states, boolean more) {

@@ -1,12 +1,9 @@
 package dev.drydock.check.model;
 
 import dev.drydock.record.Call;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -118,15 +115,8 @@ final class SetSpec implements BuiltIn<Tree> {
 
     /** Only a read connects the elements. */
     @Override
-    public Collection<List<Call>> parts(List<Call> calls) {
-        if (calls.stream().anyMatch(call -> reads(call) && call.isAnswered())) {
-            return List.of(calls);
-        }
-        Map<Object, List<Call>> byElement = new LinkedHashMap<>();
-        calls.forEach(call -> byElement
-                .computeIfAbsent(call.input(), any -> new ArrayList<>())
-                .add(call));
-        return byElement.values();
+    public boolean splitsByInput(List<Call> calls) {
+        return calls.stream().noneMatch(call -> reads(call) && call.isAnswered());
     }
 
     @Override

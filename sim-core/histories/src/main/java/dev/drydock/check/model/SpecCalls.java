@@ -18,7 +18,7 @@ final class SpecCalls {
         } catch (IllegalArgumentException e) {
             throw new CallException(call, String.valueOf(e.getMessage()), e);
         } catch (RuntimeException e) {
-            if (spec instanceof BuiltIn) {
+            if (spec instanceof BuiltIn || e instanceof CallException) {
                 throw e;
             }
             throw new CallException(

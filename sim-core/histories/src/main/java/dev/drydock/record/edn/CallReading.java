@@ -24,7 +24,7 @@ final class CallReading implements Vocabulary {
     private final boolean ofStrings;
     private final Map<String, String> known = new HashMap<>();
     private final List<Call> calls = new ArrayList<>();
-    private final List<Call> foundNoKey = new ArrayList<>();
+    private final List<RecordedCalls.NoKey> foundNoKey = new ArrayList<>();
     private final Recent<Object> values = new Recent<>();
 
     private boolean named;
@@ -129,7 +129,8 @@ final class CallReading implements Vocabulary {
         calls.add(call);
         boolean absent = ofStrings && refused && RegisterFunction.named(call.function()) == RegisterFunction.READ;
         if (absent || (pair.outcome() == Outcome.FAIL && errors.of(completion) == FailureReason.NO_KEY)) {
-            foundNoKey.add(call);
+            foundNoKey.add(
+                    new RecordedCalls.NoKey(calls.size() - 1, EdnValue.Scalar.REFUSED.equals(completion.value())));
         }
         return call;
     }

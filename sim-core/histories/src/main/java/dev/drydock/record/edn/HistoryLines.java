@@ -75,7 +75,10 @@ final class HistoryLines {
                 if (operations.get(at).equals(operation)) {
                     return at;
                 }
-                found = at;
+                // Otherwise it stands for a failure that counts as a read.
+                boolean fits =
+                        errors.get(at) != null && operations.get(at).completedNanos() == operation.completedNanos();
+                found = found < 0 || fits ? at : found;
             }
         }
         if (found < 0) {

@@ -10,6 +10,7 @@ final class Outcomes {
     private static final Pattern NO_ANSWER = Pattern.compile("(?i)time[d _-]*out|deadline|unknown");
     private static final Pattern EMPTY = Pattern.compile("(?i)(?<![a-z])empty\"?$");
     private static final Pattern READS = Pattern.compile("(?i)read|get|r|dequeue|poll|pop");
+    private static final Pattern NEEDS_KEY = Pattern.compile("(?i)contains|delete|del");
 
     private final ReadingNotes notes;
     private final StoreErrors errors;
@@ -56,13 +57,17 @@ final class Outcomes {
     private EventType withProblem(RawOperation draft, String problem) {
         String example = "An error such as " + ReadingNotes.brief(problem) + " in ";
         FailureReason reason = errors.of(problem);
-        if (reason.isObservation() && InputAndOutput.isCas(draft)) {
+        String function = draft.function == null ? "" : draft.function.name();
+        boolean reads = READS.matcher(function).matches();
+        if (InputAndOutput.isCas(draft)
+                ? reason.isObservation()
+                : reason == FailureReason.NO_KEY
+                        && (reads || NEEDS_KEY.matcher(function).matches())) {
             draft.error = problem;
+            draft.value = reads ? EdnValue.Scalar.REFUSED : draft.value;
             return EventType.FAIL;
         }
-        if ((reason == FailureReason.NO_KEY || EMPTY.matcher(problem).find())
-                && draft.function != null
-                && READS.matcher(draft.function.name()).matches()) {
+        if (reads && EMPTY.matcher(problem).find()) {
             notes.add("not found", example, draft.recordPlace(), draft.syntax.words(" counts as the answer nil."));
             draft.value = EdnValue.Scalar.NIL;
             return EventType.OK;

@@ -15,16 +15,30 @@ public final class RecordedHistory {
     private final HistoryForm form;
     private final boolean versioned;
     private final List<Operation> failed;
-    private final Map<Operation, FailureReason> reasons;
+    private final Map<Same, FailureReason> reasons;
     private final Set<Operation> unclear;
     private final HistorySource source;
+
+    /** Compares by identity: at equal times, a process may have equal operations with different errors. */
+    record Same(Operation operation) {
+        @Override
+        @SuppressWarnings("ReferenceEquality")
+        public boolean equals(Object other) {
+            return other instanceof Same same && same.operation == operation;
+        }
+
+        @Override
+        public int hashCode() {
+            return operation.hashCode();
+        }
+    }
 
     RecordedHistory(
             History history,
             HistoryForm form,
             boolean versioned,
             List<Operation> failed,
-            Map<Operation, FailureReason> reasons,
+            Map<Same, FailureReason> reasons,
             Set<Operation> unclear,
             HistorySource source) {
         this.history = history;
@@ -65,12 +79,14 @@ public final class RecordedHistory {
         return failed;
     }
 
-    /**
-     * Returns the failed operations for which the store said what it found, in order of invocation: each has {@link
-     * FailureReason#NO_KEY} or {@link FailureReason#OTHER_VALUE}.
-     */
-    public Map<Operation, FailureReason> reasons() {
-        return reasons;
+    /** Returns what the store said that a failed operation found; {@link FailureReason#UNSTATED} if it did not. */
+    public FailureReason reason(Operation operation) {
+        return reasons.getOrDefault(new Same(operation), FailureReason.UNSTATED);
+    }
+
+    /** Returns true if the store gave this answer to any operation. */
+    public boolean has(FailureReason reason) {
+        return reasons.containsValue(reason);
     }
 
     /** Returns the compare-and-sets that count as done, although their answer was not understood and may say otherwise. */

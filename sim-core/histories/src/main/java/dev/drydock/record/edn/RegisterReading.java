@@ -21,7 +21,7 @@ final class RegisterReading implements Vocabulary {
     private final Set<RegisterFunction> allowed = EnumSet.allOf(RegisterFunction.class);
     private final List<Operation> operations = new ArrayList<>();
     private final List<Operation> failed = new ArrayList<>();
-    private final Map<Operation, FailureReason> reasons = new LinkedHashMap<>();
+    private final Map<RecordedHistory.Same, FailureReason> reasons = new LinkedHashMap<>();
     private final Set<Operation> unclear = new LinkedHashSet<>();
     private final KeyDetector evidence = new KeyDetector();
 
@@ -156,7 +156,7 @@ final class RegisterReading implements Vocabulary {
         }
         // A write creates its key, so whatever it did not find was something else.
         if (isCas ? reason.isObservation() : reason == FailureReason.NO_KEY && function != RegisterFunction.WRITE) {
-            reasons.put(operation, reason);
+            reasons.put(new RecordedHistory.Same(operation), reason);
         }
         return operation;
     }
