@@ -193,11 +193,10 @@ for proxy in nginx haproxy; do
   grep -q 'for the policy round-robin' $proxy/proxy/v1-b1-$proxy.* || fail "the run's folder must have the configuration of $proxy"
 done
 
-# A kill would have the opposite effect: containers would fall silent, and local processes would refuse connections.
-silent=$([ "$fleet" = local ] && echo true || echo false)
-lives ".variants[0].measures | .goodput.min > 0 and (if $silent then .timedOut.min > .rejected.min else .rejected.min > .timedOut.min end)" \
+# A killed container would fall silent. FaultTwinsTest has the crashes of local processes.
+[ "$fleet" = local ] || lives '.variants[0].measures | .goodput.min > 0 and .rejected.min > .timedOut.min' \
   drydock live proxied.yaml --fleet "$fleet" --no-compare --no-report --out crashed --set 'services.api.caller={timeout: 1s}' \
-  --set "services.api.servers={count: 2, faults: [{at: 0s, crash: s1, silent: $silent}]}"
+  --set "services.api.servers={count: 2, faults: [{at: 0s, crash: s1}]}"
 
 cat >placed.yaml <<'YAML'
 scenario: A database starts before its client

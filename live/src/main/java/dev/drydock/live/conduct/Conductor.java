@@ -137,13 +137,13 @@ public final class Conductor {
     }
 
     /** Creates and starts all processes. */
-    private void startAll(RunPlan plan, String token, Processes processes) throws InterruptedException {
+    void startAll(RunPlan plan, String token, Processes processes) throws InterruptedException {
         progress.accept("starting " + plan.members().size() + " processes");
         long watchdog = WATCHDOG + plan.window().graceNanos();
         for (int i = 0; i < plan.members().size(); i++) {
             Member member = plan.members().get(i);
             Address at = member.at().control();
-            ProcessPlan process = new ProcessPlan(run, member.name(), token, at, watchdog, member.part());
+            ProcessPlan process = new ProcessPlan(run, member.name(), token, at, watchdog, member.part(), true);
             Member.Limits limits = member.limits();
             requireNotInterrupted();
             processes.add(
@@ -311,6 +311,7 @@ public final class Conductor {
                 if (!processes.awaitReady(name, until)) {
                     throw new FleetException(whyNotReady(name));
                 }
+                processes.commands().catchUp(name);
             }
             if (!plan.tenancy().tenants().isEmpty()) {
                 progress.accept("warming up, then setting the limits of the containers");
@@ -356,13 +357,8 @@ public final class Conductor {
         }
 
         private void begin(List<String> names, long start) {
-            Map<String, Long> body =
-                    Map.of("at", start, "interval", plan.window().intervalNanos());
-            for (String name : names) {
-                if (processes.commands().send(name, "/control/begin", body) == null) {
-                    throw new FleetException(name + " did not accept the start of the run");
-                }
-            }
+            names.forEach(name ->
+                    processes.commands().begin(name, start, plan.window().intervalNanos()));
         }
 
         /** Waits until the load generators have no operation in progress, at the latest until this time. */
@@ -424,6 +420,9 @@ public final class Conductor {
             end.collect(() -> results = generators.results());
             watch.close();
             end.collect(processes.health()::checkAllAlive);
+            output.shortened()
+                    .forEach(name -> logbook.addNote(
+                            name + " emitted too many events, so some of its remarks and traced steps are missing."));
             output.otherLines().forEach(line -> logbook.addNote("A process printed: " + line));
             List<LiveRecord.Sampled> sampled = new ArrayList<>(starts);
             sampled.addAll(counting.sampled());

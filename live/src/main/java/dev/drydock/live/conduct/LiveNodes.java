@@ -89,11 +89,11 @@ final class LiveNodes implements NodeMeans {
     public void crash(List<NodeId> nodes, boolean torn) {
         readCounters.run();
         processes.inParallel(names(nodes), node -> {
-            if (torn && processes.state(node) != State.HALTED) {
-                processes.unpause(node);
-                commands.inject(node, "/control/tear", Map.of());
-            }
+            boolean tears = torn && processes.state(node).isUp();
             processes.kill(node, torn ? "with a torn write" : "");
+            if (tears) {
+                commands.once(node, "/control/tear", Map.of());
+            }
         });
     }
 
@@ -101,14 +101,8 @@ final class LiveNodes implements NodeMeans {
     public void wipe(List<NodeId> nodes) {
         readCounters.run();
         processes.inParallel(names(nodes), node -> {
-            processes.unpause(node);
-            State state = processes.state(node);
-            if (!state.isUp()) {
-                commands.missed(node + (state == State.STARTING ? " was still starting" : " was down")
-                        + ", so its disk was not wiped");
-            }
-            commands.inject(node, "/control/wipe", Map.of());
             processes.kill(node, "");
+            commands.once(node, "/control/wipe", Map.of());
         });
     }
 
@@ -154,7 +148,7 @@ final class LiveNodes implements NodeMeans {
         } else if (damage.lasts()) {
             commands.set(node, path, body);
         } else {
-            commands.inject(node, path, body);
+            commands.once(node, path, body);
         }
     }
 

@@ -7,6 +7,7 @@ import dev.drydock.live.outcome.ServerState;
 import dev.drydock.live.plan.BalancerPart;
 import dev.drydock.live.plan.ProxyPart;
 import dev.drydock.live.plan.ServerPart;
+import dev.drydock.sim.fault.NodeMeans;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -114,7 +115,7 @@ final class LiveServers implements ServerMeans {
         processes.commands().set(server, "/control/server", condition);
         processes.startStopped(List.of(server));
         if (condition.paused()) {
-            processes.pause(server);
+            processes.pauseWhenReady(server);
         } else {
             processes.unpause(server);
         }
@@ -129,8 +130,18 @@ final class LiveServers implements ServerMeans {
         String server = member.name();
         List<String> agent = member.host().stream().toList();
         boolean isKilled = ((ServerPart) member.part()).registry().isPresent()
-                || !processes.isUp(server)
                 || condition.silent() == processes.container(server).takesAddressAlong();
+        if (!isKilled && !previous.down()) {
+            log.log(What.DOWN, server, "");
+        }
+        if (!isKilled
+                && (!processes.isUp(server)
+                        || (condition.silent() && processes.state(server) == NodeMeans.State.STARTING))) {
+            processes
+                    .commands()
+                    .missed(server + " had not restarted after one crash, so another could not make it "
+                            + (condition.silent() ? "silent" : "refuse connections"));
+        }
         if (isKilled && condition.silent()) {
             // The whole machine dies.
             processes.inParallel(
@@ -144,9 +155,6 @@ final class LiveServers implements ServerMeans {
         } else {
             processes.commands().set(server, "/control/server", condition);
             processes.unpause(server);
-            if (!previous.down()) {
-                log.log(What.DOWN, server, "");
-            }
         }
     }
 }

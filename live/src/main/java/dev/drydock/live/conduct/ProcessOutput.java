@@ -8,6 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import tools.jackson.core.JacksonException;
 
 /** Standard output of a run's processes, in the order in which it was read. */
@@ -18,6 +20,7 @@ final class ProcessOutput {
     private final List<LiveEvent> events = new ArrayList<>();
     private final Map<String, List<String>> results = new HashMap<>();
     private final List<String> otherLines = new ArrayList<>();
+    private final Set<String> shortened = new TreeSet<>();
 
     /** Adds a line of a process. Returns the event in it, if it is one. */
     synchronized Optional<LiveEvent> add(String process, String line) {
@@ -29,7 +32,10 @@ final class ProcessOutput {
         if (line.startsWith("{")) {
             try {
                 LiveEvent event = Plans.json().readValue(line, LiveEvent.class);
-                if (events.size() < MOST_EVENTS) {
+                if (event.what() == LiveEvent.What.DROPPED
+                        || (events.size() >= MOST_EVENTS && event.what().isExpendable())) {
+                    shortened.add(process);
+                } else {
                     events.add(event);
                 }
                 return Optional.of(event);
@@ -46,6 +52,11 @@ final class ProcessOutput {
     /** Returns all events so far. */
     synchronized List<LiveEvent> all() {
         return List.copyOf(events);
+    }
+
+    /** Returns the processes of which events were dropped, there or here. */
+    synchronized List<String> shortened() {
+        return List.copyOf(shortened);
     }
 
     /** Returns the lines that are not events, such as messages of a failing Java machine. */

@@ -4,6 +4,7 @@ import dev.drydock.live.fleet.FleetException;
 import dev.drydock.live.fleet.FleetProcess;
 import dev.drydock.live.outcome.ControllerAction.What;
 import dev.drydock.live.plan.Address;
+import dev.drydock.live.process.ControlPort;
 import dev.drydock.live.process.LiveEvent;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.sim.fault.NodeMeans;
@@ -46,6 +47,8 @@ final class Processes {
         private boolean ready;
         private boolean halted;
         private boolean paused;
+        /** True if it is to be paused as soon as it is ready. */
+        private volatile boolean pauseIsDue;
 
         /** The last role that it reported since its start, with the term; null if none. */
         private LiveEvent role;
@@ -110,14 +113,19 @@ final class Processes {
                     notifyAll();
                 }
                 case ROLE -> process.role = event;
-                case HALTED -> process.halted = true;
+                case HALTED, HALTED_ITSELF -> process.halted = true;
                 default -> {
                     return;
                 }
             }
         }
         if (event.what() == LiveEvent.What.READY) {
-            beside(() -> commands.resendSettings(name));
+            beside(() -> commands.between(name, () -> {
+                commands.catchUp(name);
+                if (process(name).pauseIsDue) {
+                    pause(name);
+                }
+            }));
         } else if (event.what() == LiveEvent.What.ROLE) {
             roleListener.run();
         }
@@ -199,6 +207,7 @@ final class Processes {
             programOnly = isRunning(name) && programs.markDown(name);
             process.up = false;
             process.paused = false;
+            process.pauseIsDue = false;
         }
         if (programOnly) {
             runLog.log(programs.kill(name), What.DOWN, name, why);
@@ -234,7 +243,25 @@ final class Processes {
         }
     }
 
+    /** Pauses a process once its ports are open, so that connections to it wait and are not refused. */
+    void pauseWhenReady(String name) {
+        commands.between(name, () -> {
+            process(name).pauseIsDue = true;
+            if (isRunning(name)) {
+                commands.catchUp(name);
+                pause(name);
+            }
+        });
+    }
+
     void pause(String name) {
+        commands.between(name, () -> {
+            commands.send(name, ControlPort.HOLD, Map.of());
+            freeze(name);
+        });
+    }
+
+    private void freeze(String name) {
         ManagedProcess process = process(name);
         boolean runs;
         synchronized (this) {
@@ -249,6 +276,7 @@ final class Processes {
 
     void unpause(String name) {
         ManagedProcess process = process(name);
+        commands.between(name, () -> process.pauseIsDue = false);
         synchronized (this) {
             if (!process.up || !process.paused) {
                 return;
@@ -259,7 +287,7 @@ final class Processes {
         synchronized (this) {
             process.paused = false;
         }
-        commands.resendSettings(name);
+        commands.catchUp(name);
     }
 
     /** Limits a process to a fraction of its processors: a factor of 2 is half of them, 1 all. */

@@ -15,12 +15,15 @@ import dev.drydock.protocol.Message;
 import dev.drydock.record.LiveRecord.Kind;
 import dev.drydock.record.LiveRecord.Sampled;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /** Connects nodes over TCP and keeps the journal in a folder. */
@@ -29,7 +32,7 @@ final class LiveEnvironment implements NodeEnvironment {
     private final NodePart part;
     private final SplittableRandom random = new SplittableRandom();
     private TcpTransport<?> transport;
-    private SegmentedJournal journal;
+    private volatile SegmentedJournal journal;
     private volatile Histogram forgotten = new Histogram(3);
 
     LiveEnvironment(ProcessContext context, NodePart part) {
@@ -55,10 +58,23 @@ final class LiveEnvironment implements NodeEnvironment {
 
     @Override
     public NodeJournal open(NodeJournal.Listener listener) throws IOException {
-        Path folder = Path.of(part.folder());
-        JournalWipe.carryOut(folder, folder.resolve("journal"));
-        journal = SegmentedJournal.open(folder.resolve("journal"), listener, JournalOptions.DEFAULT);
+        journal = SegmentedJournal.open(folder(), listener, JournalOptions.DEFAULT);
         return journal;
+    }
+
+    private Path folder() {
+        return Path.of(part.folder(), "journal");
+    }
+
+    @Override
+    public void wipe() {
+        try (Stream<Path> files = Files.list(folder())) {
+            for (Path file : files.toList()) {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override

@@ -10,7 +10,6 @@ import dev.drydock.record.LiveRecord.Sampled;
 import dev.drydock.sim.fault.Damage;
 import dev.drydock.sim.fault.DriftLimits;
 import dev.drydock.sim.fault.Fault;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,14 +44,16 @@ final class NodeControl<M> {
                 return null;
             });
         });
+        control.register(ControlPort.HOLD, body -> hold(true));
+        control.register(ControlPort.RELEASE, body -> hold(false));
         control.register("/control/cut", this::cut);
         control.register("/control/impair", this::impair);
         control.register("/control/tear", body -> {
-            environment.tear();
+            node.damageJournal(environment::tear);
             return null;
         });
         control.register("/control/wipe", body -> {
-            JournalWipe.order(Path.of(node.part().folder()));
+            node.damageJournal(environment::wipe);
             return null;
         });
         for (Damage damage : Damage.values()) {
@@ -70,6 +71,12 @@ final class NodeControl<M> {
             environment.forget();
             return null;
         });
+    }
+
+    private Object hold(boolean holds) {
+        // Unlike a call, this treats an exception of the protocol as in any other step.
+        node.loop().submit(() -> node.hold(holds));
+        return null;
     }
 
     private Object cut(JsonNode body) {
@@ -106,7 +113,7 @@ final class NodeControl<M> {
                 setClock((clock, now) -> node.drift(now, drift));
             }
             case CLOCK_JUMP -> setClock((clock, now) -> clock.jump(now, (long) amount));
-            case CORRUPT_JOURNAL -> environment.corrupt();
+            case CORRUPT_JOURNAL -> node.damageJournal(environment::corrupt);
         }
     }
 

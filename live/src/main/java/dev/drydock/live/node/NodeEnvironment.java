@@ -36,6 +36,9 @@ interface NodeEnvironment {
     /** Leaves half a record at the end of the journal and stops writing. */
     void tear();
 
+    /** Removes the journal, so that it is empty when it is next opened. */
+    void wipe();
+
     /**
      * Flips bits in a durable record of the journal.
      *

@@ -13,6 +13,7 @@ final class NodeEvents {
     private final Events events;
     private final NodeStatus status;
     private final boolean traced;
+    private boolean diskFailed;
 
     NodeEvents(Events events, NodeStatus status, boolean traced) {
         this.events = events;
@@ -42,10 +43,15 @@ final class NodeEvents {
         events.emit(LiveEvent.What.STARTED, condition);
     }
 
+    /** Notes that a write has failed or the journal is corrupt, which explains a halt. */
+    void diskFailed() {
+        diskFailed = true;
+    }
+
     /** Reports that the node has halted. */
     void halted(String why) {
         status.halted(why);
-        events.emit(LiveEvent.What.HALTED, why);
+        events.emit(diskFailed ? LiveEvent.What.HALTED : LiveEvent.What.HALTED_ITSELF, why);
     }
 
     /** Reports a note of the protocol. */

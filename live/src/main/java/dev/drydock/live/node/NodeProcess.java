@@ -1,5 +1,7 @@
 package dev.drydock.live.node;
 
+import dev.drydock.engine.Life;
+import dev.drydock.engine.Life.Hold;
 import dev.drydock.engine.node.HeadStart;
 import dev.drydock.engine.node.NodeClock;
 import dev.drydock.live.journal.NodeJournal;
@@ -31,8 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A node of a group: runs one protocol with real time, connections and disks. It listens to peers and clients
- * immediately. Its protocol starts when the run begins, or immediately if the run had begun before a restart of the
- * node.
+ * immediately. Its protocol starts when the run begins, or after a restart as soon as it is released.
  *
  * @param <S> the state of the protocol
  * @param <M> the protocol's messages
@@ -52,12 +53,17 @@ public final class NodeProcess<S, M extends Message> implements AutoCloseable, C
     private final JournalProgress progress;
     private final NodeStatus status;
     private final NodeEvents nodeEvents;
-    private final NodeJournal journal;
+    private final NodeEnvironment environment;
+    private final SelectedProtocol<S, M> selected;
+    private final Codec<JournalRecord> codec;
+    private final boolean restarted;
+    private final Life life = new Life(this::runDue);
     private final Transport<M> transport;
-    private final Driver<S, M> driver;
-    private final Start start;
     private final ClientPort clients;
     private final byte[] authorization;
+    private NodeJournal journal;
+    private Driver<S, M> driver;
+    private Start start;
     private long beginAt = Long.MAX_VALUE;
     private boolean begun;
     private long beganAt;
@@ -90,6 +96,8 @@ public final class NodeProcess<S, M extends Message> implements AutoCloseable, C
             ProcessContext context, NodePart part, NodeEnvironment environment, SelectedProtocol<S, M> selected)
             throws IOException {
         this.part = part;
+        this.environment = environment;
+        this.selected = selected;
         Path folder = Path.of(part.folder());
         Files.createDirectories(folder);
         restartState = new RestartState(folder);
@@ -102,16 +110,11 @@ public final class NodeProcess<S, M extends Message> implements AutoCloseable, C
         loop = new EventLoop("node", INPUTS, this::runDue, this::failed);
         progress = new JournalProgress(loop::signal);
         ProtocolCodecs<M> codecs = ProtocolCodecs.of(selected.provider());
-        journal = environment.open(progress);
-        List<JournalRecord> records = recovered(selected, codecs.records());
-        start = new Start(self, members, records, journal.found().condition());
+        codec = codecs.records();
+        restarted = restartState.load().isPresent();
         transport = environment.connect(codecs.messages(), this::receive);
-        boolean headStart = part.firstLeader() > 0 && restartState.load().isEmpty();
-        driver = new Driver<>(
-                headStart ? new HeadStart<>(selected.protocol(), new NodeId(part.firstLeader())) : selected.protocol(),
-                new Components<>(journal, codecs.records(), transport, clock, requests, status, nodeEvents, counters),
-                times);
-        driver.blockBehindDisk(part.blockingDisk());
+        recover();
+        hold(context.plan().held());
         restartState.load().ifPresent(saved -> {
             clock.set(saved.clock());
             beganAt = saved.beganAt();
@@ -134,12 +137,42 @@ public final class NodeProcess<S, M extends Message> implements AutoCloseable, C
                                 environment::counters));
     }
 
-    private List<JournalRecord> recovered(SelectedProtocol<S, M> selected, Codec<JournalRecord> codec)
-            throws IOException {
+    /** Opens the journal, and prepares the protocol to start from it. */
+    private void recover() throws IOException {
+        journal = environment.open(progress);
+        start = new Start(
+                new NodeId(part.self()),
+                part.members().stream().map(NodeId::new).toList(),
+                recovered(),
+                journal.found().condition());
+        boolean headStart = part.firstLeader() > 0 && !restarted;
+        driver = new Driver<>(
+                headStart ? new HeadStart<>(selected.protocol(), new NodeId(part.firstLeader())) : selected.protocol(),
+                new Components<>(journal, codec, transport, clock, requests, status, nodeEvents, counters),
+                times);
+        driver.blockBehindDisk(part.blockingDisk());
+    }
+
+    /** Damages the journal. A node whose restart is still held finds that, as if it had happened while it was down. */
+    void damageJournal(Runnable damage) {
+        damage.run();
+        loop.call(() -> {
+            if (restarted && !begun) {
+                journal.close();
+                recover();
+            }
+            return null;
+        });
+    }
+
+    /** Makes inputs, timers and the start of the protocol wait, or lets them go on. Runs on the loop. */
+    void hold(boolean holds) {
+        life.set(Hold.FROZEN, this, holds);
+    }
+
+    private List<JournalRecord> recovered() throws IOException {
         List<byte[]> found = journal.found().records();
-        if (found.isEmpty()
-                && !selected.initial().isEmpty()
-                && restartState.load().isEmpty()) {
+        if (found.isEmpty() && !selected.initial().isEmpty() && !restarted) {
             long last = 0;
             for (JournalRecord record : selected.initial()) {
                 last = journal.append(codec.encode(record));
@@ -205,17 +238,28 @@ public final class NodeProcess<S, M extends Message> implements AutoCloseable, C
     }
 
     private void receive(int from, M message) {
-        if (!loop.offer(() -> driver.receive(new NodeId(from), message))) {
+        if (!offer(() -> driver.receive(new NodeId(from), message))) {
             counters.lost();
         }
     }
 
+    private boolean offer(Runnable input) {
+        return loop.offer(() -> life.boot().run(input));
+    }
+
     private long runDue() {
+        if (!life.runs()) {
+            return Long.MAX_VALUE;
+        }
         if (progress.failure() != null) {
+            nodeEvents.diskFailed();
             driver.halt(progress.failure());
         }
         if (!begun && beginAt - System.nanoTime() <= 0) {
             begun = true;
+            if (start.condition() == Start.Condition.CORRUPT) {
+                nodeEvents.diskFailed();
+            }
             nodeEvents.started(start.condition() + ", " + start.journal().size() + " records");
             driver.start(start);
         }
@@ -231,12 +275,12 @@ public final class NodeProcess<S, M extends Message> implements AutoCloseable, C
 
     @Override
     public boolean accept(PendingRequest pending) {
-        return loop.offer(() -> driver.request(pending));
+        return offer(() -> driver.request(pending));
     }
 
     @Override
     public void disconnected(PendingRequest pending) {
-        loop.submit(() -> driver.drop(pending));
+        loop.submit(() -> life.boot().run(() -> driver.drop(pending)));
     }
 
     @Override

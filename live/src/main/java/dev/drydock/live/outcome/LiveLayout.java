@@ -4,12 +4,11 @@ import dev.drydock.protocol.NodeId;
 import dev.drydock.record.cause.GroupKind;
 import dev.drydock.record.cause.Term;
 import dev.drydock.record.course.GroupCondition;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedSet;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
@@ -19,7 +18,7 @@ final class LiveLayout implements GroupCondition.Layout {
     final Map<String, List<String>> unreachable = new HashMap<>();
 
     /** The faults in effect that are not crashes, pauses or cuts. */
-    final SequencedSet<String> faults = new LinkedHashSet<>();
+    final List<ControllerAction> faults = new ArrayList<>();
 
     private final List<String> nodes;
     private final Supplier<List<String>> members;
@@ -33,7 +32,11 @@ final class LiveLayout implements GroupCondition.Layout {
 
     /** Returns the latest of the {@link #faults}. */
     Optional<String> fault() {
-        return faults.reversed().stream().findFirst();
+        return faults.reversed().stream().findFirst().map(ControllerAction::text);
+    }
+
+    boolean hasCutLinks() {
+        return unreachable.values().stream().flatMap(List::stream).anyMatch(nodes::contains);
     }
 
     @Override

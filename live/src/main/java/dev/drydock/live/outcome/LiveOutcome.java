@@ -10,7 +10,6 @@ import dev.drydock.record.TimelineEvent;
 import dev.drydock.record.TrialOutcome;
 import dev.drydock.record.TrialRecord;
 import dev.drydock.record.Verdict;
-import dev.drydock.record.course.ClientProgress;
 import dev.drydock.record.course.Completeness;
 import dev.drydock.record.course.Cost;
 import dev.drydock.record.course.OperationStats;
@@ -177,9 +176,9 @@ public final class LiveOutcome {
         keepMeasured(measures);
         data.lists().ifPresent(lists -> measures.putAll(lists.measures()));
         replay.operations.ifPresent(operations -> operations.measure(window.endNanos(), measures));
-        replay.operations
-                .filter(operations -> !data.layout().closedLoop())
-                .ifPresent(operations -> operations.measureOverload(replay.course.bands(window.endNanos()), measures));
+        if (!data.layout().closedLoop()) {
+            replay.measureOverload(window.endNanos(), measures);
+        }
         if (!services.isEmpty() && measures.containsKey(Measures.OVERLOADED)) {
             measures.put(Measures.OVERLOADED_OPERATIONS, measures.remove(Measures.OVERLOADED));
         }
@@ -215,12 +214,7 @@ public final class LiveOutcome {
 
     private List<Verdict> verdicts(List<Ending> endings) {
         List<Verdict> verdicts = new ArrayList<>();
-        boolean cutShort = replay.attempts.filter(OperationReplay::wasCutShort).isPresent();
-        replay.operations
-                .map(operations -> replay.progress().verdict(operations, window.endNanos()))
-                .map(progress ->
-                        cutShort && progress.status() == Verdict.Status.BROKEN ? ClientProgress.cutShort() : progress)
-                .ifPresent(verdicts::add);
+        replay.progress(window.endNanos()).ifPresent(verdicts::add);
         List<String> missing = new ArrayList<>(MissingParts.in(data));
         replay.leadership.missing().ifPresent(missing::add);
         verdicts.add(Completeness.verdict(missing, endings));

@@ -38,8 +38,9 @@ public final class LiveTrace {
                         time, name, What.REMARK, detail, "follows " + detail + " in term " + event.term()));
             case MEMBERS -> plain(time, name, What.REMARK, "the members are " + detail);
             case REMARK -> plain(time, name, What.REMARK, detail);
-            case HALTED -> plain(time, name, What.HALT, detail);
+            case HALTED, HALTED_ITSELF -> plain(time, name, What.HALT, detail);
             case REFUSED -> plain(time, name, What.REMARK, "refused: " + detail);
+            case DROPPED -> plain(time, name, What.REMARK, "some events are missing");
             case ENDING, INTERNAL_ERROR -> plain(time, name, What.REMARK, "ends: " + detail);
             case TRACE ->
                 Optional.of(new TraceEvent(

@@ -106,6 +106,7 @@ final class OperationReplay {
     void ended(Attempted attempted) {
         Operation operation = attempted.operation();
         long now = attempted.endedNanos();
+        causes.load.begins(0, operation.intendedNanos());
         Setbacks known = underWay.remove(attempted);
         Setbacks setbacks = known == null ? begin(attempted) : known;
         if (known == null && operation.outcome() == Outcome.OK && !(operation.action() instanceof Action.Read)) {

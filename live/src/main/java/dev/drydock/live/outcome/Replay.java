@@ -5,20 +5,27 @@ import dev.drydock.protocol.Role;
 import dev.drydock.protocol.Tuning;
 import dev.drydock.record.Disruption;
 import dev.drydock.record.Ending;
+import dev.drydock.record.FaultBand;
+import dev.drydock.record.Measures;
+import dev.drydock.record.Outcome;
 import dev.drydock.record.TimelineEvent.Kind;
+import dev.drydock.record.Verdict;
 import dev.drydock.record.course.ClientProgress;
 import dev.drydock.record.course.GroupCondition;
 import dev.drydock.record.course.GroupEnding;
 import dev.drydock.record.course.Leadership;
+import dev.drydock.record.course.OperationCause;
 import dev.drydock.record.course.OperationCauses;
 import dev.drydock.record.course.OperationStats;
 import dev.drydock.record.course.TimelineRecorder;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Replays the events of a live trial in order to the same classes that measure a simulated one. */
 final class Replay {
@@ -36,14 +43,20 @@ final class Replay {
     private final LiveLayout layout;
     private final GroupCondition condition;
     final Optional<OperationReplay> attempts;
-    private final boolean[] up;
     private final Map<String, Integer> bands = new HashMap<>();
-    private final Map<String, Integer> cuts = new HashMap<>();
+    private final List<OpenFault> faults = new ArrayList<>();
+    /** The reasons of the nodes that have halted although no disk had a fault. */
+    private final SortedMap<Integer, String> ownHalts = new TreeMap<>();
+
     private List<String> members;
     private long lastDisturbance = -1;
     private boolean operated;
     private boolean begun;
     private boolean recovering;
+    private boolean wiped;
+    private boolean answered;
+
+    private record OpenFault(ControllerAction began, int band) {}
 
     Replay(TrialData data, GroupCosts costs) {
         this.nodes = data.nodes();
@@ -59,7 +72,6 @@ final class Replay {
         leadership.expectLeaderAmong(data.layout().leaders());
         this.operations = data.operations()
                 .map(all -> new OperationStats(data.window(), data.layout().clientPlaces()));
-        this.up = new boolean[nodes.size()];
         Optional<TrialData.Patience> patience = data.layout().patience().filter(any -> operations.isPresent());
         this.layout = new LiveLayout(nodes, () -> members, data.layout().learners());
         this.condition = new GroupCondition(
@@ -71,6 +83,28 @@ final class Replay {
                 each -> new OperationCauses(data.window(), condition, each.timeoutNanos(), each.giveUpNanos()));
         this.attempts =
                 causes.map(each -> new OperationReplay(each, data.operations().orElseThrow(), layout::fault));
+        causes.ifPresent(each -> each.load.countAsOverload(this::isOverload));
+    }
+
+    /** From outside, overload is a working group that once answered in time, and no longer does. */
+    private boolean isOverload(OperationCause cause) {
+        return answered
+                && switch (cause) {
+                    case ANSWER, NO_FREE_CLIENT -> true;
+                    case FAULT ->
+                        layout.faults.stream()
+                                .allMatch(fault -> fault.disruption().slowsNodes());
+                    default -> false;
+                };
+    }
+
+    /** Adds whether the backlog of an open loop kept growing, or the group collapsed. */
+    void measureOverload(long end, Map<String, Double> measures) {
+        List<FaultBand> all = course.bands(end);
+        operations.ifPresent(each -> each.measureOverload(all, measures));
+        if (causes.filter(each -> each.load.endsCollapsed(all, end)).isPresent()) {
+            measures.put(Measures.OVERLOADED, 1.0);
+        }
     }
 
     void replay(TimedEvent timed) {
@@ -86,6 +120,7 @@ final class Replay {
             case LiveEvent event -> onProcessEvent(timed.time(), event);
             case ControllerAction action -> onAction(timed.time(), action);
             case TrialData.Attempted ended -> {
+                answered |= ended.operation().outcome() == Outcome.OK;
                 operations.orElseThrow().ended(ended.endedNanos(), ended.operation(), ended.attempts());
                 attempts.ifPresent(each -> each.ended(ended));
             }
@@ -107,21 +142,26 @@ final class Replay {
         return beganNanos - bootNanos;
     }
 
-    /** Returns whether clients had to make progress, considering faults and the majority. */
-    ClientProgress progress() {
-        boolean majority = 2 * membersUp().count() > members.size();
-        boolean cut = cuts.values().stream().anyMatch(open -> open > 0);
-        return new ClientProgress(lastDisturbance, !majority || cut, operated ? "fault or change" : "fault");
-    }
-
-    private Stream<String> membersUp() {
-        return members.stream().filter(member -> nodes.contains(member) && up[nodes.indexOf(member)]);
+    /** Returns the verdict on progress; empty without clients. */
+    Optional<Verdict> progress(long end) {
+        if (ClientProgress.hasHalted(condition, ownHalts::containsKey)) {
+            return operations.map(any -> ClientProgress.halted(
+                    nodes.get(ownHalts.firstKey()), ownHalts.firstEntry().getValue()));
+        }
+        ClientProgress judge = new ClientProgress(
+                lastDisturbance,
+                ClientProgress.isHindered(condition, layout.hasCutLinks()),
+                operated ? "fault or change" : "fault");
+        boolean cutShort = attempts.filter(OperationReplay::wasCutShort).isPresent();
+        return operations.map(each -> ClientProgress.unlessCutShort(judge.verdict(each, end), cutShort));
     }
 
     /** Returns how the events so far leave the group, by its processes alone; empty if all members run. */
     Optional<Ending> ending(long now) {
-        int running =
-                (int) membersUp().filter(member -> !isOpen("pause " + member)).count();
+        int running = (int) members.stream()
+                .mapToInt(nodes::indexOf)
+                .filter(node -> node >= 0 && condition.isRunning(node))
+                .count();
         boolean answers = operations
                 .filter(each -> GroupEnding.answers(each, lastDisturbance, now))
                 .isPresent();
@@ -134,13 +174,6 @@ final class Replay {
         String name = names.shown(event.process());
         switch (event.what()) {
             case STARTED -> started(now, node, event);
-            case READY -> {
-                if (node < 0 && bands.containsKey("down " + event.process())) {
-                    disturbed(now);
-                    close(now, "down " + event.process());
-                    course.add(now, Kind.STARTED, name, 0, "");
-                }
-            }
             case ROLE -> {
                 Role role = Role.valueOf(event.detail());
                 course.add(now, Kind.valueOf(role.name()), name, event.term(), "");
@@ -158,19 +191,25 @@ final class Replay {
             }
             case REMARK -> course.add(now, Kind.REMARK, name, 0, event.detail());
             case HALTED -> goesDown(now, event.process(), Kind.HALTED, event.detail());
-            case LEADER, CONDITION, LISTED, TRACE, REFUSED, ENDING, INTERNAL_ERROR -> {}
+            case HALTED_ITSELF -> {
+                goesDown(now, event.process(), Kind.HALTED, event.detail());
+                if (!wiped) {
+                    ownHalts.put(node, event.detail());
+                }
+            }
+            case READY, DROPPED, LEADER, CONDITION, LISTED, TRACE, REFUSED, ENDING, INTERNAL_ERROR -> {}
         }
     }
 
     private void started(long now, int node, LiveEvent event) {
         boolean again = bands.containsKey("down " + event.process());
-        if (again) {
+        if (again && node >= 0) {
             lastDisturbance = Math.max(lastDisturbance, now);
         }
         close(now, "down " + event.process());
         course.add(now, Kind.STARTED, names.shown(event.process()), 0, event.detail());
         if (node >= 0) {
-            up[node] = true;
+            ownHalts.remove(node);
             condition.becomes(now, node, Kind.STARTED);
             leadership.setRunning(now, node, true);
         }
@@ -186,40 +225,19 @@ final class Replay {
                     goesDown(now, subject, Kind.CRASHED, text);
                 }
             }
-            case PAUSED -> {
-                disturbed(now);
-                stop(now, "pause " + subject, Disruption.PAUSE, subject);
-                course.add(now, Kind.PAUSED, names.shown(subject), 0, text);
-                runs(now, subject, false);
-            }
-            case RESUMED -> {
-                lastDisturbance = Math.max(lastDisturbance, now);
-                close(now, "pause " + subject);
-                course.add(now, Kind.RESUMED, names.shown(subject), 0, text);
-                runs(now, subject, true);
-            }
-            case CUT -> {
-                cuts.merge(text, 1, Integer::sum);
-                disturbed(now);
-                open(now, "fault " + text, text, action.disruption());
-            }
+            case PAUSED, RESUMED -> runs(now, subject, action.what() == ControllerAction.What.RESUMED);
+            case CUT, FAULT -> begins(now, action);
             case UNREACHABLE -> {
                 condition.changes(now);
                 layout.unreachable.put(subject, List.of(text.split(" ")));
             }
             case CONDITION -> {}
             case RECOVERING -> recovering = true;
-            case FAULT -> {
-                layout.faults.add(text);
-                disturbed(now);
-                open(now, "fault " + text, text, action.disruption());
-            }
-            case OVER -> {
-                layout.faults.remove(text);
-                cuts.computeIfPresent(text, (each, open) -> open - 1);
-                lastDisturbance = Math.max(lastDisturbance, now);
-                close(now, "fault " + text);
-            }
+            case OVER ->
+                faults.stream()
+                        .filter(fault -> fault.began().text().equals(text))
+                        .findFirst()
+                        .ifPresent(fault -> ends(now, fault));
             case ASKED, DONE, REFUSED, GIVEN_UP -> operated(now, action);
             case REMARK -> course.add(now, Kind.REMARK, names.shown(subject), 0, text);
         }
@@ -237,9 +255,44 @@ final class Replay {
         }
     }
 
+    private void begins(long now, ControllerAction fault) {
+        faults.add(new OpenFault(fault, course.open(now, fault.text(), fault.disruption())));
+        if (hitsGroup(fault)) {
+            disturbed(now);
+            wiped |= fault.disruption().hitsNodesBy(Disruption.WIPE);
+            if (fault.what() == ControllerAction.What.FAULT) {
+                layout.faults.add(fault);
+            }
+        }
+    }
+
+    private void ends(long now, OpenFault fault) {
+        faults.remove(fault);
+        layout.faults.remove(fault.began());
+        course.close(now, fault.band());
+        if (hitsGroup(fault.began())) {
+            lastDisturbance = Math.max(lastDisturbance, now);
+        }
+    }
+
+    private static boolean hitsGroup(ControllerAction fault) {
+        return fault.disruption().target() != Disruption.Target.SERVERS;
+    }
+
+    /** A process that is down stays so, whether it is frozen or not. */
     private void runs(long now, String process, boolean running) {
+        if (isOpen("down " + process)) {
+            return;
+        }
+        if (running) {
+            close(now, "pause " + process);
+        } else {
+            stop(now, "pause " + process, Disruption.PAUSE, process);
+        }
+        course.add(now, running ? Kind.RESUMED : Kind.PAUSED, names.shown(process), 0, "");
         int node = nodes.indexOf(process);
-        if (node >= 0 && up[node]) {
+        if (node >= 0) {
+            lastDisturbance = Math.max(lastDisturbance, now);
             condition.becomes(now, node, running ? Kind.RESUMED : Kind.PAUSED);
             leadership.setRunning(now, node, running);
         }
@@ -247,13 +300,11 @@ final class Replay {
 
     private void goesDown(long now, String process, Kind kind, String why) {
         String name = names.shown(process);
-        disturbed(now);
         close(now, "pause " + process);
         stop(now, "down " + process, kind == Kind.HALTED ? Disruption.HALT : Disruption.CRASH, process);
         course.add(now, kind, name, 0, why);
         int node = nodes.indexOf(process);
         if (node >= 0) {
-            up[node] = false;
             condition.becomes(now, node, kind);
             leadership.crash(now, node);
         }
@@ -271,6 +322,9 @@ final class Replay {
 
     private void stop(long now, String key, String kind, String process) {
         String name = names.shown(process);
+        if (nodes.contains(process)) {
+            disturbed(now);
+        }
         Disruption disruption = nodes.contains(process)
                 ? Disruption.ofNodes(kind, List.of(List.of(name)))
                 : Disruption.of(Disruption.Target.SERVERS, kind, "");

@@ -63,7 +63,7 @@ final class RequestCauses {
             return asked;
         }
         return data.events().stream()
-                .filter(event -> event.what() == LiveEvent.What.READY || event.what() == LiveEvent.What.STARTED)
+                .filter(event -> event.what() == LiveEvent.What.STARTED)
                 .filter(event -> event.process().equals(change.subject()) && event.nanos() > down.get())
                 .mapToLong(event -> Math.max(asked, event.nanos() - data.beganNanos()))
                 .min()

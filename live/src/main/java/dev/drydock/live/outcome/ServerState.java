@@ -25,8 +25,8 @@ public enum ServerState {
     public static ServerState of(Condition condition) {
         if (condition.down() || condition.paused()) {
             return condition.down() ? CRASHED : FROZEN;
-        } else if (condition.loses() == 1 || condition.errors() == 1) {
-            return condition.loses() == 1 ? SILENT : FAILING;
+        } else if (condition.stalled() || condition.errors() == 1) {
+            return condition.errors() == 1 ? FAILING : SILENT;
         } else if (condition.loses() > 0 || condition.errors() > 0) {
             return condition.loses() > 0 ? LEAKING : ERRING;
         }

@@ -9,9 +9,15 @@ package dev.drydock.live.plan;
  * @param control address of the control port
  * @param watchdogNanos how long the process continues when its controller is silent; above 0
  * @param part its role and settings
+ * @param held true if a node or a server does nothing after its start until the controller releases it
  */
 public record ProcessPlan(
-        String run, String name, String token, Address control, long watchdogNanos, ProcessPart part) {
+        String run, String name, String token, Address control, long watchdogNanos, ProcessPart part, boolean held) {
+    /** Creates the plan of a process that acts as soon as it has started. */
+    public ProcessPlan(String run, String name, String token, Address control, long watchdogNanos, ProcessPart part) {
+        this(run, name, token, control, watchdogNanos, part, false);
+    }
+
     public ProcessPlan {
         if (watchdogNanos < 1) {
             throw new IllegalArgumentException("watchdogNanos must be above 0, not " + watchdogNanos);

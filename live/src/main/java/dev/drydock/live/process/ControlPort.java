@@ -39,6 +39,12 @@ public final class ControlPort implements AutoCloseable {
     /** Path that makes a process in a container of its own compile its code for requests; it answers when that is done. */
     public static final String REHEARSE = "/control/rehearse";
 
+    /** Path that announces a freeze. A node then waits for {@link #RELEASE}. */
+    public static final String HOLD = "/control/hold";
+
+    /** Path that lets a process act after a start or a freeze, once it has received the faults that it missed. */
+    public static final String RELEASE = "/control/release";
+
     private static final HttpLimits LIMITS = new HttpLimits(256, 256, 8_192, 16 << 20, 30_000_000_000L);
 
     private final Loop loop;
@@ -76,6 +82,8 @@ public final class ControlPort implements AutoCloseable {
         this.metricsAuthorization = ("Bearer " + metricsToken(token)).getBytes(StandardCharsets.UTF_8);
         this.watchdog = watchdog;
         loop = new Loop("control", InternalErrors::report);
+        register(HOLD, body -> null);
+        register(RELEASE, body -> null);
         try {
             port = HttpPort.open(
                     loop, at, LIMITS, new RequestHandler(), (who, why) -> events.emit(What.REFUSED, who + ": " + why));

@@ -6,14 +6,14 @@ import dev.drydock.record.TraceEvent;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Writes the events of a process to standard output, one line of JSON each. The engine keeps what was written even if
  * the process is killed right after it; a connection to the controller would be lost with the process. Emitting an
- * event never blocks: when the queue is full, the event is dropped. Thread-safe.
+ * event never blocks: when the queue is full, expendable events are dropped, and that is reported. Thread-safe.
  */
 public final class Events implements AutoCloseable {
     /** Surrounds a result, so that a line which a kill has cut short is not taken for one. */
@@ -24,9 +24,10 @@ public final class Events implements AutoCloseable {
 
     private final String process;
     private final PrintStream out;
-    private final BlockingQueue<LiveEvent> waiting = new ArrayBlockingQueue<>(CAPACITY);
+    private final BlockingQueue<LiveEvent> waiting = new LinkedBlockingQueue<>();
     private final Thread writer;
     private volatile boolean closed;
+    private volatile boolean dropped;
 
     /**
      * Starts the writer of a process.
@@ -46,7 +47,7 @@ public final class Events implements AutoCloseable {
 
     /** Emits an event that happens now, in a term. */
     public void emit(What what, String detail, long term) {
-        waiting.offer(new LiveEvent(System.nanoTime(), process, what, detail, term));
+        add(new LiveEvent(System.nanoTime(), process, what, detail, term));
     }
 
     /** Writes an event before this method returns, ahead of those that are waiting. It is never dropped. */
@@ -61,7 +62,15 @@ public final class Events implements AutoCloseable {
      * @param peer the other end; null if there is none
      */
     public void trace(TraceEvent.What traced, String peer, String detail) {
-        waiting.offer(new LiveEvent(System.nanoTime(), process, What.TRACE, detail, 0, traced, peer));
+        add(new LiveEvent(System.nanoTime(), process, What.TRACE, detail, 0, traced, peer));
+    }
+
+    private void add(LiveEvent event) {
+        if (waiting.size() < CAPACITY || !event.what().isExpendable()) {
+            waiting.add(event);
+        } else {
+            dropped = true;
+        }
     }
 
     /** Writes a result that must outlast the process, in JSON on one line, before this method returns. */
@@ -90,9 +99,14 @@ public final class Events implements AutoCloseable {
     }
 
     private void write() {
+        boolean reported = false;
         try {
             while (!closed || !waiting.isEmpty()) {
                 LiveEvent next = waiting.poll(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+                if (dropped && !reported) {
+                    reported = true;
+                    emitNow(What.DROPPED, "");
+                }
                 if (next != null) {
                     print(next);
                     if (waiting.isEmpty()) {

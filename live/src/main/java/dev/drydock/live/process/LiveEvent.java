@@ -55,8 +55,12 @@ public record LiveEvent(
         CONDITION,
         /** The registry gave a balancer another list; the detail is an array of server numbers, from 0, in JSON. */
         LISTED,
-        /** The node stopped permanently. */
+        /** The node stopped permanently because of its disk. */
         HALTED,
+        /** The node stopped permanently although its disk worked. */
+        HALTED_ITSELF,
+        /** The process has dropped {@linkplain #isExpendable expendable} events. */
+        DROPPED,
         /** A message, request, timer or write as text; only if tracing is on. */
         TRACE,
         /** A connection or request was refused: wrong key, wrong token or invalid frame. */
@@ -64,6 +68,11 @@ public record LiveEvent(
         /** The process ends by itself; the detail is the reason. */
         ENDING,
         /** The process ends because of an exception that no code expected; the detail is a summary line, then the stack trace. */
-        INTERNAL_ERROR
+        INTERNAL_ERROR;
+
+        /** Returns true if no measure or verdict depends on such events, so that a flood of them may be cut short. */
+        public boolean isExpendable() {
+            return this == TRACE || this == REMARK || this == REFUSED;
+        }
     }
 }

@@ -24,6 +24,10 @@ final class ServerControl {
                 return null;
             });
         });
+        context.control().register(ControlPort.RELEASE, body -> {
+            server.release();
+            return null;
+        });
         context.control().register("/control/server", body -> {
             if (body != null) {
                 server.change(condition(body));

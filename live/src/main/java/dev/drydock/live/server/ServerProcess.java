@@ -53,6 +53,10 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
 
     private Optional<Registrant> registrant = Optional.empty();
     private int open;
+    private boolean held = true;
+    private volatile boolean begun;
+
+    /** Null while it is held or down. */
     private volatile HttpPort port;
 
     private ServerProcess(Loop loop, ProcessContext context, ServerPart part) {
@@ -87,10 +91,11 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
         Loop loop = new Loop("server", InternalErrors::report);
         try {
             ServerProcess server = loop.call(() -> new ServerProcess(loop, context, part));
-            server.listen();
+            if (!context.plan().held()) {
+                server.release();
+            }
             server.registrant = part.registry().map(link -> Registrant.start(part, link));
             ServerControl.registerAll(context, loop, server);
-            loop.execute(server.notices::start);
             return server;
         } catch (IOException | RuntimeException e) {
             loop.close();
@@ -102,13 +107,37 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
         return part.admission().map(rules -> rules.create(draws.split())).orElse(null);
     }
 
+    /** Lets it serve from now on, unless it is down. For any thread except the loop's. */
+    synchronized void release() throws IOException {
+        if (held) {
+            held = false;
+            if (!loop.call(() -> queue.condition().down())) {
+                listen();
+                loop.execute(notices::start);
+            }
+        }
+    }
+
     private void listen() throws IOException {
+        if (begun) {
+            loop.execute(pacer::restart);
+        }
         port = HttpPort.open(
                 loop,
                 part.address(),
                 part.limits(),
                 this::handle,
                 (who, why) -> events.emit(What.REFUSED, who + ": " + why));
+        if (begun) {
+            events.emit(What.STARTED, "");
+        }
+    }
+
+    private void closePort() {
+        if (port != null) {
+            port.close();
+            port = null;
+        }
     }
 
     private void handle(Exchange exchange) throws HttpException {
@@ -231,21 +260,19 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
             boolean down = queue.condition().down();
             condition(next);
             if (next.down() && !down) {
-                port.close();
+                closePort();
                 callees.ifPresent(Callees::crash);
             } else if (down && !next.down()) {
                 queue.restart(admission());
-                pacer.restart();
             }
             return down;
         });
-        if (wasDown && !next.down()) {
+        if (wasDown && !next.down() && !held) {
             try {
                 listen();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            events.emit(What.STARTED, "");
         }
     }
 
@@ -279,8 +306,12 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
         return part;
     }
 
-    /** Sets the beginning of the run. Earlier measurements are discarded. */
+    /** Sets the beginning of the run, unless it is known. Earlier measurements are discarded. */
     void begin(long at) {
+        if (begun) {
+            return;
+        }
+        begun = true;
         loop.timer(() -> measures.begin(queue, loop.now())).at(at);
         pacer.begin(at);
     }
@@ -289,7 +320,7 @@ public final class ServerProcess implements AutoCloseable, JobQueue.Listener {
     public void close() {
         registrant.ifPresent(Registrant::close);
         loop.call(() -> {
-            port.close();
+            closePort();
             cores.close();
             notices.close();
             return true;

@@ -6,6 +6,7 @@ import dev.drydock.engine.server.Condition;
 import dev.drydock.engine.server.Trouble;
 import dev.drydock.live.fleet.FleetProcess;
 import dev.drydock.live.fleet.ProcessAddress;
+import dev.drydock.live.outcome.ControllerAction;
 import dev.drydock.live.plan.Address;
 import dev.drydock.live.plan.BalancerPart.ServerPlace;
 import dev.drydock.live.plan.Delays;
@@ -68,6 +69,21 @@ class LiveServersTest {
 
     private String listed() {
         return ports.lastBody("api-b1", "/control/servers").get("listed").toString();
+    }
+
+    @Test
+    void aBlackHoleIsLoggedAsACause() {
+        setTroubles(new Trouble.BlackHole());
+        assertThat(ports.logbook.actions()).map(ControllerAction::text).containsExactly("SILENT");
+    }
+
+    @Test
+    @Tag("simulation")
+    void aKilledLocalServerCannotFallSilent() {
+        setTroubles(new Trouble.Crash(false));
+        assertThat(ports.logbook.missing()).isEmpty();
+        setTroubles(new Trouble.Crash(false), new Trouble.Crash(true));
+        assertThat(ports.logbook.missing()).singleElement().asString().endsWith("could not make it silent");
     }
 
     @Test

@@ -34,6 +34,11 @@ record MemoryEnvironment(int self, MemoryNetwork network, MemoryDisk storage) im
     }
 
     @Override
+    public void wipe() {
+        throw new IllegalArgumentException("a disk in memory is not wiped");
+    }
+
+    @Override
     public void tear() {
         throw new IllegalArgumentException("a disk in memory does not tear");
     }

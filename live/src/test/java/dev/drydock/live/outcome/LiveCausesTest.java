@@ -14,17 +14,20 @@ import dev.drydock.protocol.Tuning;
 import dev.drydock.protocol.balance.Ended;
 import dev.drydock.record.Action;
 import dev.drydock.record.CauseCount;
+import dev.drydock.record.Disruption;
 import dev.drydock.record.Fate;
 import dev.drydock.record.Measures;
 import dev.drydock.record.Operation;
 import dev.drydock.record.Outcome;
 import dev.drydock.record.TimeSpent;
 import dev.drydock.record.TrialRecord;
+import dev.drydock.record.Verdict;
 import dev.drydock.record.course.ClientProgress;
 import dev.drydock.record.course.Window;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,7 +45,8 @@ class LiveCausesTest {
     private final List<TrialData.Served> services = new ArrayList<>();
 
     private void action(long at, ControllerAction.What what, String subject, String text) {
-        actions.add(new ControllerAction(BEGAN + at * MILLI, what, subject, text));
+        actions.add(new ControllerAction(
+                BEGAN + at * MILLI, what, subject, text, Disruption.ofNodes(text.replace(" n1", ""), List.of())));
     }
 
     private void leads(long at, String node, long term) {
@@ -92,6 +96,63 @@ class LiveCausesTest {
                         List.of()))
                 .trial()
                 .record();
+    }
+
+    /** Returns a trial whose writes all time out from a time on. */
+    private TrialRecord answeringUntil(long time) {
+        return group(LongStream.range(0, 200)
+                .map(each -> 100 * each)
+                .mapToObj(at -> at < time
+                        ? write(at, at, at + 10, Outcome.OK)
+                        : write(at, at, at + 2_000, Outcome.INFO, failed(How.TIMED_OUT, 0, at + 2_000, 0)))
+                .toArray(Attempted[]::new));
+    }
+
+    private Verdict.Status progress() {
+        return answeringUntil(1_000).verdicts().stream()
+                .filter(verdict -> verdict.name().equals(ClientProgress.NAME))
+                .findFirst()
+                .orElseThrow()
+                .status();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n2 n3, 1000, UNDECIDED", "n2, 1000, BROKEN", "api-s1, 21000, BROKEN"})
+    void onlyAPauseOfAMajorityExcusesAStall(String paused, long at, Verdict.Status status) {
+        List.of(paused.split(" ", -1)).forEach(name -> action(at, ControllerAction.What.PAUSED, name, ""));
+
+        assertThat(progress()).isEqualTo(status);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HALTED, UNDECIDED", "HALTED_ITSELF, BROKEN"})
+    void onlyADiskExcusesAHalt(LiveEvent.What halt, Verdict.Status status) {
+        NODES.forEach(node -> events.add(new LiveEvent(BEGAN + 1_000 * MILLI, node, halt, "why", 0)));
+
+        assertThat(progress()).isEqualTo(status);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "REMARK, nothing, 1000, 1",
+        "FAULT, slow disk n1, 1000, 1",
+        "FAULT, network, 1000, 0",
+        "REMARK, nothing, 0, 0"
+    })
+    void aCollapseIsOverload(ControllerAction.What what, String text, long since, double overloaded) {
+        action(since, what, "-", text);
+
+        assertThat(answeringUntil(since).measures()).containsEntry(Measures.OVERLOADED, overloaded);
+    }
+
+    @Test
+    void equalFaultsThatOverlapLastUntilTheSecondEnds() {
+        action(1, ControllerAction.What.FAULT, "-", "network");
+        action(2, ControllerAction.What.FAULT, "-", "network");
+        action(3, ControllerAction.What.OVER, "-", "network");
+        action(4, ControllerAction.What.OVER, "-", "network");
+
+        assertThat(group().faults()).map(band -> band.untilNanos() / MILLI).containsExactly(3L, 4L);
     }
 
     @Test
@@ -284,7 +345,7 @@ class LiveCausesTest {
     @CsvSource({"2500, crashed-server", "3500, connection-refused"})
     void aKilledServerCountsAsCrashedUntilItIsReady(long at, String cause) {
         action(1_010, ControllerAction.What.DOWN, "api-s2", "");
-        events.add(new LiveEvent(BEGAN + 3_000 * MILLI, "api-s2", LiveEvent.What.READY, "", 0));
+        events.add(new LiveEvent(BEGAN + 3_000 * MILLI, "api-s2", LiveEvent.What.STARTED, "", 0));
         Optional<Symptom> refused = Optional.of(new Symptom(503, "s2", Symptom.Broken.REFUSED));
 
         TrialRecord trial = service(
@@ -304,6 +365,8 @@ class LiveCausesTest {
                 failed(How.TIMED_OUT, 0, 1_005, 0)));
 
         assertThat(trial.causes()).extracting(count -> count.cause().key()).containsExactly("calls.caller");
-        assertThat(trial.verdicts()).contains(ClientProgress.cutShort());
+        assertThat(trial.verdicts())
+                .contains(Verdict.notChecked(
+                        ClientProgress.NAME, "not checked: the calling servers did not wait for the last answers"));
     }
 }

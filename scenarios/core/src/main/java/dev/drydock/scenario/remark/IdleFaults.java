@@ -76,10 +76,11 @@ final class IdleFaults implements RemarkRule {
             case WRITE_IN_PROGRESS ->
                 unless(
                         diskTakesTime(cluster.disk()),
-                        Remark.withoutEffect(
+                        new Remark(
                                 key + ".torn",
-                                "disks take no time, so no write is ever in progress",
-                                "set nodes.disk.sync, or remove the key"));
+                                "has no effect in a simulation: disks take no time, so no write is ever in progress",
+                                "set nodes.disk.sync, or remove the key",
+                                Remark.Kind.NO_EFFECT));
             case LATER_START ->
                 unless(
                         restarts(view, cluster),

@@ -15,7 +15,12 @@ final class LiveTrialPlans {
 
     /** The specification of a scenario with these additional lines. */
     static TrialSpec spec(String... lines) {
-        String text = "scenario: a test\nduration: 20s\n" + String.join("\n", lines) + "\n";
+        return lasting("20s", lines);
+    }
+
+    /** The same with another duration. */
+    static TrialSpec lasting(String duration, String... lines) {
+        String text = "scenario: a test\nduration: " + duration + "\n" + String.join("\n", lines) + "\n";
         try {
             return new ScenarioLoader(PROTOCOLS)
                     .load(new ScenarioText("test", text), List.of())

@@ -5,6 +5,7 @@ import dev.drydock.protocol.Message;
 import dev.drydock.protocol.NodeId;
 import dev.drydock.protocol.Protocol;
 import dev.drydock.protocol.TimerName;
+import dev.drydock.record.course.ClientProgress;
 import dev.drydock.record.course.GroupCondition;
 import dev.drydock.record.course.OperationCauses;
 import dev.drydock.record.course.OperationRules;
@@ -185,14 +186,11 @@ final class Cluster<S, M extends Message> {
 
     /** Returns one of the nodes that halted without a disk's fault, if the group lacks a majority only because of them. */
     Optional<SimNode<S, M>> haltedForNothing() {
-        boolean wouldRun = membership.majority(member -> {
-            SimNode<S, M> node = nodes.get(member.number() - 1);
-            return node.isRunning() || node.ownHalt().isPresent();
-        });
         return nodes.stream()
                 .filter(node -> node.ownHalt().isPresent())
                 .findFirst()
-                .filter(any -> wouldRun && !majorityRuns());
+                .filter(any -> ClientProgress.hasHalted(
+                        links, node -> nodes.get(node).ownHalt().isPresent()));
     }
 
     private Endpoints endpoints(boolean registry) {

@@ -11,7 +11,8 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Judges whether the clients of a simulated group made progress after the last fault.
+ * Asks {@link ClientProgress} about a simulated group, and adds what only simulations have: shards, and clients that do not
+ * keep trying.
  *
  * @param end when the load ended
  */
@@ -68,11 +69,8 @@ record ClusterProgress(ClusterSpec spec, Store<?, ?> store, long end) {
     private Optional<Verdict> failure(int shard) {
         Cluster<?, ?> group = store.groups.get(shard);
         Optional<Verdict> halted = group.haltedForNothing()
-                .map(node -> Verdict.broken(
-                        ClientProgress.NAME,
-                        "too few nodes run, because some halted although no disk had a fault; "
-                                + store.name(shard, node) + " says: "
-                                + node.ownHalt().orElseThrow()));
+                .map(node -> ClientProgress.halted(
+                        store.name(shard, node), node.ownHalt().orElseThrow()));
         if (halted.isPresent()
                 || store.recorder.answers == null
                 || isHindered(group)
@@ -87,17 +85,15 @@ record ClusterProgress(ClusterSpec spec, Store<?, ?> store, long end) {
     }
 
     private static boolean isHindered(Cluster<?, ?> group) {
-        return !group.majorityRuns() || group.network.isPartitioned();
+        return ClientProgress.isHindered(group.links, group.network.isPartitioned());
     }
 
     /**
      * Gives the group as long to recover as clients that keep trying would: those that do not lose operations during every
      * election.
      */
-    private Verdict withPatience(Verdict progress) {
-        if (progress.status() == Verdict.Status.BROKEN && store.clients.wereCutShort()) {
-            return ClientProgress.cutShort();
-        }
+    private Verdict withPatience(Verdict judged) {
+        Verdict progress = ClientProgress.unlessCutShort(judged, store.clients.wereCutShort());
         WorkloadSpec load = spec.workload().orElseThrow();
         boolean keepTrying = load.resendsTo(spec.group().protocol().provider()) && !load.stays();
         // Servers may stop calling early, as behind an open breaker.

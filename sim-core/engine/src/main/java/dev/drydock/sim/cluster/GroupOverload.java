@@ -31,10 +31,11 @@ record GroupOverload(ClusterSpec spec, Store<?, ?> store, List<FaultBand> faults
             store.causes.blameStorm();
         }
         LoadCourse load = store.causes.load;
-        boolean collapsed = load.endsCollapsed()
-                && (storm
-                        || Stream.concat(faults.stream(), spike.stream())
-                                .noneMatch(fault -> !stays(fault) && load.mayExplainCollapse(fault)));
+        boolean collapsed = load.endsCollapsed(
+                storm
+                        ? List.of()
+                        : Stream.concat(faults.stream(), spike.stream()).toList(),
+                end);
         boolean oneNodeDidAll = store.groups.size() == 1
                 && store.shown.destination.answeringNodes() == 1
                 && measures.getOrDefault(Measures.LOST_OPERATIONS, 1.0) == 0;

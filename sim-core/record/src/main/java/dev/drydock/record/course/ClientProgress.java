@@ -4,6 +4,7 @@ import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.Checks;
 import dev.drydock.record.Evidence;
 import dev.drydock.record.Verdict;
+import java.util.function.IntPredicate;
 
 /**
  * Checks that clients made progress again after the last fault. Without this check, a run in which nothing succeeds
@@ -46,9 +47,28 @@ public record ClientProgress(long lastDisturbance, boolean hindered, String dist
                 : Verdict.notChecked(NAME, "not checked: no operation was waiting" + since);
     }
 
-    /** Returns the verdict if the operation that was given up last was cut short by its server. */
-    public static Verdict cutShort() {
-        return Verdict.notChecked(NAME, "not checked: the calling servers did not wait for the last answers");
+    /** Returns true if no operation of this group has to succeed. */
+    public static boolean isHindered(Connectivity group, boolean hasCutLinks) {
+        return !group.majority(group::isRunning) || hasCutLinks;
+    }
+
+    /** Returns true if a group lacks a majority only because of nodes that halted although no disk had a fault. */
+    public static boolean hasHalted(Connectivity group, IntPredicate haltedItself) {
+        return !group.majority(group::isRunning) && group.majority(haltedItself.or(group::isRunning));
+    }
+
+    /** Returns the verdict on a group that {@link #hasHalted}, with the reason that one of those nodes gave. */
+    public static Verdict halted(String node, String reason) {
+        return Verdict.broken(
+                NAME,
+                "too few nodes run, because some halted although no disk had a fault; " + node + " says: " + reason);
+    }
+
+    /** Withdraws a failure if the operation that was given up last was cut short by its server. */
+    public static Verdict unlessCutShort(Verdict progress, boolean cutShort) {
+        return cutShort && progress.status() == Verdict.Status.BROKEN
+                ? Verdict.notChecked(NAME, "not checked: the calling servers did not wait for the last answers")
+                : progress;
     }
 
     /** Says that operations of a kind were given up after the last answer to one. */

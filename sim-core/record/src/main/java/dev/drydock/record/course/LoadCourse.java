@@ -2,6 +2,8 @@ package dev.drydock.record.course;
 
 import dev.drydock.record.FaultBand;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -38,6 +40,8 @@ public final class LoadCourse {
     /** The time that late operations spent on overload, minus their other time. */
     private double queueingLead;
 
+    private Predicate<OperationCause> isOverload = OperationCause::isOverload;
+
     LoadCourse(Window window, int shards) {
         part = window.endNanos() / PARTS + 1;
         lateFrom = Math.max(window.warmupNanos(), window.endNanos() / 4 * 3);
@@ -45,6 +49,11 @@ public final class LoadCourse {
         late = new long[shards];
         lateLost = new long[shards];
         lateOverloaded = new long[shards];
+    }
+
+    /** Sets which losses count as overload, for a run that cannot see the queues of its nodes. */
+    public void countAsOverload(Predicate<OperationCause> test) {
+        isOverload = test;
     }
 
     /** Counts an operation that begins. */
@@ -56,7 +65,7 @@ public final class LoadCourse {
 
     void lost(int shard, long began, OperationCause cause, int resends) {
         lateLost[shard] += began >= lateFrom ? 1 : 0;
-        if (cause.isOverload()) {
+        if (isOverload.test(cause)) {
             lateOverloaded[shard] += began >= lateFrom ? 1 : 0;
             lost[partOf(began)]++;
             resendsOfLost[partOf(began)] += resends;
@@ -75,7 +84,7 @@ public final class LoadCourse {
     }
 
     /** Returns true if the losses began with a passing fault, and a usable load could still be working off its backlog at the end. */
-    public boolean mayExplainCollapse(FaultBand fault) {
+    private boolean mayExplainCollapse(FaultBand fault) {
         int first = partOf(fault.fromNanos());
         double drained = (double) fault.fromNanos() + (double) (fault.untilNanos() - fault.fromNanos()) / (1 - USABLE);
         return partOf(fault.untilNanos()) >= PARTS / 2
@@ -105,10 +114,11 @@ public final class LoadCourse {
         return Arrays.stream(resendsOfLost).sum() > 0;
     }
 
-    /** Returns true if a shard lost nearly all operations of the last quarter of the load, most of them to overload. */
-    public boolean endsCollapsed() {
+    /** Returns true if a shard lost nearly all operations of the last quarter of the load, most of them to overload, and no passing fault explains that. */
+    public boolean endsCollapsed(List<FaultBand> faults, long end) {
         return IntStream.range(0, late.length)
-                .anyMatch(shard -> endsFailing(shard) && 2 * lateOverloaded[shard] > lateLost[shard]);
+                        .anyMatch(shard -> endsFailing(shard) && 2 * lateOverloaded[shard] > lateLost[shard])
+                && faults.stream().noneMatch(fault -> fault.untilNanos() < end && mayExplainCollapse(fault));
     }
 
     /** Returns true if this shard lost nearly all of them, for whatever reason. */
