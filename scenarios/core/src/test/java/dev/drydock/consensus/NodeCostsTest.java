@@ -92,6 +92,16 @@ class NodeCostsTest {
         assertThat(run(costs).get("write.p50") / 1e3).isCloseTo(micros, withinPercentage(1));
     }
 
+    @Test
+    void aSlowdownThatIsOverCostsNoMoreEvents() {
+        String costs = "nodes.cpu={ perRequest: 50us, perMessage: 50us }";
+        Result healthy = run(costs);
+        Result slowed = run(costs, "faults=[{ at: 10ms, slow: all, factor: 3, for: 30ms }]");
+
+        assertThat(slowed.record().events()).isCloseTo(healthy.record().events(), withinPercentage(3));
+        assertThat(slowed.get("write.p50")).isEqualTo(healthy.get("write.p50"));
+    }
+
     /** The work for one write, at the busiest node or on the shared cores, is the time between two writes. */
     @ParameterizedTest
     @Tag("simulation")

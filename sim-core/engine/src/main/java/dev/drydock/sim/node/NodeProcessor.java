@@ -15,7 +15,7 @@ import java.util.Optional;
  * handled after 6 ms. But only a snapshot blocks, which also holds back timers and replies.
  *
  * <p>Work is timed by the clock of the simulation, or by that of a {@link NodeThread} if the node is in a container
- * or has been slowed or frozen. That clock counts work done, so a change of speed applies to all that is left.
+ * or is slowed or frozen. That clock counts work done, so a change of speed applies to all that is left.
  */
 final class NodeProcessor {
     /** Nothing goes ahead of more messages than this, so that an overloaded node gains no capacity by it. */
