@@ -70,21 +70,29 @@ public final class Steps {
         return new Levels(logs, splits).strongerThan(STEP * rarer, FastMath.log1p(margin));
     }
 
-    /**
-     * Returns true if values without a step may hide one: they are few and far apart, or the newest two are beyond all of
-     * the level before them.
-     */
-    public static boolean mayHide(double[] values, double margin) {
-        if (values.length <= 3 * SHORTEST && StatUtils.max(values) > (1 + 3 * margin) * StatUtils.min(values)) {
-            return true;
+    /** Returns true if there may be further steps: the newest level is short and uneven, or an end of any level stands out. */
+    public static boolean mayHide(double[] values, List<Step> steps, double margin) {
+        double[] level = values;
+        for (int i = 0; i <= steps.size(); i++) {
+            int until = i < steps.size() ? steps.get(i).at() : values.length;
+            level = Arrays.copyOfRange(values, i == 0 ? 0 : steps.get(i - 1).at(), until);
+            int rest = level.length - SHORTEST + 1;
+            int near = Math.min(rest, ENOUGH_FOR_RANKS);
+            if (rest >= SHORTEST
+                    && (standsOut(level[0], level[1], level, SHORTEST - 1, near, margin)
+                            || standsOut(values[until - 1], values[until - 2], level, rest - near, near, margin))) {
+                return true;
+            }
         }
-        int level = values.length - SHORTEST + 1;
-        if (level < SHORTEST) {
-            return false;
-        }
-        double[] before = Arrays.copyOfRange(values, Math.max(0, level - ENOUGH_FOR_RANKS), level);
-        return StatUtils.min(values, values.length - 2, 2) > (1 + margin) * StatUtils.max(before)
-                || (1 + margin) * StatUtils.max(values, values.length - 2, 2) < StatUtils.min(before);
+        return level.length <= 3 * SHORTEST && StatUtils.max(level) > (1 + 3 * margin) * StatUtils.min(level);
+    }
+
+    /** Returns true if the value at an end is far beyond a part of its level, or beyond it together with its neighbour. */
+    private static boolean standsOut(double end, double next, double[] level, int from, int length, double margin) {
+        double low = StatUtils.min(level, from, length);
+        double high = StatUtils.max(level, from, length);
+        return Math.max(end / high, low / end) > 1 + 3 * margin
+                || Math.max(Math.min(end, next) / high, low / Math.max(end, next)) > 1 + margin;
     }
 
     /** Returns the probability of such a difference by chance. Few values need a t-test, which sees how far apart they are. */

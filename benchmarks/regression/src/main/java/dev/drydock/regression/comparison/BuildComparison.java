@@ -1,5 +1,6 @@
 package dev.drydock.regression.comparison;
 
+import dev.drydock.protocol.text.ListText;
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.BrokenBenchmark;
 import dev.drydock.regression.BuildVerdict;
@@ -20,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Compares two builds, benchmark by benchmark. Each benchmark is measured in pairs of processes until the decision rule
@@ -46,6 +48,7 @@ public final class BuildComparison {
     private final Measuring measuring;
     private final ComparisonOrigin origin;
     private final Function<ComparedBenchmark, List<String>> reasons;
+    private final List<String> notes = new ArrayList<>();
     private final CountDownLatch stop = new CountDownLatch(1);
 
     /** Creates the measurement of a benchmark. */
@@ -86,6 +89,9 @@ public final class BuildComparison {
             Map<String, Double> counts = new HashMap<>();
             result.counts().forEach((name, count) -> counts.put(name, count.after()));
             before.put(result.benchmark(), counts);
+            if (!jdk(result.machine()).equals(jdk(origin.machine()))) {
+                notes.add("warning: the saved counts are from another version of Java, which may allocate differently");
+            }
         }
         List<Benchmark> common =
                 race.benchmarks().stream().filter(before::containsKey).toList();
@@ -99,6 +105,22 @@ public final class BuildComparison {
                 new CountMeasurement(race, benchmark, number, before.get(benchmark), progress);
         this.origin = origin;
         this.reasons = any -> List.of();
+        note("no saved counts: ", unmatched.stream());
+        note(
+                "saved, but removed or not selected: ",
+                saved.stream().map(ComparedBenchmark::benchmark).filter(each -> !common.contains(each)));
+    }
+
+    private static String jdk(String machine) {
+        return machine.replaceFirst(".*JDK (\\d+).*", "$1");
+    }
+
+    private void note(String start, Stream<Benchmark> some) {
+        List<String> names = some.map(each -> each.name() + (each.params().isEmpty() ? "" : " " + each.params()))
+                .toList();
+        if (!names.isEmpty()) {
+            notes.add(start + ListText.first(names, 5, ", "));
+        }
     }
 
     /** The builds and the machine. */
@@ -123,7 +145,7 @@ public final class BuildComparison {
 
     /** Notes for the user, such as benchmarks that only one build has; the list can grow during the measurement. */
     public List<String> notes() {
-        return race.notes();
+        return Stream.concat(notes.stream().distinct(), race.notes().stream()).toList();
     }
 
     /** Compares all benchmarks, as far as the budget allows; continues after one that fails. */

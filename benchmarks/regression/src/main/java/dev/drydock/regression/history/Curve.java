@@ -50,8 +50,12 @@ public record Curve(
         return points.get(step.at());
     }
 
-    /** Last measurement at a step's old level. */
+    /** Last measurement at a step's old level, of another build if there is one. */
     public Point before(Step step) {
-        return points.get(step.at() - 1);
+        int at = step.at() - 1;
+        while (at > 0 && points.get(at).build().equals(since(step).build())) {
+            at--;
+        }
+        return points.get(at);
     }
 }

@@ -6,9 +6,11 @@ import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.history.Curve.Point;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Converts measurements that each compare two builds to a common scale. A build's level is that of the older build it
@@ -23,15 +25,22 @@ final class Levels {
     private final Map<String, List<Point>> points = new LinkedHashMap<>();
 
     private final Map<String, List<Double>> confirmed = new HashMap<>();
+    private final Set<String> provisional = new HashSet<>();
 
     /** @param unclear the factor in the value that comes from unclear comparisons */
     private record Level(String reference, double value, double unclear) {}
 
-    /** Adds a change of time. Later builds also inherit an unclear one, if it exceeds the margin. */
+    /** Adds a change of time. Later builds inherit any that exceeds the margin; an unclear one until it is measured again. */
     void addTime(String oldBuild, String newBuild, String at, Change time, double margin) {
         Level old = levels.computeIfAbsent(oldBuild, build -> new Level(build, 1, 1));
+        if (provisional.remove(newBuild)) {
+            levels.remove(newBuild);
+        }
+        if (time.verdict() == BuildVerdict.UNCLEAR && !levels.containsKey(newBuild)) {
+            provisional.add(newBuild);
+        }
         double ratio = 1 + time.value();
-        boolean large = time.verdict() == BuildVerdict.UNCLEAR && Math.abs(time.value()) > margin;
+        boolean large = Math.abs(time.value()) > margin;
         boolean changed = large || time.verdict() == BuildVerdict.SLOWER || time.verdict() == BuildVerdict.FASTER;
         double unclear = large && time.low() <= 0 && time.high() >= 0 ? ratio : 1;
         add(old, new Point(newBuild, at, old.value * ratio), changed, unclear);

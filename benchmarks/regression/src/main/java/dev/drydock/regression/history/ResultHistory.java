@@ -10,7 +10,6 @@ import dev.drydock.stats.Steps;
 import dev.drydock.stats.Steps.Step;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -59,15 +58,13 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
         List<Step> steps = isTime
                 ? NoisySteps.ofTimes(values, margin)
                 : CountSteps.of(values, CountSteps.tolerance(line.benchmark, line.quantity));
-        double[] last =
-                Arrays.copyOfRange(values, steps.isEmpty() ? 0 : steps.getLast().at(), values.length);
         return new Curve(
                 line.benchmark,
                 line.quantity,
                 line.reference,
                 line.points,
                 steps,
-                isTime && (unclear || Steps.mayHide(last, margin)));
+                isTime && (unclear || Steps.mayHide(values, steps, margin)));
     }
 
     /** A curve without its steps. */

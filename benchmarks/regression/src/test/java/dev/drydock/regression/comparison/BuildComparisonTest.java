@@ -283,6 +283,18 @@ class BuildComparisonTest {
         assertThat(race.measured).containsExactly("a", "b", "b", "b");
     }
 
+    @Test
+    void whatSavedCountsCannotTellIsNamed() {
+        race.with("a", SAME).with("c", SAME);
+        List<ComparedBenchmark> saved = List.of(saved("a", 100, 7), saved("b", 100, 7));
+
+        assertThat(new BuildComparison(race, shard, saved, new ComparisonOrigin("old", "new", "Xeon, JDK 21.0.9"))
+                        .notes())
+                .containsExactly("no saved counts: c", "saved, but removed or not selected: b");
+        assertThat(new BuildComparison(race, shard, saved, new ComparisonOrigin("old", "new", "EPYC, JDK 25")).notes())
+                .anyMatch(note -> note.contains("another version of Java"));
+    }
+
     private static ComparedBenchmark saved(String name, double bytes, double events) {
         return new ComparedBenchmark(
                 new Benchmark(name, "avgt", new TreeMap<>()),
@@ -294,7 +306,7 @@ class BuildComparisonTest {
                 "old",
                 1,
                 "",
-                "",
+                "EPYC, JDK 21.0.4",
                 Optional.empty(),
                 new TreeMap<>());
     }

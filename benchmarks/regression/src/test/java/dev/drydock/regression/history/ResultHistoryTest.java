@@ -186,6 +186,43 @@ class ResultHistoryTest {
         }
     }
 
+    /** Whatever the verdict of the change, and whatever an unclear first attempt measured. */
+    @Test
+    void aChainHasTheTrueSteps() throws Exception {
+        for (BuildVerdict verdict : List.of(BuildVerdict.SLOWER, BuildVerdict.OTHER_WORK, BuildVerdict.NO_DIFFERENCE)) {
+            for (int unclear : new int[] {-1, 8, 16}) {
+                lines.clear();
+                for (int i = 0; i < 30; i++) {
+                    if (i == unclear) {
+                        time("c" + i, "c" + (i + 1), i == 8 ? 0.01 : 0.1, BuildVerdict.UNCLEAR);
+                    }
+                    time("c" + i, "c" + (i + 1), i == 8 ? 0.2 : 0, i == 8 ? verdict : BuildVerdict.NO_DIFFERENCE);
+                }
+
+                Curve curve = only(history());
+                assertThat(curve.steps())
+                        .as("%s, unclear at %d", verdict, unclear)
+                        .extracting(step -> curve.before(step).build() + ".."
+                                + curve.since(step).build())
+                        .containsExactly("c8..c9");
+            }
+        }
+    }
+
+    @Test
+    void aSlowdownAtAnyPlaceIsAStepOrLeavesTheCurveUnsettled() throws Exception {
+        for (int at = 1; at < 40; at++) {
+            lines.clear();
+            for (int i = 0; i < 40; i++) {
+                time("v1", "c" + i, (i < at ? 1 : 1.3) * (i < 20 ? 1 : 2) + 0.002 * (i % 3) - 1);
+            }
+
+            Curve curve = only(history());
+            boolean found = curve.steps().stream().map(Step::at).toList().containsAll(List.of(at, 20));
+            assertThat(curve.unsettled()).as("at %d: %s", at, curve.steps()).isEqualTo(!found);
+        }
+    }
+
     /** Each build is compared with any earlier one; the oracle compares the true counts of neighbours. */
     @Test
     @Tag("simulation")
@@ -310,6 +347,10 @@ class ResultHistoryTest {
         BuildVerdict verdict = Math.abs(change) < MARGIN
                 ? BuildVerdict.NO_DIFFERENCE
                 : change > 0 ? BuildVerdict.SLOWER : BuildVerdict.FASTER;
+        time(oldBuild, newBuild, change, verdict);
+    }
+
+    private void time(String oldBuild, String newBuild, double change, BuildVerdict verdict) {
         add(
                 oldBuild,
                 newBuild,

@@ -72,7 +72,7 @@ public final class BenchCommand implements Callable<Integer> {
     private static final Set<String> COMPARING =
             Set.of("--margin", "--strict", "--save", "--json", "--no-profile", "--budget", "--shard");
 
-    private static final Set<String> WITH_HISTORY = Set.of("--history", "--margin", "--json");
+    private static final Set<String> WITH_HISTORY = Set.of("--history", "--margin", "--json", "--full");
 
     /** JMH flags that print information and exit. */
     private static final String[] QUESTIONS = {"l", "lp", "lprof", "lrf"};

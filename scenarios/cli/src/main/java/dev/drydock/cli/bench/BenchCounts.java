@@ -144,9 +144,9 @@ final class BenchCounts {
     }
 
     private CountsCheck checkOn(int jdk) {
-        if (accept && accepted.jdk() != jdk && !accepted.all().isEmpty() && !isWholeFile()) {
+        if (accept && accepted.jdk() != jdk && !accepted.all().isEmpty() && (!isWholeFile() || flags.has("e"))) {
             throw new InputException(file + " has counts for JDK " + accepted.jdk() + ", and this is JDK " + jdk
-                    + ": remove the pattern to accept all counts again");
+                    + ": remove the pattern or -e to accept all counts again");
         }
         return new CountsCheck(accept ? accepted : accepted.comparableOn(jdk), accept);
     }
@@ -204,7 +204,7 @@ final class BenchCounts {
             }
         }
         // With -e or -p, benchmarks missing from the results may still exist.
-        if (wholeFile || !flags.has("e", "p")) {
+        if (!flags.has("e") && (wholeFile || !flags.has("p"))) {
             methods.stream()
                     .filter(each -> !there.contains(each.benchmark()))
                     .filter(each -> patterns.isEmpty()

@@ -103,7 +103,7 @@ record CheckedRegisters(RecordedHistory recorded, CheckOptions options, Recorded
     public List<String> notes() {
         List<String> notes = new ArrayList<>();
         if (inferred) {
-            notes.add("The operations have keys, so each key is checked separately, as with --model kv.");
+            notes.add("The operations have keys, so each key is a register of its own, as with --model kv.");
         }
         if (recorded.versioned()) {
             notes.add("The values are pairs [version value]; the versions are not checked.");

@@ -142,7 +142,7 @@ public class BenchHistoryTest {
 
     @Test
     void theOptionMeasuresNothing() {
-        Done done = Done.drydock("bench", "MapStep", "--history", file.toString(), "--margin", "12%");
+        Done done = Done.drydock("bench", "MapStep", "--history", file.toString(), "--margin", "12%", "--full");
         assertThat(done.status()).isEqualTo(Exit.OK);
         assertThat(done.out()).contains("40 results of 1 benchmark").doesNotContain("slower by");
 

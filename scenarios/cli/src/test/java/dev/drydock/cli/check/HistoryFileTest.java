@@ -40,7 +40,7 @@ class HistoryFileTest {
         Checked misjudged = open(keyed, "register").history();
         assertThat(misjudged.model()).isEqualTo("kv");
         assertThat(misjudged.notes())
-                .contains("The operations have keys, so each key is checked separately, as with --model kv.");
+                .contains("The operations have keys, so each key is a register of its own, as with --model kv.");
     }
 
     @Test
