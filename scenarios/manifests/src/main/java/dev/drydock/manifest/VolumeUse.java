@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds out when two pods need the same volume at once. */
 public final class VolumeUse {
@@ -34,11 +34,10 @@ public final class VolumeUse {
         return terms(workload).namespace() + "/" + claim.name();
     }
 
-    /** Returns the first other workload that uses the claim of a workload. */
-    public Optional<WorkloadSpec> other(WorkloadSpec workload, Claim claim) {
+    /** Returns the other workloads that use the claim of a workload. */
+    public Stream<WorkloadSpec> others(WorkloadSpec workload, Claim claim) {
         return users.getOrDefault(key(workload, claim), List.of()).stream()
-                .filter(each -> !each.name().equals(workload.name()))
-                .findFirst();
+                .filter(each -> !each.name().equals(workload.name()));
     }
 
     /** True if a workload has several pods, or its autoscaler can create them. */
@@ -61,7 +60,7 @@ public final class VolumeUse {
 
     /** Returns what is at stake if a claim attaches to one machine and is ignored. */
     public Omission omission(String what, WorkloadSpec workload, Claim claim) {
-        if (hasSeveralPods(workload) || other(workload, claim).isPresent()) {
+        if (hasSeveralPods(workload) || others(workload, claim).findAny().isPresent()) {
             return new Omission(what, "keep pods from starting", Concern.PODS);
         }
         return startsFirst(workload)

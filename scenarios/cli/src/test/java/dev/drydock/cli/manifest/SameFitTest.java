@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.cli.Done;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,11 @@ class SameFitTest {
     private static final int CASES = Integer.getInteger("drydock.fits", 16);
     private static final String TAINT = "taints: [{key: k, effect: NoSchedule}]";
     private static final String OWN = "labelSelector: {matchLabels: {app: web}}, topologyKey: kubernetes.io/hostname";
+    private static final String APART =
+            "affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{%s}]}}";
+    private static final String CLAIM = object(
+            "v1", "PersistentVolumeClaim", "accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}");
+    private static final String VOLUME = "volumes: [{name: d, persistentVolumeClaim: {claimName: team}}]";
     private static final String MACHINES = " --machines 3,cpu=4,memory=8GiB";
     private static final String BRIEFLY = " --trials 1 --no-cure";
 
@@ -104,8 +110,7 @@ class SameFitTest {
                             any("", "tolerations: [{key: k, operator: Exists}]"),
                             any(
                                     "",
-                                    "affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{"
-                                            + OWN + "}]}}",
+                                    APART.formatted(OWN),
                                     "topologySpreadConstraints: [{maxSkew: 1, whenUnsatisfiable: DoNotSchedule, " + OWN
                                             + "}]"));
             Path file = files.write("a.yaml", text);
@@ -151,21 +156,82 @@ class SameFitTest {
 
     @Test
     void aVolumeIsSharedOnlyIfASecondNodeTakesItsPods() throws IOException {
-        String text = node(1, "ssd", "")
-                + object(
-                        "v1",
-                        "PersistentVolumeClaim",
-                        "accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}")
-                + pods(
-                        2,
-                        "1",
-                        "nodeSelector: {disk: ssd}",
-                        "volumes: [{name: d, persistentVolumeClaim: {claimName: team}}]");
+        String text = node(1, "ssd", "") + CLAIM + pods(2, "1", "nodeSelector: {disk: ssd}", VOLUME);
         for (String second : List.of(node(2, "ssd", TAINT), node(2, "hdd", ""), node(2, "ssd", ""))) {
             Path file = files.write("a.yaml", text + second);
             assertThat(run("lint", file).out().contains("volume-shared"))
                     .as(second)
                     .isEqualTo(run("place --policy kubernetes", file).status() == 1);
+        }
+    }
+
+    @Test
+    void workloadsShareAVolumeOnlyOnOneNode() throws IOException {
+        String first = "nodeSelector: {disk: ssd}";
+        for (String other : List.of(first, "nodeSelector: {disk: hdd}", "")) {
+            for (String cores : List.of("1", "3")) {
+                String text = node(1, "ssd", "")
+                        + node(2, "hdd", "")
+                        + CLAIM
+                        + pods(1, cores, first, VOLUME)
+                        + pods(1, "2", other, VOLUME).replace("web", "job");
+                Path file = files.write("a.yaml", text);
+                String lint = run("lint", file).out();
+                assertThat(lint.contains("volume-shared") || lint.contains("does-not-fit"))
+                        .as(text)
+                        .isEqualTo(run("place --policy kubernetes", file).status() == 1);
+            }
+        }
+    }
+
+    @Test
+    void theLossOfAMachineIsPredictedAsItIsSimulated() throws IOException {
+        String nodes = node(1, "ssd", "") + node(2, "ssd", "") + CLAIM;
+        String blast = "place --blast --trials 1 --policy ";
+        String tolerates = "tolerations: [{operator: Exists, effect: NoExecute%s}]";
+        for (List<String> row : List.of(
+                List.of(tolerates.formatted(", tolerationSeconds: 10"), "41.0 to 56.0 s +[45]\\d\\."),
+                List.of(tolerates.formatted(""), "web not replaced *\n"),
+                List.of(VOLUME, "web not replaced *\n"),
+                List.of(
+                        APART.formatted(OWN.replace("kubernetes.io/hostname", "disk")),
+                        "if there is space +not within"))) {
+            Path file = files.write("a.yaml", nodes + pods(1, "1", row.getFirst()));
+            assertThat(run(blast + "kubernetes", file).out()).containsPattern(row.getLast());
+        }
+        Path stack = files.write("a.yaml", "services: {web: {image: w, deploy: {restart_policy: {condition: none}}}}");
+        assertThat(run(blast + "swarm", stack).out()).contains("web not replaced");
+    }
+
+    @Test
+    void avoidingOtherPodsDoesNotLimitReplicasUnderSwarm() throws IOException {
+        for (String app : List.of("web", "db")) {
+            Path file = files.write("a.yaml", pods(4, "1", APART.formatted(OWN.replace("web", app))));
+            assertThat(run("place --policy swarm", file).status())
+                    .isEqualTo(run("place --policy kubernetes", file).status());
+        }
+    }
+
+    @Test
+    void allAgreeOnWhetherFilesAreForSwarm() throws IOException {
+        for (List<String> row : List.of(
+                List.of("compose", "image: w", ""),
+                List.of("compose", "build: ., deploy: {mode: global}", ""),
+                List.of("swarm", "image: w, deploy: {placement: {max_replicas_per_node: 1}}", ""),
+                List.of("swarm", "build: .", "image: w, deploy: {mode: global}"))) {
+            Path base = files.write("a.yaml", "services: {web: {restart: 'no', " + row.get(1) + "}}");
+            Path more = files.write("b.yaml", "services: {web: {" + row.get(2) + "}}");
+            Path scenario = base.resolveSibling("scenario.yaml");
+            boolean swarm = row.getFirst().equals("swarm");
+            Files.deleteIfExists(scenario);
+            run("import --scenario", scenario, base, more);
+            assertThat(scenario).content().contains("orchestrator: " + row.getFirst());
+            assertThat(run("lint", base, more).out().contains("restart-no-under-swarm"))
+                    .as("%s", row)
+                    .isEqualTo(swarm);
+            assertThat(run("place", base, more).out().contains("docker compose runs"))
+                    .as("%s", row)
+                    .isEqualTo(!swarm);
         }
     }
 

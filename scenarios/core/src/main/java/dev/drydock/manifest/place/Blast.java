@@ -21,7 +21,7 @@ import java.util.OptionalLong;
  * Losses if a failure domain fails, and how long they last.
  *
  * @param predicted range of seconds until replaced replicas serve again; empty if nothing lost is replaced
- * @param stays workloads whose lost replicas are not replaced until the machines return
+ * @param stays workloads whose lost replicas are not replaced while the machines are down
  * @param simulated seconds until every workload has fully recovered, over the trials in which that happened
  * @param quorum seconds without a majority, likewise; empty if no group loses its quorum
  * @param trials number of trials
@@ -59,7 +59,7 @@ record Blast(
                     stays.add(workload.name());
                 }
             }
-            boolean tried = all.size() < simulate && loss.replicas() > 0 && trials > 0;
+            boolean tried = all.size() < simulate && predicted.isPresent() && trials > 0;
             all.add(
                     tried
                             ? simulated(loss, predicted, stays, deployment, trials)

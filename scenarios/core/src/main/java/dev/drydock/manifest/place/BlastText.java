@@ -71,7 +71,7 @@ final class BlastText {
                 .ifPresent(
                         span -> parts.add(span(span) + (blast.loss().unplaceable() > 0 ? " if there is space" : "")));
         if (!blast.stays().isEmpty()) {
-            parts.add(String.join(", ", blast.stays()) + " until it returns");
+            parts.add(String.join(", ", blast.stays()) + " not replaced");
         }
         return parts.isEmpty() ? "-" : String.join("; ", parts);
     }

@@ -6,7 +6,7 @@ import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.Omission;
 import dev.drydock.manifest.Target;
 import dev.drydock.manifest.files.Manifests;
-import dev.drydock.manifest.scenario.ImportedScenario;
+import dev.drydock.manifest.lint.Swarms;
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
 import dev.drydock.orchestrator.swarm.SwarmPlacement;
 import dev.drydock.protocol.InputException;
@@ -259,7 +259,7 @@ public record PlaceInput(
                 input.cases(),
                 input.lacking(),
                 kubernetes ? REQUESTS : "deploy.resources.reservations",
-                !kubernetes && imported.workloads().stream().noneMatch(ImportedScenario::isForSwarm),
+                !kubernetes && !Swarms.isFor(imported, files, 0),
                 omissions,
                 Optional.of(imported));
     }

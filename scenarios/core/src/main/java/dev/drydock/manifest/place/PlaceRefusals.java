@@ -53,7 +53,7 @@ final class PlaceRefusals {
         return terms.claims().stream()
                 .filter(Claim::attaches)
                 .filter(claim -> VolumeUse.hasSeveralPods(workload)
-                        || volumes.other(workload, claim).isPresent())
+                        || volumes.others(workload, claim).findAny().isPresent())
                 .findFirst()
                 .map(claim -> (claim.onePod() ? "Only one pod" : "Only pods on one machine") + " can use "
                         + claim.described());

@@ -3,15 +3,12 @@ package dev.drydock.manifest.scenario;
 import dev.drydock.manifest.ImportOptions;
 import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.Imported.Origin;
+import dev.drydock.manifest.lint.Swarms;
 import dev.drydock.record.course.Completeness;
 import dev.drydock.scenario.form.Quantity;
 import dev.drydock.scenario.text.YamlPrinter;
 import dev.drydock.sim.container.ContainerSpec;
 import dev.drydock.sim.container.ImageSpec;
-import dev.drydock.sim.orchestration.Dependency.Condition;
-import dev.drydock.sim.orchestration.SwarmTerms;
-import dev.drydock.sim.orchestration.WorkloadSpec;
-import dev.drydock.sim.orchestration.WorkloadSpec.Kind;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,7 +28,7 @@ public final class ImportedScenario {
      * @param out where the scenario will be written; paths in it are relative to that
      */
     public static String text(Imported imported, List<Path> files, Path out, ImportOptions options) {
-        String orchestrator = orchestrator(imported);
+        String orchestrator = orchestrator(imported, files);
         PlannedUpdates updates = new PlannedUpdates(imported);
         Map<String, Object> scenario = new LinkedHashMap<>();
         scenario.put("scenario", title(files));
@@ -95,33 +92,13 @@ public final class ImportedScenario {
                 .toList();
     }
 
-    /**
-     * Chooses Compose if every service is a single container without placement constraints, or waits for others; Swarm
-     * if a file asks for more.
-     */
-    private static String orchestrator(Imported imported) {
+    /** Assumes several machines if a service has several replicas. */
+    private static String orchestrator(Imported imported, List<Path> files) {
         if (imported.origin() == Origin.KUBERNETES) {
             return "kubernetes";
         }
-        // docker stack deploy rejects conditions under depends_on.
-        boolean waits = imported.workloads().stream()
-                .flatMap(each -> each.dependsOn().stream())
-                .anyMatch(each -> each.condition() != Condition.STARTED);
-        boolean one = imported.workloads().stream().allMatch(ImportedScenario::isSingle);
-        return waits || one ? "compose" : "swarm";
-    }
-
-    private static boolean isSingle(WorkloadSpec workload) {
-        return workload.replicas() <= 1 && !isForSwarm(workload);
-    }
-
-    /** Returns true if a service has settings that only Swarm supports. */
-    public static boolean isForSwarm(WorkloadSpec workload) {
-        SwarmTerms terms = workload.swarm().orElse(SwarmTerms.DEFAULT);
-        return workload.kind() != Kind.REPLICATED
-                || !terms.constraints().isEmpty()
-                || !terms.spreadOver().isEmpty()
-                || !terms.update().equals(SwarmTerms.Update.DEFAULT);
+        boolean replicated = imported.workloads().stream().anyMatch(each -> each.replicas() > 1);
+        return Swarms.isFor(imported, files, replicated ? SEVERAL : 0) ? "swarm" : "compose";
     }
 
     private static Map<String, Object> nodes(

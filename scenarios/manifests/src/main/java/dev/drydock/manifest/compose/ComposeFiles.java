@@ -45,9 +45,9 @@ public final class ComposeFiles {
                 .orElse(List.of());
     }
 
-    /** True if {@code docker stack deploy} accepts a key of a service; it rejects files with other keys. */
+    /** True if {@code docker stack deploy} accepts a key of a service, once it is in its right place. */
     public static boolean isKeyOfStacks(String key) {
-        return key.startsWith("x-") || StackKeys.knows("service", key);
+        return key.startsWith("x-") || StackKeys.knows("service", key) || MisplacedKeys.belongsUnderDeploy(key);
     }
 
     /** The profiles of the options, or else those of {@code COMPOSE_PROFILES} (compose-go, WithDefaultProfiles). */

@@ -58,6 +58,10 @@ final class MisplacedKeys {
         return split;
     }
 
+    static boolean belongsUnderDeploy(String key) {
+        return PLACES.getOrDefault(List.of(key), "").startsWith("deploy.");
+    }
+
     /** Returns the service with every key in its place; a key that is already in the right place takes precedence. */
     Tree.Keys put(Tree.Keys service, String path) {
         Tree.Keys now = service;

@@ -9,6 +9,7 @@ import dev.drydock.scenario.text.YamlValue;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -39,6 +40,7 @@ final class KeyLocations {
     private final Map<String, Found> services = new HashMap<>();
 
     private boolean overlay;
+    private final Set<String> withImage = new HashSet<>();
     /** Cached results of searches, by workload and kind of object. */
     private final Map<String, Optional<Found>> known = new HashMap<>();
 
@@ -91,6 +93,7 @@ final class KeyLocations {
             // The first format of Compose has its services at the top level.
             YamlValue all = value.under("services").orElse(value);
             Map<String, TextPosition> places = all.places();
+            all.entries().forEach((name, service) -> service.under("image").ifPresent(any -> withImage.add(name)));
             all.entries()
                     .forEach((name, service) ->
                             services.putIfAbsent(name, new Found(file, service, places.get(name), "", name)));
@@ -112,6 +115,11 @@ final class KeyLocations {
     /** True if a Compose file has a network that connects machines. */
     boolean hasOverlay() {
         return overlay;
+    }
+
+    /** True if any of the files names an image for a service. */
+    boolean hasImage(WorkloadSpec service) {
+        return withImage.contains(service.name()) || isSet(service, "image");
     }
 
     /** The top-level keys of a workload. */

@@ -1,6 +1,6 @@
 package dev.drydock.manifest.lint;
 
-import dev.drydock.orchestrator.kube.scheduling.Labels;
+import dev.drydock.orchestrator.placement.Selectors;
 import dev.drydock.orchestrator.swarm.scheduling.Constraint;
 import dev.drydock.sim.orchestration.HostPorts;
 import dev.drydock.sim.orchestration.KubeTerms;
@@ -27,10 +27,10 @@ final class ReplicaSpread {
         workload.kube().ifPresent(terms -> {
             terms.spreads().forEach(each -> keys.add(each.topologyKey()));
             terms.affinity().requiredApart().stream()
-                    .filter(each -> Labels.select(each, workload, workload))
+                    .filter(each -> Selectors.selectsItself(each, workload))
                     .forEach(each -> keys.add(each.topologyKey()));
             terms.affinity().preferredApart().stream()
-                    .filter(each -> Labels.select(each, workload, workload))
+                    .filter(each -> Selectors.selectsItself(each, workload))
                     .forEach(each -> keys.add(each.topologyKey()));
         });
         if (workload.kube().isEmpty()) {

@@ -1,13 +1,18 @@
 package dev.drydock.manifest.lint;
 
+import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.compose.ComposeFiles;
+import dev.drydock.manifest.files.Manifests;
+import dev.drydock.scenario.text.ScenarioText;
+import dev.drydock.sim.orchestration.Dependency.Condition;
+import dev.drydock.sim.orchestration.SwarmTerms;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
 /** Recognises Compose files that are written for Swarm; most are for {@code docker compose}. */
-final class Swarms {
+public final class Swarms {
     /** Keys that only Swarm uses, including those that are often misplaced outside {@code deploy}. */
     private static final List<String> KEYS = List.of(
             "deploy/mode",
@@ -20,6 +25,14 @@ final class Swarms {
 
     private Swarms() {}
 
+    /** The same judgement as lint's, for other commands. */
+    public static boolean isFor(Imported imported, List<Path> files, int machines) {
+        List<ScenarioText> texts = files.stream()
+                .map(file -> ScenarioText.read(file, Manifests.LARGEST_BYTES))
+                .toList();
+        return isFor(imported.workloads(), new KeyLocations(imported.origin(), texts), machines);
+    }
+
     /**
      * True if the files are written for Swarm: it accepts them, and a key, the name of the first file or the number of
      * machines indicates it.
@@ -30,9 +43,19 @@ final class Swarms {
         return services.stream().noneMatch(service -> isRefused(service, places))
                 && (machines > 0
                         || places.hasOverlay()
+                        || services.stream().anyMatch(Swarms::needsSwarm)
                         || isNamedSo(places.firstFile())
                         || services.stream()
                                 .anyMatch(service -> KEYS.stream().anyMatch(key -> places.isSet(service, key))));
+    }
+
+    /** Also sees the settings of override files. */
+    private static boolean needsSwarm(WorkloadSpec service) {
+        SwarmTerms terms = service.swarm().orElse(SwarmTerms.DEFAULT);
+        return service.kind() != WorkloadSpec.Kind.REPLICATED
+                || !terms.constraints().isEmpty()
+                || !terms.spreadOver().isEmpty()
+                || !terms.update().equals(SwarmTerms.Update.DEFAULT);
     }
 
     /** Matches {@code docker-stack.yml}, {@code stack.prod.yaml}, {@code compose.swarm.yml}. */
@@ -44,7 +67,8 @@ final class Swarms {
     /** True if {@code docker stack deploy} rejects the file because of a service. */
     private static boolean isRefused(WorkloadSpec service, KeyLocations places) {
         return places.isMap(service, "depends_on")
-                || !places.isSet(service, "image")
+                || service.dependsOn().stream().anyMatch(each -> each.condition() != Condition.STARTED)
+                || !places.hasImage(service)
                 || places.keys(service).stream().anyMatch(key -> !ComposeFiles.isKeyOfStacks(key));
     }
 }

@@ -2,11 +2,13 @@ package dev.drydock.manifest.lint;
 
 import dev.drydock.manifest.VolumeUse;
 import dev.drydock.orchestrator.kube.KubeRoom;
+import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.sim.orchestration.Claim;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds pods that need a volume at the same time, although it attaches to one machine or one pod. */
 final class VolumeShared implements LintRule {
@@ -35,10 +37,14 @@ final class VolumeShared implements LintRule {
     public void check(Project project, Report report) {
         VolumeUse use = new VolumeUse(project.workloads());
         for (WorkloadSpec workload : project.workloads()) {
-            for (Claim claim : exclusive(workload, project)) {
-                Optional<WorkloadSpec> other = use.other(workload, claim)
-                        .filter(each -> exclusive(each, project).contains(claim));
-                if (VolumeUse.hasSeveralPods(workload) || other.isPresent()) {
+            List<Claim> exclusive = exclusive(workload, project);
+            for (Claim claim : attached(workload, project).toList()) {
+                boolean roams = exclusive.contains(claim);
+                Optional<WorkloadSpec> other = use.others(workload, claim)
+                        .filter(each -> (roams && exclusive(each, project).contains(claim))
+                                || areApart(workload, each, project))
+                        .findFirst();
+                if ((roams && VolumeUse.hasSeveralPods(workload)) || other.isPresent()) {
                     report.add(
                             workload,
                             "pod/volumes",
@@ -55,13 +61,29 @@ final class VolumeShared implements LintRule {
 
     /** Returns the claims of a workload that a second pod may be unable to use. */
     static List<Claim> exclusive(WorkloadSpec workload, Project project) {
-        return project.kube(workload)
+        return attached(workload, project)
+                .filter(claim -> claim.onePod()
+                        || !staysOnOneMachine(workload, workload.kube().orElseThrow(), project))
+                .toList();
+    }
+
+    private static Stream<Claim> attached(WorkloadSpec workload, Project project) {
+        return project.kube(workload).stream()
                 .filter(terms -> workload.replicas() > 0)
-                .map(terms -> terms.claims().stream()
-                        .filter(Claim::attaches)
-                        .filter(claim -> claim.onePod() || !staysOnOneMachine(workload, terms, project))
-                        .toList())
-                .orElse(List.of());
+                .flatMap(terms -> terms.claims().stream())
+                .filter(Claim::attaches);
+    }
+
+    private static boolean areApart(WorkloadSpec one, WorkloadSpec other, Project project) {
+        return hosts(one, project).anyMatch(host -> !hosts(other, project).allMatch(host::equals));
+    }
+
+    /** Leaves out where pods landed only because their {@code nodeName} is not simulated. */
+    private static Stream<String> hosts(WorkloadSpec workload, Project project) {
+        Optional<String> named = project.places().textOf(workload, "pod/nodeName");
+        return project.placement().result(workload).machines().stream()
+                .map(MachineSpec::name)
+                .filter(name -> named.orElse(name).equals(name));
     }
 
     private static boolean staysOnOneMachine(WorkloadSpec workload, KubeTerms terms, Project project) {

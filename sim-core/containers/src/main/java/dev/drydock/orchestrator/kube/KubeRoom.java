@@ -32,6 +32,7 @@ public final class KubeRoom implements UpdateRoom {
     private final Map<Integer, KubeScheduler> schedulers = new TreeMap<>();
 
     private final Set<String> daemonSets = new TreeSet<>();
+    private final Set<String> deployments = new TreeSet<>();
     private KubeScheduler withoutPodLimit;
     private NodeLoss loss;
 
@@ -43,6 +44,8 @@ public final class KubeRoom implements UpdateRoom {
             running.put(each.name(), SchedulerPlacer.kind(each.name(), each.kind(), 1, templates.get(each.name())));
             if (each.kind() == Kind.GLOBAL) {
                 daemonSets.add(each.name());
+            } else if (each.kind() == Kind.REPLICATED) {
+                deployments.add(each.name());
             }
         }
     }
@@ -81,7 +84,7 @@ public final class KubeRoom implements UpdateRoom {
         if (loss == null) {
             loss = new NodeLoss(layout, scheduler(any -> true));
         }
-        return loss.unplaceable(lost, daemonSets);
+        return loss.unplaceable(lost, daemonSets, deployments);
     }
 
     /** Counts the nodes that run a pod of a workload, or would take the next one. */

@@ -42,12 +42,16 @@ final class NodeLoss {
     }
 
     /** Counts the lost and preempted pods that find no node, except those of DaemonSets. */
-    int unplaceable(List<Integer> lost, Set<String> daemonSets) {
+    int unplaceable(List<Integer> lost, Set<String> daemonSets, Set<String> deployments) {
         List<PlacedPod> waiting = new ArrayList<>();
         Map<Integer, Long> limits = new TreeMap<>();
         for (int node : lost) {
             waiting.addAll(remember(node));
             nodes.clear(node);
+            // No kubelet confirms their end, so they still count for the affinity of their replacements.
+            remember(node).stream()
+                    .filter(pod -> deployments.contains(pod.kind().workload()))
+                    .forEach(pod -> nodes.add(node, new PlacedPod(pod.id(), pod.kind(), 0, true)));
             nodes.state(node, List.of(LOST), false);
             // Some pods tolerate every taint.
             limits.put(node, nodes.limitPods(node, 0));

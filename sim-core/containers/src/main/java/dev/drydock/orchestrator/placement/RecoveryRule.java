@@ -1,9 +1,13 @@
 package dev.drydock.orchestrator.placement;
 
+import dev.drydock.protocol.placement.Taint.Effect;
 import dev.drydock.sim.container.Behaviour;
 import dev.drydock.sim.container.ContainerSpec;
+import dev.drydock.sim.orchestration.Claim;
+import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.SwarmTerms;
 import dev.drydock.sim.orchestration.WorkloadSpec;
+import java.util.OptionalLong;
 
 /**
  * How long an orchestrator takes to replace the replicas of a crashed machine: the machine is detected as down, the
@@ -21,7 +25,7 @@ public record RecoveryRule(Kind kind, long detectionLow, long detectionHigh, lon
         PLACEMENT,
         /** The delay of the service's restart policy. */
         SWARM,
-        /** Pods are evicted after a toleration; those of a StatefulSet wait for the machine to come back. */
+        /** Pods are evicted after a toleration; those of a StatefulSet, or with an attached volume, wait for the machine to come back. */
         KUBERNETES,
         /** Replicas are not replaced. */
         NONE
@@ -56,13 +60,32 @@ public record RecoveryRule(Kind kind, long detectionLow, long detectionHigh, lon
 
     /** True if lost replicas of the workload are replaced while their machine is down. */
     public boolean replaces(WorkloadSpec workload) {
+        KubeTerms terms = workload.kube().orElse(KubeTerms.DEFAULT);
         return switch (kind) {
             case NONE -> false;
-            case KUBERNETES -> workload.kind() == WorkloadSpec.Kind.REPLICATED;
+            case KUBERNETES ->
+                workload.kind() == WorkloadSpec.Kind.REPLICATED
+                        && toleration(terms, delayNanos).isPresent()
+                        && terms.claims().stream().noneMatch(Claim::attaches);
             case PLACEMENT ->
                 workload.kind() == WorkloadSpec.Kind.REPLICATED || workload.kind() == WorkloadSpec.Kind.STATEFUL;
-            case SWARM -> workload.kind() != WorkloadSpec.Kind.GLOBAL;
+            case SWARM ->
+                workload.kind() != WorkloadSpec.Kind.GLOBAL
+                        && workload.swarm().orElse(SwarmTerms.DEFAULT).restart().condition()
+                                != SwarmTerms.Condition.NONE;
         };
+    }
+
+    /** Returns how long a pod tolerates an unreachable node; empty for ever. */
+    public static OptionalLong toleration(KubeTerms terms, long defaultNanos) {
+        long least = terms.tolerations().stream()
+                .filter(each ->
+                        (each.key().isEmpty() && each.exists()) || each.key().equals("node.kubernetes.io/unreachable"))
+                .filter(each -> each.effect().orElse(Effect.NO_EXECUTE) == Effect.NO_EXECUTE)
+                .mapToLong(each -> each.seconds().map(s -> s * SECOND).orElse(Long.MAX_VALUE))
+                .min()
+                .orElse(defaultNanos);
+        return least == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(Math.max(0, least));
     }
 
     /**
@@ -70,9 +93,13 @@ public record RecoveryRule(Kind kind, long detectionLow, long detectionHigh, lon
      * present.
      */
     public Span span(WorkloadSpec workload) {
-        long delay = kind == Kind.SWARM
-                ? workload.swarm().orElse(SwarmTerms.DEFAULT).restart().delayNanos()
-                : delayNanos;
+        long delay = switch (kind) {
+            case SWARM -> workload.swarm().orElse(SwarmTerms.DEFAULT).restart().delayNanos();
+            case KUBERNETES ->
+                toleration(workload.kube().orElse(KubeTerms.DEFAULT), delayNanos)
+                        .orElse(delayNanos);
+            case PLACEMENT, NONE -> delayNanos;
+        };
         double start = 0;
         for (ContainerSpec container : workload.containers()) {
             Behaviour behaviour = container.behaviour();

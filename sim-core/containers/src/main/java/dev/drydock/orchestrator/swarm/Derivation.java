@@ -1,5 +1,6 @@
 package dev.drydock.orchestrator.swarm;
 
+import dev.drydock.orchestrator.placement.Selectors;
 import dev.drydock.orchestrator.swarm.scheduling.Constraint;
 import dev.drydock.orchestrator.swarm.scheduling.NodeInfo;
 import dev.drydock.sim.container.ContainerSpec;
@@ -32,7 +33,7 @@ import java.util.Optional;
  *     Recreate stops all at once, and no strategy stops one at a time. minReadySeconds becomes the delay.
  *   <li>A StatefulSet is replaced one task after the other; a Pod is a service with one task.
  *   <li>Node selectors and required node affinity of a single term with {@code In} one value, or {@code NotIn}, become
- *     constraints; a required anti-affinity by host becomes a limit of one replica per node; topology spread
+ *     constraints; a required anti-affinity to itself by host becomes a limit of one replica per node; topology spread
  *     constraints over something other than hosts become preferences.
  *   <li>Priorities, tolerations and taints, disruption budgets, autoscalers and all other affinity are ignored, because
  *     Swarm has none of them.
@@ -99,7 +100,7 @@ final class Derivation {
     private static SwarmTerms terms(WorkloadSpec workload, KubeTerms kube) {
         SwarmTerms.Update update = update(workload, kube);
         boolean apart = kube.affinity().requiredApart().stream()
-                .anyMatch(term -> term.topologyKey().equals(HOST));
+                .anyMatch(term -> term.topologyKey().equals(HOST) && Selectors.selectsItself(term, workload));
         return SwarmTermsBuilder.builder(SwarmTerms.DEFAULT)
                 .constraints(constraints(kube))
                 .spreadOver(kube.spreads().stream()

@@ -347,7 +347,7 @@ final class SwarmOrchestrationTest {
         assertThatThrownBy(
                         () -> SwarmHarness.of(1, WorkloadSpec.of("web", 1, WEB).under(terms)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("needs one of the operators == and !=");
+                .hasMessageContaining("a constraint must look like");
         SwarmHarness harness = SwarmHarness.of(1, WorkloadSpec.of("web", 1, WEB));
         assertThatThrownBy(() -> harness.swarm.change(new Change.Scale("wep", 2)))
                 .isInstanceOf(IllegalArgumentException.class)

@@ -5,12 +5,10 @@ import dev.drydock.orchestrator.kube.api.ApiWatcher;
 import dev.drydock.orchestrator.kube.api.ClusterPart;
 import dev.drydock.orchestrator.kube.api.KubeNode;
 import dev.drydock.orchestrator.kube.api.Pod;
-import dev.drydock.protocol.placement.Taint;
-import dev.drydock.sim.orchestration.KubeTerms.Toleration;
+import dev.drydock.orchestrator.placement.RecoveryRule;
 import dev.drydock.sim.orchestration.WorkloadSpec.Kind;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -160,22 +158,8 @@ public final class NodeLifecycle extends ClusterPart implements ApiWatcher {
         if (api.workload(pod.workload()).kind() == Kind.GLOBAL) {
             return OptionalLong.empty();
         }
-        boolean tolerated = false;
-        long least = Long.MAX_VALUE;
-        for (Toleration toleration : pod.template().terms().tolerations()) {
-            boolean matches = (toleration.key().isEmpty() && toleration.exists())
-                    || toleration.key().equals(KubeNode.UNREACHABLE);
-            Optional<Taint.Effect> effect = toleration.effect();
-            if (matches && (effect.isEmpty() || effect.get() == Taint.Effect.NO_EXECUTE)) {
-                tolerated = true;
-                least = Math.min(
-                        least, toleration.seconds().map(s -> s * 1_000_000_000L).orElse(Long.MAX_VALUE));
-            }
-        }
-        if (!tolerated) {
-            return OptionalLong.of(options.tolerationSeconds().toNanos());
-        }
-        return least == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(Math.max(0, least));
+        return RecoveryRule.toleration(
+                pod.template().terms(), options.tolerationSeconds().toNanos());
     }
 
     private void evict(Pod pod) {

@@ -1,5 +1,6 @@
 package dev.drydock.orchestrator.kube.scheduling;
 
+import dev.drydock.orchestrator.placement.Selectors;
 import dev.drydock.protocol.placement.MachineSpec;
 import dev.drydock.protocol.placement.Taint;
 import dev.drydock.sim.machine.NodeLabels;
@@ -12,7 +13,6 @@ import dev.drydock.sim.orchestration.KubeTerms.Toleration;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Labels, the requirements on them, and taints (apimachinery, pkg/labels/selector.go; api/core/v1, toleration.go). */
 public final class Labels {
@@ -40,7 +40,7 @@ public final class Labels {
     /** True if the labels meet all requirements. */
     public static boolean match(List<Requirement> requirements, SortedMap<String, String> labels) {
         for (Requirement requirement : requirements) {
-            if (!holds(requirement, labels.get(requirement.key()))) {
+            if (!Selectors.holds(requirement, labels.get(requirement.key()))) {
                 return false;
             }
         }
@@ -50,27 +50,6 @@ public final class Labels {
     /** True if a node's labels match a term of a node affinity; a term without requirements matches no node. */
     static boolean match(NodeTerm term, SortedMap<String, String> labels) {
         return !term.requirements().isEmpty() && match(term.requirements(), labels);
-    }
-
-    private static boolean holds(Requirement requirement, String value) {
-        return switch (requirement.operator()) {
-            case IN -> value != null && requirement.values().contains(value);
-            case NOT_IN -> value == null || !requirement.values().contains(value);
-            case EXISTS -> value != null;
-            case DOES_NOT_EXIST -> value == null;
-            case GT -> compared(value, requirement.values()) > 0;
-            case LT -> compared(value, requirement.values()) < 0;
-            case OWN, NOT_OWN -> throw new IllegalStateException("depends on a pod: " + requirement);
-        };
-    }
-
-    /** Returns 0 if they cannot be compared. */
-    private static int compared(String value, List<String> bounds) {
-        boolean whole = value != null
-                && value.matches("-?\\d{1,18}")
-                && bounds.size() == 1
-                && bounds.getFirst().matches("-?\\d{1,18}");
-        return whole ? Long.compare(Long.parseLong(value), Long.parseLong(bounds.getFirst())) : 0;
     }
 
     /** True if a pod has requirements on nodes' labels. */
@@ -92,13 +71,8 @@ public final class Labels {
 
     /** True if a pod affinity term of one workload selects the pods of another. */
     public static boolean select(PodTerm term, WorkloadSpec of, WorkloadSpec other) {
-        return match(new OwnLabels(ofPods(of)).in(List.of(term)).getFirst().selector(), ofPods(other));
-    }
-
-    private static SortedMap<String, String> ofPods(WorkloadSpec workload) {
-        SortedMap<String, String> labels = new TreeMap<>(workload.labels());
-        labels.put(PodTerm.NAMESPACE, workload.kube().orElse(KubeTerms.DEFAULT).namespace());
-        return labels;
+        return match(
+                new OwnLabels(Selectors.labels(of)).in(List.of(term)).getFirst().selector(), Selectors.labels(other));
     }
 
     /** True if a node's labels meet the node affinity of a volume. */
