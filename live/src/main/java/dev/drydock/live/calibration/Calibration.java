@@ -34,9 +34,16 @@ public final class Calibration {
      * @param jitter added to every message's latency in addition to the topology's; empty for none
      * @param stretched true for the durations of a node or a link that a fault made longer
      * @param swept the keys that variants set
+     * @param parts for a kind of duration, a key of the scenario that already describes a part of it
+     * @param preset true if the nodes have the costs of a preset, which any fitted cost turns off
      */
     public record Given(
-            Optional<Delays> jitter, List<Service> services, Predicate<Sampled> stretched, List<String> swept) {}
+            Optional<Delays> jitter,
+            List<Service> services,
+            Predicate<Sampled> stretched,
+            List<String> swept,
+            Map<Kind, String> parts,
+            boolean preset) {}
 
     /**
      * A service as its scenario has it.
@@ -107,9 +114,7 @@ public final class Calibration {
         missing.addAll(costs.missing());
         if (entries.isEmpty()) {
             jitter();
-            plain("nodes.disk.sync", Kind.DISK_SYNC, "journal syncs", FEWEST);
-            plain("nodes.cpu.perMessage", Kind.STEP_MESSAGE, "protocol steps for messages", FEWEST);
-            plain("nodes.cpu.perRequest", Kind.STEP_REQUEST, "protocol steps for requests", FEWEST);
+            nodeCosts();
         }
         starts();
         given.services().forEach(this::service);
@@ -122,8 +127,27 @@ public final class Calibration {
         return new Result(entries, missing, costs.checks());
     }
 
-    private void plain(String path, Kind kind, String about, int fewest) {
-        fit(path, PooledDurations.of(sampled, kind), about, fewest);
+    private void nodeCosts() {
+        int before = entries.size();
+        plain("nodes.disk.sync", Kind.DISK_SYNC, "journal syncs");
+        plain("nodes.cpu.perMessage", Kind.STEP_MESSAGE, "protocol steps for messages");
+        plain("nodes.cpu.perRequest", Kind.STEP_REQUEST, "protocol steps for requests");
+        List<Entry> fitted = entries.subList(before, entries.size());
+        if (given.preset() && fitted.size() < 3) {
+            fitted.forEach(entry -> missing.add(entry.path()
+                    + " is not in the model, because it would turn off the preset's costs that were not fitted."));
+            fitted.clear();
+        }
+    }
+
+    private void plain(String path, Kind kind, String about) {
+        if (given.parts().containsKey(kind)) {
+            missing.add(path + " is not in the model, because the measured time includes "
+                    + given.parts().get(kind)
+                    + ", which would count twice. Measure without that key, or at two loads.");
+        } else {
+            fit(path, PooledDurations.of(sampled, kind), about, FEWEST);
+        }
     }
 
     /**
@@ -171,7 +195,7 @@ public final class Calibration {
     private void fit(String path, long count, String about, int fewest, Supplier<Fitted> fit) {
         if (count < fewest) {
             missing.add(path + " is not in the model: fitting it needs at least " + fewest + " " + about
-                    + ", but the run has " + (count == 0 ? "none" : count) + ".");
+                    + ", but the run has " + (count == 0 ? "none" : count) + " that can be used.");
         } else {
             Fitted fitted = fit.get();
             entries.add(new Entry(path, about, fitted.chosen().value(), Optional.of(fitted)));

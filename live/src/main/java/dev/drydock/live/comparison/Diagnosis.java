@@ -1,7 +1,6 @@
 package dev.drydock.live.comparison;
 
 import dev.drydock.live.calibration.PooledDurations;
-import dev.drydock.live.plan.Delays;
 import dev.drydock.protocol.text.TimeText;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.LiveRecord.Kind;
@@ -17,7 +16,10 @@ final class Diagnosis {
     /** Differences below this, in nanoseconds, are ignored. */
     private static final double NEGLIGIBLE = 20_000;
 
-    private final LiveRecord live;
+    /** Ranks this close count as equal, because the median of two sizes of durations falls on either. */
+    private static final double NEAR = 0.02;
+
+    private final List<LiveRecord.Sampled> sampled;
     private final ModelAssumptions assumed;
     private final Optional<String> busy;
     private final List<Suggestion> suggestions = new ArrayList<>();
@@ -26,7 +28,8 @@ final class Diagnosis {
      * @param busy the note that the machine was too busy
      */
     Diagnosis(LiveRecord live, ModelAssumptions assumed, Optional<String> busy) {
-        this.live = live;
+        this.sampled =
+                live.sampled().stream().filter(assumed.stretched().negate()).toList();
         this.assumed = assumed;
         this.busy = busy;
     }
@@ -37,10 +40,10 @@ final class Diagnosis {
         times(Kind.STEP_MESSAGE, Cause.STEPS, "Protocol steps for messages");
         times(Kind.STEP_REQUEST, Cause.STEPS, "Protocol steps for requests");
         times(
-                PooledDurations.of(live.sampled(), Kind.START).isPresent() ? Kind.START : Kind.START_TOGETHER,
+                PooledDurations.of(sampled, Kind.START).isPresent() ? Kind.START : Kind.START_TOGETHER,
                 Cause.START,
                 "Container starts, until the process was ready,");
-        times(Kind.WORK, Cause.WORK, "Service times, scaled to a server of speed 1,");
+        times(Kind.WORK, Cause.WORK, "Service times");
         times(Kind.PROXY, Cause.PROXY, "Forwarding a request in a balancer");
         if (busy.isEmpty()) {
             times(Kind.LATE, Cause.GENERATOR, "The load generator started operations late, which");
@@ -51,35 +54,30 @@ final class Diagnosis {
 
     /** Compares durations with those of the model. What the model does not contain takes no time there. */
     private void times(Kind kind, Cause cause, String subject) {
-        Optional<PooledDurations> measured =
-                PooledDurations.of(live.sampled().stream().map(this::atSpeedOne).toList(), kind);
-        if (measured.isEmpty() || (kind == Kind.WORK && assumed.of(kind).isEmpty())) {
+        Optional<PooledDurations> measured = PooledDurations.of(sampled, kind);
+        Optional<PooledDurations> model =
+                PooledDurations.of(assumed.times(), kind == Kind.START_TOGETHER ? Kind.START : kind);
+        if (measured.isEmpty() || (kind == Kind.WORK && model.isEmpty())) {
             return;
         }
-        Delays model =
-                assumed.of(kind == Kind.START_TOGETHER ? Kind.START : kind).orElse(Delays.NONE);
         double median = measured.get().quantile(0.5);
         double tail = measured.get().quantile(0.99);
         double modelMedian = quantile(model, 0.5);
         double modelTail = quantile(model, 0.99);
-        boolean slower = notable(median, modelMedian) || notable(tail, modelTail);
-        boolean faster = notable(modelMedian, median) || notable(modelTail, tail);
+        boolean slower = notable(median, quantile(model, 0.5 + NEAR)) || notable(tail, modelTail);
+        boolean faster = notable(quantile(model, 0.5 - NEAR), median) || notable(modelTail, tail);
         if (slower || faster) {
             suggestions.add(new Suggestion(
                     cause,
                     slower,
                     subject + " took " + TimeText.rounded(median) + " at the median and " + TimeText.rounded(tail)
                             + " at the 99th percentile; "
-                            + (model.isNone()
+                            + (modelTail == 0
                                     ? "the model assumes 0."
                                     : "the model assumes " + TimeText.rounded(modelMedian) + " and "
                                             + TimeText.rounded(modelTail) + "."),
                     cause.addsOnce() ? 2 * Math.max(tail, modelTail) : Double.POSITIVE_INFINITY));
         }
-    }
-
-    private LiveRecord.Sampled atSpeedOne(LiveRecord.Sampled times) {
-        return times.kind() == Kind.WORK ? times.stretched(assumed.speeds().getOrDefault(times.subject(), 1.0)) : times;
     }
 
     private static boolean notable(double more, double less) {
@@ -96,13 +94,12 @@ final class Diagnosis {
     private void links() {
         List<OffLink> off = new ArrayList<>();
         int links = 0;
-        for (LiveRecord.Sampled wanted : live.sampled()) {
+        for (LiveRecord.Sampled wanted : sampled) {
             if (wanted.kind() != Kind.DELAY_WANTED) {
                 continue;
             }
             links++;
-            Optional<PooledDurations> added =
-                    PooledDurations.of(live.sampled(), Kind.DELAY_ADDED, wanted.subject()::equals);
+            Optional<PooledDurations> added = PooledDurations.of(sampled, Kind.DELAY_ADDED, wanted.subject()::equals);
             Optional<PooledDurations> planned = PooledDurations.of(List.of(wanted), Kind.DELAY_WANTED);
             if (added.isPresent() && planned.isPresent()) {
                 off.add(new OffLink(
@@ -137,13 +134,12 @@ final class Diagnosis {
 
     /** Adds the latency of messages beyond the delay that was added on purpose. */
     private void bareNetwork() {
-        Optional<PooledDurations> oneWay = PooledDurations.of(live.sampled(), Kind.ONE_WAY);
-        Optional<PooledDurations> added = PooledDurations.of(live.sampled(), Kind.DELAY_ADDED);
+        Optional<PooledDurations> oneWay = PooledDurations.of(sampled, Kind.ONE_WAY);
+        Optional<PooledDurations> added = PooledDurations.of(sampled, Kind.DELAY_ADDED);
         if (oneWay.isEmpty()) {
             return;
         }
-        double beyond = oneWay.get().quantile(0.5)
-                - added.map(each -> each.quantile(0.5)).orElse(0.0);
+        double beyond = oneWay.get().quantile(0.5) - quantile(added, 0.5);
         if (beyond > 10 * NEGLIGIBLE) {
             add(
                     Cause.LINKS,
@@ -157,11 +153,7 @@ final class Diagnosis {
         suggestions.add(new Suggestion(cause, slower, sentence));
     }
 
-    private static double quantile(Delays delays, double share) {
-        long[] quantiles = delays.quantiles();
-        double place = share * (quantiles.length - 1);
-        int below = (int) place;
-        double low = quantiles[below];
-        return low + (place - below) * (quantiles[Math.min(below + 1, quantiles.length - 1)] - low);
+    private static double quantile(Optional<PooledDurations> times, double share) {
+        return times.map(each -> each.quantile(share)).orElse(0.0);
     }
 }

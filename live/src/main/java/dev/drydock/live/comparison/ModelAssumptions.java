@@ -1,32 +1,17 @@
 package dev.drydock.live.comparison;
 
-import dev.drydock.live.plan.Delays;
-import dev.drydock.record.LiveRecord.Kind;
-import java.util.Collections;
-import java.util.EnumMap;
-import java.util.Map;
-import java.util.Optional;
+import dev.drydock.record.LiveRecord.Sampled;
+import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The model's assumptions about what a live run measures.
  *
- * @param times by kind; {@link Delays#NONE} for what takes no time in the model, missing for what the model does not
- *     contain
- * @param speeds of servers, by the names of their processes; work is reported as on a server of speed 1
+ * @param times as a live run would measure them; service times are those of simulated servers
+ * @param stretched true for the measured durations of a node or a link that a fault made longer
  */
-public record ModelAssumptions(Map<Kind, Delays> times, Map<String, Double> speeds) {
-    /** Nothing is known about the model's assumptions. */
-    public static final ModelAssumptions NOTHING = new ModelAssumptions(Map.of(), Map.of());
-
+public record ModelAssumptions(List<Sampled> times, Predicate<Sampled> stretched) {
     public ModelAssumptions {
-        Map<Kind, Delays> copy = new EnumMap<>(Kind.class);
-        copy.putAll(times);
-        times = Collections.unmodifiableMap(copy);
-        speeds = Map.copyOf(speeds);
-    }
-
-    /** Returns the model's assumption about a kind of duration. */
-    Optional<Delays> of(Kind kind) {
-        return Optional.ofNullable(times.get(kind));
+        times = List.copyOf(times);
     }
 }

@@ -96,11 +96,13 @@ class FitTest {
                                 "api-s2",
                                 new Sampled(Kind.WORK, "api-s2", 500, List.of(8_000_000L))))),
                 times -> false,
-                List.of());
+                List.of(),
+                Map.of(),
+                false);
         Calibration.Result result = Calibration.of(live, given);
         assertThat(result.missing())
                 .contains("nodes.cpu.start is not in the model: fitting it needs at least 3 container"
-                        + " starts, until the process was ready, but the run has 2.");
+                        + " starts, until the process was ready, but the run has 2 that can be used.");
         String text = ModelText.of(result, "a run");
         assertThat(text)
                 .contains("network:\n")
@@ -149,7 +151,9 @@ class FitTest {
 
     private static Calibration.Entry start(List<Sampled> starts) {
         LiveRecord live = new LiveRecord("Docker", List.of(), starts, List.of(), List.of());
-        return Calibration.of(live, new Calibration.Given(Optional.empty(), List.of(), times -> false, List.of()))
+        return Calibration.of(
+                        live,
+                        new Calibration.Given(Optional.empty(), List.of(), times -> false, List.of(), Map.of(), false))
                 .entries()
                 .getFirst();
     }

@@ -3,7 +3,6 @@ package dev.drydock.live.comparison;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.drydock.live.plan.Delays;
 import dev.drydock.record.Circumstance;
 import dev.drydock.record.LatencyBlock;
 import dev.drydock.record.LiveComparison;
@@ -342,7 +341,8 @@ class LiveComparerTest {
     }
 
     private static LiveComparison compare(Runs.Made simulated, Runs.Made measured, LiveRecord live) {
-        ModelAssumptions assumed = new ModelAssumptions(Map.of(Kind.DISK_SYNC, Delays.of(1_000_000)), Map.of());
+        ModelAssumptions assumed =
+                new ModelAssumptions(List.of(new Sampled(Kind.DISK_SYNC, "", 1, List.of(1_000_000L))), times -> false);
         return LiveComparer.of(
                 new LiveComparer.Input(simulated.run(), measured.run(), measured.blocks(), live, assumed),
                 Tolerances.DEFAULT);

@@ -103,6 +103,76 @@ class CalibrateTruthTest {
         assertThat(folder.resolve("model.yaml")).doesNotExist();
     }
 
+    @Test
+    @Tag("simulation")
+    void harmToAnyServiceCounts() throws Exception {
+        String web = SLOW.replace("services:\n  api", "  web");
+        LiveFiles files = PretendedLiveRun.write(
+                file("scenario", HEAD + SLOW + web), file("truth", SLOW_TRUTH), folder.resolve("live"), 0);
+        List<Sampled> wrong = files.live().orElseThrow().sampled().stream()
+                .map(each -> each.stretched(each.subject().startsWith("web") ? 2 : 1))
+                .toList();
+        files.write(new LiveRecord("Simulator", List.of(), wrong, List.of(), List.of()));
+
+        assertThat(drydock("calibrate", files.folder().path()).err()).contains("worse than none: web.sojourn.p50");
+    }
+
+    @Test
+    @Tag("simulation")
+    void noCostOfTheScenarioCountsTwiceOrIsLost() throws Exception {
+        String truth = GROUP_TRUTH.formatted("1ms");
+        String group = GROUP.formatted("raft", "");
+        assertThat(check(group.replace("disk:", "cpu: { perSend: 10us }, disk:"), truth, 0))
+                .containsExactly("jitter", "sync");
+        assertThat(check(group + "sweep: { nodes.disk.bandwidth: [1MB/s] }", truth, 0))
+                .containsExactly("jitter", "perMessage", "perRequest");
+        String preset = group.replace("disk: { sync: 1ms }", "like: etcd");
+        assertThat(check(preset, truth, 0)).containsExactly("jitter", "sync", "perMessage", "perRequest");
+        assertThat(check(preset.replace("[]", "[{ at: 4s, slowDisk: all, factor: 4 }]"), truth, 0))
+                .containsExactly("jitter");
+    }
+
+    @Test
+    @Tag("simulation")
+    void aComparisonBlamesOnlyWhatTheModelLacks() throws Exception {
+        String sweep = SLOW + "sweep: { services.api.servers.speed: [1, 2] }";
+        String truth = SLOW_TRUTH.replace("55ms", "75ms");
+        assertThat(causes(sweep, truth, truth)).isEmpty();
+        assertThat(causes(SLOW, truth, "{}"))
+                .satisfiesExactly(
+                        work -> assertThat(work).contains("took 300 ms", "assumes 200 ms"),
+                        proxy -> assertThat(proxy).contains("took 800 µs", "assumes 0."));
+        String disks =
+                GROUP.formatted("raft", "{ at: 0s, slowDisk: n2, factor: 4 }") + "sweep: { nodes.disk.sync: [3ms] }";
+        assertThat(causes(disks, GROUP_TRUTH.formatted("1ms"), "{}"))
+                .isNotEmpty()
+                .noneMatch(cause -> cause.contains("syncs"));
+    }
+
+    private List<String> causes(String text, String truth, String model) throws Exception {
+        Path scenario = file("scenario", HEAD + text);
+        LiveFiles live = PretendedLiveRun.write(scenario, file("truth", truth), folder.resolve("live" + ++runs), 0);
+        compare(live, scenario, model);
+        return live.comparison().orElseThrow().suggestions();
+    }
+
+    private Done compare(LiveFiles live, Path scenario, String model) throws IOException {
+        Path out = folder.resolve("simulated" + ++runs);
+        drydock("run", scenario, "--model", file("model", model), "--out", out, "--no-report", "--no-cure");
+        return drydock("compare-live", live.folder().path(), "--simulated", out, "--quiet");
+    }
+
+    @Test
+    @Tag("simulation")
+    void aComparisonNamesTheVariantsThatItLacks() throws Exception {
+        String sweep = HEAD + SLOW + "sweep: { services.api.servers.speed: ";
+        LiveFiles live = PretendedLiveRun.write(
+                file("scenario", sweep + "[1, 2] }"), file("truth", SLOW_TRUTH), folder.resolve("live"), 0);
+
+        assertThat(compare(live, file("other", sweep + "[3] }"), "{}").status()).isEqualTo(2);
+        assertThat(compare(live, file("other", sweep + "[1] }"), "{}").err()).containsPattern("not compared.*2'");
+    }
+
     @TestFactory
     @Tag("simulation")
     Stream<DynamicTest> aFewGeneratedScenarios() {
@@ -218,6 +288,9 @@ class CalibrateTruthTest {
         Done done = drydock("calibrate", live, "--out", modelFile);
 
         assertThat(done.status()).as("%s%s", done.err(), text).isZero();
+        if (text.contains("slowDisk")) {
+            assertThat(done.err()).doesNotContain("journal syncs, but the run has none.");
+        }
         Loaded truth = PretendedLiveRun.load(scenario, truthFile);
         Loaded model = PretendedLiveRun.load(scenario, modelFile);
         List<String> keys = new ArrayList<>();

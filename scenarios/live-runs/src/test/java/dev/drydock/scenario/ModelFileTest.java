@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -140,8 +141,8 @@ class ModelFileTest {
                         new Sampled(Kind.START, "n1", 5, List.of(700_000_000L, 710_000_000L))),
                 List.of(),
                 List.of());
-        Calibration.Result fitted =
-                Calibration.of(live, new Calibration.Given(Optional.empty(), List.of(), times -> false, List.of()));
+        Calibration.Result fitted = Calibration.of(
+                live, new Calibration.Given(Optional.empty(), List.of(), times -> false, List.of(), Map.of(), false));
         Files.writeString(folder.resolve("models/here.yaml"), ModelText.of(fitted, "a\nrun"));
         Nodes nodes = load().nodes().orElseThrow();
         assertThat(nodes.disk().sync().orElseThrow().mean()).isBetween(2.9e6, 3.1e6);

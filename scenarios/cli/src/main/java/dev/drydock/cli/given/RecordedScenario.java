@@ -5,7 +5,6 @@ import dev.drydock.record.RunRecord;
 import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.scenario.Protocols;
-import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.load.ScenarioLoader;
 import dev.drydock.scenario.text.Mistakes;
 import dev.drydock.scenario.text.ScenarioText;
@@ -14,11 +13,6 @@ import java.util.List;
 /** Reads scenarios and live data from recorded runs. */
 public final class RecordedScenario {
     private RecordedScenario() {}
-
-    /** Returns the resolved scenario of a run. */
-    public static Scenario of(RunRecord run, RunFolder folder, Protocols protocols) {
-        return loaded(run, folder, protocols).scenario();
-    }
 
     /** Returns the resolved scenario of a run with its variants. */
     public static ScenarioLoader.Loaded loaded(RunRecord run, RunFolder folder, Protocols protocols) {

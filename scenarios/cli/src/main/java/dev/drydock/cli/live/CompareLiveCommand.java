@@ -13,6 +13,8 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.VariantNames;
+import dev.drydock.record.VariantRecord;
 import dev.drydock.record.files.FileTree;
 import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.OwnFiles;
@@ -42,6 +44,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -111,6 +114,7 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
                 : List.of(RunFile.REPORT, RunFile.COMPARISON);
         OwnFiles.refuse(RunFolders.inTheWay(folder, written), "and repeat the command");
 
+        checkVariants(measured, model);
         LiveComparison comparison;
         try (PendingFolder files = PendingFolder.in(folder, warning -> Console.warn(spec.commandLine(), warning))) {
             LiveResults beside =
@@ -142,6 +146,22 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
                     simulated + " seems to be a run of another scenario (its title, duration or warm-up"
                             + " differs), so differences need not be errors of the simulation");
         }
+    }
+
+    private void checkVariants(RunRecord measured, RunFolder model) {
+        List<VariantRecord> theirs = model.read().variants();
+        List<String> lacking = IntStream.range(0, measured.variants().size())
+                .filter(i -> theirs.stream()
+                        .noneMatch(each -> each.settings()
+                                .equals(measured.variants().get(i).settings())))
+                .mapToObj(VariantNames.labels(measured)::get)
+                .toList();
+        if (lacking.size() == measured.variants().size()) {
+            throw new InputException("the simulated run must have a variant of the live run, but " + model.path()
+                    + " has none; simulate the scenario with the same sweep");
+        }
+        lacking.forEach(label ->
+                Console.warn(spec.commandLine(), "not compared: the simulated run has no variant '" + label + "'"));
     }
 
     private Tolerances wanted(RunRecord measured) {

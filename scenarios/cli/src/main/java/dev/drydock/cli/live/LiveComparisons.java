@@ -2,6 +2,7 @@ package dev.drydock.cli.live;
 
 import dev.drydock.cli.given.RecordedScenario;
 import dev.drydock.live.comparison.LiveComparer;
+import dev.drydock.live.comparison.ModelAssumptions;
 import dev.drydock.live.comparison.Tolerances;
 import dev.drydock.record.History;
 import dev.drydock.record.LiveComparison;
@@ -11,7 +12,6 @@ import dev.drydock.record.files.LiveFiles;
 import dev.drydock.record.files.RunFolder;
 import dev.drydock.report.live.LiveResults;
 import dev.drydock.scenario.Protocols;
-import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.live.HostMeasurements;
 import dev.drydock.scenario.model.WorldModel;
 import dev.drydock.scenario.run.Records;
@@ -26,19 +26,18 @@ final class LiveComparisons {
      * other files.
      *
      * @param history of the first simulated trial
-     * @param scenario as simulated
      */
     static LiveComparison first(
             RunRecord measured,
             HostMeasurements seen,
             RunRecord simulated,
             History history,
-            Scenario scenario,
+            ModelAssumptions assumed,
             LiveFiles files) {
         Records.write(
                 simulated, null, history, RunFolder.create(files.simulated().path()));
         LiveComparer.Input both = new LiveComparer.Input(
-                simulated, measured, seen.blocks(), seen.record().orElseThrow(), WorldModel.assumed(scenario));
+                simulated, measured, seen.blocks(), seen.record().orElseThrow(), assumed);
         return LiveComparer.of(both, Tolerances.DEFAULT);
     }
 
@@ -60,7 +59,11 @@ final class LiveComparisons {
                 measured,
                 files.blocks(),
                 live,
-                WorldModel.assumed(RecordedScenario.of(model, simulated, protocols)));
+                WorldModel.assumed(
+                        measured,
+                        RecordedScenario.loaded(measured, folder, protocols),
+                        RecordedScenario.loaded(model, simulated, protocols),
+                        protocols));
         LiveComparison comparison = LiveComparer.of(both, tolerances);
         new LiveFiles(to).write(comparison);
         return new LiveResults(live, Optional.of(model), Optional.of(comparison));

@@ -29,6 +29,7 @@ import dev.drydock.scenario.live.LiveMonitor;
 import dev.drydock.scenario.live.LiveTrials;
 import dev.drydock.scenario.live.SystemChoice;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
+import dev.drydock.scenario.model.WorldModel;
 import dev.drydock.scenario.run.Records;
 import dev.drydock.scenario.run.RunInputs;
 import dev.drydock.scenario.run.RunProgress;
@@ -238,7 +239,11 @@ record LiveRun(
                         seen,
                         sides.simulated().record(simulator),
                         simulator.firstHistory(),
-                        loaded.scenario(),
+                        WorldModel.assumed(
+                                measured,
+                                sides.live().loaded(),
+                                loaded,
+                                sides.simulated().protocols()),
                         files));
     }
 }

@@ -2,6 +2,7 @@ package dev.drydock.scenario.model;
 
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
+import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.scenario.Protocols;
@@ -82,7 +83,10 @@ public final class ModelTrials {
             for (MeasureSummary summary : live.summary()) {
                 String name = summary.measure().name();
                 double measured = summary.median().value();
-                if (MEASURES.contains(name) && measured > 0) {
+                int prefix = Measures.serviceOf(name)
+                        .map(service -> service.length() + 1)
+                        .orElse(0);
+                if (MEASURES.contains(name.substring(prefix)) && measured > 0) {
                     figures.add(new Figure(
                             plain,
                             summary.measure(),

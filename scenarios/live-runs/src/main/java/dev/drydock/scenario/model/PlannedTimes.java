@@ -4,17 +4,23 @@ import dev.drydock.live.calibration.Calibration.Given;
 import dev.drydock.live.calibration.Calibration.Service;
 import dev.drydock.live.plan.Delays;
 import dev.drydock.record.Disruption;
+import dev.drydock.record.LiveRecord.Kind;
 import dev.drydock.record.LiveRecord.Sampled;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.TrialRecord;
+import dev.drydock.scenario.Nodes;
+import dev.drydock.scenario.PresetCosts;
 import dev.drydock.scenario.Protocols;
+import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
-import dev.drydock.trial.TrialSpec;
-import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -28,13 +34,11 @@ public final class PlannedTimes {
     /** Simulates the run's trials for the work of services, and reads the rest from its scenario and its faults. */
     public static Given of(RunRecord run, Loaded loaded, Protocols protocols) {
         SimulatedWork work = new SimulatedWork();
-        List<Disruption> faults = new ArrayList<>();
+        Map<Kind, String> parts = new EnumMap<>(Kind.class);
         for (int i = 0; i < run.variants().size(); i++) {
-            TrialSpec spec = loaded.variants().get(i).scenario().trial(protocols);
-            for (TrialRecord trial : run.variants().get(i).trials()) {
-                work.add(spec, trial);
-                trial.faults().forEach(band -> faults.add(band.disruption()));
-            }
+            Scenario scenario = loaded.variants().get(i).scenario();
+            run.variants().get(i).trials().forEach(trial -> work.add(scenario.trial(protocols), trial));
+            scenario.nodes().ifPresent(nodes -> addParts(nodes, parts));
         }
         return new Given(
                 loaded.scenario().network().jitter().map(PlannedTimes::delays),
@@ -45,10 +49,34 @@ public final class PlannedTimes {
                                 service.balancer().latency().map(PlannedTimes::delays),
                                 work.of(service.name())))
                         .toList(),
-                times -> faults.stream().anyMatch(fault -> stretches(fault, times)),
+                stretched(run),
                 loaded.variants().stream()
                         .flatMap(variant -> variant.settings().keySet().stream())
-                        .toList());
+                        .toList(),
+                parts,
+                loaded.variants().stream().anyMatch(variant -> PresetCosts.applyTo(variant.scenario())));
+    }
+
+    private static void addParts(Nodes nodes, Map<Kind, String> parts) {
+        nodes.disk().bytesPerSecond().ifPresent(any -> parts.put(Kind.DISK_SYNC, "nodes.disk.bandwidth"));
+        BiConsumer<String, Optional<Distribution>> ofSteps = (key, time) -> {
+            if (time.isPresent() && time.get().mean() > 0) {
+                parts.put(Kind.STEP_MESSAGE, key);
+                parts.put(Kind.STEP_REQUEST, key);
+            }
+        };
+        ofSteps.accept("nodes.cpu.perSend", nodes.cpu().perSend());
+        ofSteps.accept("nodes.cpu.perEntry", nodes.cpu().perEntry());
+        ofSteps.accept("nodes.cpu.perKiB", nodes.cpu().perKiB());
+        ofSteps.accept("nodes.cpu.perApply", nodes.cpu().perApply());
+    }
+
+    /** Returns a test for the durations of a node or a link that a fault of the run made longer. */
+    static Predicate<Sampled> stretched(RunRecord run) {
+        return times -> run.variants().stream()
+                .flatMap(variant -> variant.trials().stream())
+                .flatMap(trial -> trial.faults().stream())
+                .anyMatch(band -> stretches(band.disruption(), times));
     }
 
     /** A pause holds up many messages, but at most one step or sync. */
@@ -56,14 +84,15 @@ public final class PlannedTimes {
         return !Collections.disjoint(fault.nodes(), List.of(times.subject().split("->", -1)))
                 && switch (times.kind()) {
                     case DISK_SYNC -> fault.slowsNodes();
-                    case ONE_WAY -> fault.hitsNodesBy("slow") || fault.hitsNodesBy(Disruption.PAUSE);
+                    case ONE_WAY, DELAY_WANTED, DELAY_ADDED ->
+                        fault.hitsNodesBy("slow") || fault.hitsNodesBy(Disruption.PAUSE);
                     case STEP_MESSAGE, STEP_REQUEST, START -> fault.hitsNodesBy("slow");
-                    case START_TOGETHER, DELAY_WANTED, DELAY_ADDED, WORK, WAIT, PROXY, LATE -> false;
+                    case START_TOGETHER, WORK, WAIT, PROXY, LATE -> false;
                 };
     }
 
     /** Returns the quantiles at the centres of equal shares. */
-    private static Delays delays(Distribution distribution) {
+    static Delays delays(Distribution distribution) {
         RandomStream random = new RandomStream(1);
         long[] drawn = LongStream.generate(() -> distribution.sample(random))
                 .limit(DRAWS)

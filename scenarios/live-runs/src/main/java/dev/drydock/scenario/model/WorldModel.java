@@ -3,84 +3,78 @@ package dev.drydock.scenario.model;
 import dev.drydock.live.comparison.ModelAssumptions;
 import dev.drydock.live.plan.Delays;
 import dev.drydock.record.LiveRecord.Kind;
+import dev.drydock.record.LiveRecord.Sampled;
+import dev.drydock.record.RunRecord;
 import dev.drydock.scenario.Nodes;
 import dev.drydock.scenario.PresetCosts;
+import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Scenario;
+import dev.drydock.scenario.Variant;
+import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.sim.random.Distribution;
-import dev.drydock.sim.random.RandomStream;
-import dev.drydock.sim.service.spec.BalancerSpec;
-import dev.drydock.sim.service.spec.ServerSpec;
 import dev.drydock.sim.service.spec.ServiceSpec;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** The assumptions of a scenario about its environment, in the terms of a live run. */
 public final class WorldModel {
-    /** Number of samples from which the quantiles of a distribution are determined; always the same samples. */
-    private static final int DRAWS = 20_001;
-
-    private static final int QUANTILES = 401;
-    private static final long SEED = 1;
+    private final List<Sampled> times = new ArrayList<>();
 
     private WorldModel() {}
 
-    /** The times that the scenario assumes and a live run measures. */
-    public static ModelAssumptions assumed(Scenario scenario) {
-        Map<Kind, Delays> times = new EnumMap<>(Kind.class);
-        PresetCosts.nodesOf(scenario)
-                .filter(nodes -> nodes.group().isPresent())
-                .ifPresent(nodes -> ofNodes(nodes, times));
-        List<ServiceSpec> services = scenario.services();
-        if (services.size() == 1) {
-            times.put(Kind.WORK, delays(services.getFirst().work()));
+    /**
+     * Returns the times that a live run would have measured if the model were right.
+     *
+     * @param live the scenario of that run
+     * @param model the scenario as simulated
+     */
+    public static ModelAssumptions assumed(RunRecord run, Loaded live, Loaded model, Protocols protocols) {
+        WorldModel world = new WorldModel();
+        SimulatedWork work = new SimulatedWork();
+        for (int i = 0; i < run.variants().size(); i++) {
+            Variant planned = live.variants().get(i);
+            for (Variant variant : model.variants()) {
+                if (variant.settings().equals(planned.settings())) {
+                    Scenario scenario = variant.scenario();
+                    run.variants().get(i).trials().forEach(trial -> work.add(scenario.trial(protocols), trial));
+                    PresetCosts.nodesOf(scenario)
+                            .filter(nodes -> nodes.group().isPresent())
+                            .ifPresent(world::addNodes);
+                    scenario.services().forEach(service -> world.addBalancer(service, planned.scenario()));
+                }
+            }
         }
-        if (services.size() == 1) {
-            times.put(
-                    Kind.PROXY,
-                    optional(Optional.of(services.getFirst().balancer()).flatMap(BalancerSpec::latency)));
-        }
-        Map<String, Double> speeds = new TreeMap<>();
-        services.forEach(service -> speeds.putAll(speeds(service)));
-        return new ModelAssumptions(times, speeds);
+        model.scenario()
+                .services()
+                .forEach(service -> world.times.addAll(work.of(service.name()).values()));
+        return new ModelAssumptions(world.times, PlannedTimes.stretched(run));
     }
 
-    private static void ofNodes(Nodes nodes, Map<Kind, Delays> times) {
-        times.put(Kind.DISK_SYNC, optional(nodes.disk().sync()));
-        times.put(Kind.STEP_MESSAGE, optional(nodes.cpu().perMessage()));
-        times.put(Kind.STEP_REQUEST, optional(nodes.cpu().perRequest()));
-        times.put(Kind.START, optional(nodes.cpu().start()));
+    private void addNodes(Nodes nodes) {
+        add(Kind.DISK_SYNC, quantiles(nodes.disk().sync()));
+        add(Kind.STEP_MESSAGE, quantiles(nodes.cpu().perMessage()));
+        add(Kind.STEP_REQUEST, quantiles(nodes.cpu().perRequest()));
+        add(Kind.START, quantiles(nodes.cpu().start()));
     }
 
-    /** The speed of each server, by the name of its process. */
-    private static Map<String, Double> speeds(ServiceSpec service) {
-        Map<String, Double> speeds = new LinkedHashMap<>();
-        List<ServerSpec> servers = service.servers().servers();
-        for (int i = 0; i < servers.size(); i++) {
-            speeds.put(service.name() + "-s" + (i + 1), servers.get(i).speed());
-        }
-        return speeds;
+    /** A live balancer's time is without its planned latency, and a model has half of it in each direction. */
+    private void addBalancer(ServiceSpec service, Scenario live) {
+        long[] planned = quantiles(live.services().stream()
+                .filter(each -> each.name().equals(service.name()))
+                .findFirst()
+                .flatMap(each -> each.balancer().latency()));
+        long[] beyond = quantiles(service.balancer().latency());
+        Arrays.setAll(beyond, i -> 2 * Math.max(0, beyond[i] - planned[i * planned.length / beyond.length]));
+        add(Kind.PROXY, beyond);
     }
 
-    private static Delays optional(Optional<Distribution> times) {
-        return times.map(WorldModel::delays).orElse(Delays.NONE);
+    private void add(Kind kind, long[] nanos) {
+        times.add(new Sampled(kind, "", 1, Arrays.stream(nanos).sorted().boxed().toList()));
     }
 
-    private static Delays delays(Distribution distribution) {
-        RandomStream random = new RandomStream(SEED);
-        long[] drawn = new long[DRAWS];
-        for (int i = 0; i < DRAWS; i++) {
-            drawn[i] = distribution.sample(random);
-        }
-        Arrays.sort(drawn);
-        long[] quantiles = new long[QUANTILES];
-        for (int i = 0; i < QUANTILES; i++) {
-            quantiles[i] = drawn[(int) ((long) i * (DRAWS - 1) / (QUANTILES - 1))];
-        }
-        return Delays.of(quantiles);
+    private static long[] quantiles(Optional<Distribution> time) {
+        return time.map(PlannedTimes::delays).orElse(Delays.NONE).quantiles();
     }
 }
