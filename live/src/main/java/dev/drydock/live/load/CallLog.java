@@ -54,21 +54,21 @@ public final class CallLog {
     /**
      * Returns its operations. One whose end it has not reported has an unknown outcome.
      *
-     * @param killed when the server was killed, since the start of the run, ascending
+     * @param stopped when the server crashed or was frozen, since the start of the run, ascending
      * @param end of the load
      */
-    public List<MadeCall.ToGroup> operations(int server, int valueBytes, List<Long> killed, long end) {
+    public List<MadeCall.ToGroup> operations(int server, int valueBytes, List<Long> stopped, long end) {
         return operations.values().stream()
                 .map(line -> {
                     Attempted known = LoadResults.attempted(line.operation(), valueBytes);
                     return new MadeCall.ToGroup(
-                            line.of(), server, line.open() ? lost(known.operation(), killed, end) : known);
+                            line.of(), server, line.open() ? lost(known.operation(), stopped, end) : known);
                 })
                 .toList();
     }
 
-    private static Attempted lost(Operation operation, List<Long> killed, long end) {
-        return killed.stream()
+    private static Attempted lost(Operation operation, List<Long> stopped, long end) {
+        return stopped.stream()
                 .filter(at -> at >= operation.invokedNanos())
                 .findFirst()
                 .map(at ->

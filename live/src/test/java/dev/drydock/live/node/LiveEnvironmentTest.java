@@ -3,6 +3,7 @@ package dev.drydock.live.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.live.node.NodeProcessGroup.Settings;
+import dev.drydock.live.process.LiveEvent;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,6 +101,30 @@ class LiveEnvironmentTest {
     }
 
     @Test
+    void aTornWriteIsCutOffAndACorruptRecordIsTold() throws Exception {
+        try (NodeProcessGroup group = group("raft")) {
+            group.put(1, 1, "k", "v");
+            int node = group.leader() % 3 + 1;
+            group.awaitEvents(node, LiveEvent.What.STARTED, 1);
+            assertThat(group.control(node, "/control/tear", "").status()).isEqualTo(200);
+            group.kill(node);
+            group.start(node);
+
+            assertThat(condition(group, node, 2)).startsWith("TORN, ");
+            group.put(1, 2, "k", "w");
+            NodeProcessGroup.await(
+                    "there is something to corrupt",
+                    () -> group.control(node, "/control/corrupt-journal", "").status() == 200);
+            group.kill(node);
+            group.start(node);
+
+            assertThat(condition(group, node, 3)).startsWith("CORRUPT, ");
+            group.put(1, 3, "k", "x");
+            assertThat(group.get("k")).isEqualTo("x");
+        }
+    }
+
+    @Test
     void aClockIsSetWrongAndStaysSoInTheNextLife() throws Exception {
         try (NodeProcessGroup group = group("raft")) {
             group.put(1, 1, "k", "v");
@@ -127,4 +152,9 @@ class LiveEnvironmentTest {
     }
 
     /** Returns the condition in which a node found its journal in one of its lives, counted from 1. */
+    private static String condition(NodeProcessGroup group, int node, int life) {
+        return group.awaitEvents(node, LiveEvent.What.STARTED, life)
+                .get(life - 1)
+                .detail();
+    }
 }

@@ -45,7 +45,7 @@ final class ClientReports {
         this.trial = trial;
         this.collected = collected;
         this.numbered = new int
-                [load.isPresent() ? trial.cluster().orElseThrow().clientSites().size() : 0];
+                [trial.cluster().map(cluster -> cluster.clientSites().size()).orElse(0)];
         load.ifPresent(this::addDirect);
         trial.services().ifPresent(all -> all.services().forEach(service -> addCalls(service, end)));
     }
@@ -72,7 +72,7 @@ final class ClientReports {
                 ClusterSpec cluster = trial.cluster().orElseThrow();
                 int site = numbered.length - cluster.callers().size() + CallPlans.site(trial, service, server);
                 for (MadeCall.ToGroup call :
-                        log.operations(server, cluster.workload().orElseThrow().valueBytes(), kills(name), end)) {
+                        log.operations(server, cluster.workload().orElseThrow().valueBytes(), stops(name), end)) {
                     operations.add(at(site, call.attempted()));
                     made.add(new MadeCall.ToGroup(call.of(), server, operations.getLast()));
                     offered++;
@@ -81,10 +81,11 @@ final class ClientReports {
         }
     }
 
-    private List<Long> kills(String process) {
+    private List<Long> stops(String process) {
         return collected.actions().stream()
-                .filter(action -> action.what() == ControllerAction.What.DOWN
-                        && action.subject().equals(process))
+                .filter(action ->
+                        action.what() == ControllerAction.What.DOWN || action.what() == ControllerAction.What.PAUSED)
+                .filter(action -> action.subject().equals(process))
                 .map(action -> action.nanos() - collected.startNanos())
                 .sorted()
                 .toList();

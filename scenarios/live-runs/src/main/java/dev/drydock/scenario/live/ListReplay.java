@@ -16,8 +16,6 @@ import dev.drydock.sim.service.measure.MeteredDiscovery;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
@@ -55,15 +53,10 @@ final class ListReplay {
 
     /** Adds the events of the processes with these names, and the kills of the servers. */
     void add(List<LiveEvent> events, List<ControllerAction> actions, List<String> servers, List<String> balancers) {
-        // A restarted server answers as soon as it is ready, but the controller sends its condition a little later.
-        Map<String, Long> restarted = new TreeMap<>();
         for (LiveEvent event : events) {
-            if (event.what() == LiveEvent.What.READY && event.nanos() > startNanos) {
-                restarted.put(event.process(), event.nanos());
-            } else if (event.what() == LiveEvent.What.CONDITION) {
-                long since = Objects.requireNonNullElse(restarted.remove(event.process()), event.nanos());
+            if (event.what() == LiveEvent.What.CONDITION) {
                 became(
-                        since,
+                        event.nanos(),
                         servers.indexOf(event.process()),
                         Plans.json().readValue(event.detail(), Condition.class));
             } else if (event.what() == LiveEvent.What.LISTED) {

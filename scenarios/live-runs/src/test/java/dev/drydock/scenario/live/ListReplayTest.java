@@ -36,9 +36,9 @@ class ListReplayTest {
     private static TrialData.Lists replay(List<List<Unserved.Pick>> failed, LiveEvent... lists) {
         List<LiveEvent> events = new ArrayList<>(List.of(listed(-2, "[0]"), listed(-1, "[0,1]")));
         events.addAll(List.of(lists));
-        events.add(new LiveEvent(at(10), "s3", LiveEvent.What.READY, "", 0));
+        events.add(new LiveEvent(at(9), "s3", LiveEvent.What.READY, "", 0));
         events.add(new LiveEvent(
-                at(11), "s3", LiveEvent.What.CONDITION, Plans.json().writeValueAsString(Condition.WELL), 0));
+                at(10), "s3", LiveEvent.What.CONDITION, Plans.json().writeValueAsString(Condition.WELL), 0));
         ListReplay replay = new ListReplay(
                 new Window(0, 20 * SECOND, SECOND), START, List.of(Condition.WELL, Condition.WELL, DOWN), 1);
         replay.add(

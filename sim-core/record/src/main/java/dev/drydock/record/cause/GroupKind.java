@@ -111,7 +111,7 @@ public enum GroupKind implements CauseKind {
             "operations left at a deposed leader|timeout at a deposed leader",
             "the leader was deposed and never answered|waiting for a deposed leader",
             "workload.timeout: {timeout}"),
-    CLIENT_GONE("client-gone", "lost callers", "the calling server crashed or was cut off", ""),
+    CLIENT_GONE("client-gone", "lost callers", "the calling server crashed, froze or was cut off", ""),
     MESSAGE_LOST(
             "message-lost",
             "operations with a lost message|timeout after a lost message",

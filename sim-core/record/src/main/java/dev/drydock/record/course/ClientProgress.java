@@ -31,7 +31,7 @@ public record ClientProgress(long lastDisturbance, boolean hindered, String dist
         long answered = waiting.answeredAfter(lastDisturbance);
         long stalled = waiting.stalled();
         String since = lastDisturbance < 0 ? "" : " after the last " + disturbance;
-        if (answered > 0 && stalled < STALLED) {
+        if (answered > 0 && stalled < STALLED && (!hindered || waiting.servedAfter(lastDisturbance))) {
             return operations
                     .stallAfter(lastDisturbance)
                     .filter(any -> !hindered)

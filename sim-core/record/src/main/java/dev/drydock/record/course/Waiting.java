@@ -18,6 +18,7 @@ final class Waiting {
     private int summarizeAt = MANY;
     private boolean running;
     private boolean rescued;
+    private long latestAnsweredStart = -1;
 
     // The summary. Times of answers are -1 if it has none.
     private EarlyWaits early;
@@ -40,6 +41,14 @@ final class Waiting {
         starts[size] = start;
         ends[size] = end;
         answered.set(size++, isAnswered);
+        if (isAnswered) {
+            latestAnsweredStart = Math.max(latestAnsweredStart, start);
+        }
+    }
+
+    /** Returns true if an operation that began after a time was answered. */
+    boolean servedAfter(long time) {
+        return latestAnsweredStart > time;
     }
 
     /** Returns true if it is time to summarize. */

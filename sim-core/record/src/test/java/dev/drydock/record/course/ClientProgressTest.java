@@ -57,6 +57,18 @@ class ClientProgressTest {
         }
     }
 
+    /** The only operation lasts from 1 s to 1.5 s. */
+    @ParameterizedTest
+    @CsvSource({"1200, true, UNDECIDED", "900, true, HELD", "1200, false, HELD"})
+    void answersOnTheirWayProveNothingAboutALastingFault(long faultMillis, boolean hindered, Verdict.Status status) {
+        OperationStats stats = new OperationStats(new Window(0, 2 * SECOND, SECOND), List.of());
+        add(stats, new Action.Write("k", "v"), SECOND, Outcome.OK);
+
+        Verdict verdict = new ClientProgress(faultMillis * 1_000_000, hindered, "fault").verdict(stats, 2 * SECOND);
+
+        assertThat(verdict.status()).isEqualTo(status);
+    }
+
     private static void add(OperationStats stats, Action action, long start, Outcome outcome) {
         long end = start + SECOND / 2;
         stats.ended(
