@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * <p>Code that is not fully compiled allocates more. Therefore only the turn with the fewest bytes in each round
  * counts, and bytes have changed only if the rounds of the two builds are clearly separated. If other turns allocate
  * much more, the {@link TotalBytes} are compared too. All other counts must be
- * the same in every turn of a build; those that are not are ignored.
+ * the same in every turn of a build; those that are not are ignored, unless they have left an exact value of the old build.
  */
 public final class ExactCounts {
     private final double bytesMargin;
@@ -33,8 +33,8 @@ public final class ExactCounts {
             return new Range(Math.min(low, other.low), Math.max(high, other.high));
         }
 
-        private boolean isExact() {
-            return low == high;
+        private boolean isComparableWith(Range after) {
+            return low == high && (after.low == after.high || after.low > high || after.high < low);
         }
     }
 
@@ -46,6 +46,8 @@ public final class ExactCounts {
     void add(List<ProcessTurn> round, int first) {
         if (first == 0) {
             totals.add(round);
+        } else if (sides.get(0).containsKey(AllocatedBytes.NAME)) {
+            totals.add(sides.get(0).get(AllocatedBytes.NAME).low(), round);
         }
         for (int side = first; side < sides.size(); side++) {
             int here = side;
@@ -71,7 +73,7 @@ public final class ExactCounts {
         SortedMap<String, Count> all = new TreeMap<>();
         sides.get(0).forEach((name, before) -> {
             Range after = sides.get(1).get(name);
-            if (after != null && (name.equals(AllocatedBytes.NAME) || (before.isExact() && after.isExact()))) {
+            if (after != null && (name.equals(AllocatedBytes.NAME) || before.isComparableWith(after))) {
                 all.put(name, new Count(before.low(), after.low()));
             }
         });

@@ -19,19 +19,29 @@ final class TotalBytes {
     private static final double MARGIN = 0.1;
 
     private static final double LEVEL = 0.99;
+    private static final ToDoubleFunction<ProcessTurn> OF_JMH = turn -> Measured.JMH_BYTES / (double) turn.operations();
 
     private final List<Pair> pairs = new ArrayList<>();
+    private boolean saved;
 
     /** @param noise bytes of an operation that may be JMH's */
     private record Pair(double before, double after, double noise) {}
 
     /** Adds a round of both builds. */
     void add(List<ProcessTurn> round) {
-        ToDoubleFunction<ProcessTurn> ofJmh = turn -> Measured.JMH_BYTES / (double) turn.operations();
-        Pair pair = new Pair(
+        add(new Pair(
                 mean(round, 0, ProcessTurn::bytes),
                 mean(round, 1, ProcessTurn::bytes),
-                Math.abs(mean(round, 1, ofJmh) - mean(round, 0, ofJmh)));
+                Math.abs(mean(round, 1, OF_JMH) - mean(round, 0, OF_JMH))));
+    }
+
+    /** Adds a round of the new build alone, beside the saved bytes of the old one. */
+    void add(double before, List<ProcessTurn> round) {
+        saved = true;
+        add(new Pair(before, mean(round, 0, ProcessTurn::bytes), mean(round, 0, OF_JMH)));
+    }
+
+    private void add(Pair pair) {
         if (Double.isFinite(pair.before + pair.after + pair.noise)) {
             pairs.add(pair);
         }
@@ -63,6 +73,11 @@ final class TotalBytes {
 
     /** Returns true if the builds differ by more than chance. */
     boolean differ() {
+        if (saved) {
+            // There are too few processes for an interval, so each must show the change.
+            return pairs.stream().allMatch(pair -> isAbove(pair.after - pair.noise, pair.before))
+                    || pairs.stream().allMatch(pair -> isAbove(pair.before, pair.after + pair.noise));
+        }
         TrimmedMean apart = of(pair -> pair.after - pair.before);
         double size = Math.abs(apart.value()) - of(Pair::noise).value();
         double less = Math.min(of(Pair::before).value(), of(Pair::after).value());

@@ -26,12 +26,26 @@ final class Levels {
 
     private final Map<String, List<Double>> confirmed = new HashMap<>();
     private final Set<String> provisional = new HashSet<>();
+    private final List<Timed> times = new ArrayList<>();
+    private final Map<List<String>, Integer> firsts = new HashMap<>();
 
     /** @param unclear the factor in the value that comes from unclear comparisons */
     private record Level(String reference, double value, double unclear) {}
 
-    /** Adds a change of time. Later builds inherit any that exceeds the margin; an unclear one until it is measured again. */
-    void addTime(String oldBuild, String newBuild, String at, Change time, double margin) {
+    private record Timed(String oldBuild, String newBuild, String at, Change time) {}
+
+    /** Adds a change of time. It also corrects the first result of the same builds, on which later ones rest. */
+    void addTime(String oldBuild, String newBuild, String at, Change time) {
+        int index = firsts.computeIfAbsent(List.of(oldBuild, newBuild), builds -> times.size());
+        times.add(new Timed(oldBuild, newBuild, at, time));
+        Timed first = times.get(index);
+        if (time.verdict() != BuildVerdict.UNCLEAR && time.verdict() != first.time.verdict()) {
+            times.set(index, new Timed(oldBuild, newBuild, first.at, time));
+        }
+    }
+
+    /** Later builds inherit any change that exceeds the margin; an unclear one until it is measured again. */
+    private void place(String oldBuild, String newBuild, String at, Change time, double margin) {
         Level old = levels.computeIfAbsent(oldBuild, build -> new Level(build, 1, 1));
         if (provisional.remove(newBuild)) {
             levels.remove(newBuild);
@@ -42,7 +56,9 @@ final class Levels {
         double ratio = 1 + time.value();
         boolean large = Math.abs(time.value()) > margin;
         boolean changed = large || time.verdict() == BuildVerdict.SLOWER || time.verdict() == BuildVerdict.FASTER;
-        double unclear = large && time.low() <= 0 && time.high() >= 0 ? ratio : 1;
+        boolean noInterval =
+                time.verdict() == BuildVerdict.UNCLEAR && time.pairs().size() == 1;
+        double unclear = large && (noInterval || (time.low() <= 0 && time.high() >= 0)) ? ratio : 1;
         add(old, new Point(newBuild, at, old.value * ratio), changed, unclear);
     }
 
@@ -77,8 +93,9 @@ final class Levels {
                 .toArray();
     }
 
-    /** Points of each scale, by the build at which it starts. */
-    Map<String, List<Point>> byReference() {
+    /** Points of each scale, by the build at which it starts. Call it once, after the last result. */
+    Map<String, List<Point>> byReference(double margin) {
+        times.forEach(each -> place(each.oldBuild, each.newBuild, each.at, each.time, margin));
         return points;
     }
 }

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * History of benchmarks from a results file: a curve for each quantity of each benchmark, with its steps.
@@ -44,8 +45,8 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
      */
     public static ResultHistory read(Path file, double margin, Predicate<Benchmark> wanted) {
         Collector collector = new Collector(wanted);
-        Optional<String> warning = ResultFile.read(file, result -> collector.add(result, margin));
-        List<Curve> curves = collector.lines().parallelStream()
+        Optional<String> warning = ResultFile.read(file, collector::add);
+        List<Curve> curves = collector.lines(margin).parallelStream()
                 .map(line -> curve(line, margin))
                 .toList();
         return new ResultHistory(curves, collector.results, warning);
@@ -53,7 +54,8 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
 
     private static Curve curve(Line line, double margin) {
         double[] values = line.levels.confirmed(line.reference);
-        boolean unclear = Math.abs(line.points.getLast().value() / values[values.length - 1] - 1) > margin;
+        boolean unclear = IntStream.range(0, values.length)
+                .anyMatch(i -> Math.abs(line.points.get(i).value() / values[i] - 1) > margin);
         boolean isTime = Curve.isTime(line.quantity);
         List<Step> steps = isTime
                 ? NoisySteps.ofTimes(values, margin)
@@ -83,7 +85,7 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
             this.wanted = wanted;
         }
 
-        void add(ComparedBenchmark result, double margin) {
+        void add(ComparedBenchmark result) {
             if (!wanted.test(result.benchmark())) {
                 return;
             }
@@ -102,7 +104,7 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
                             || time.verdict() == BuildVerdict.NOT_CHECKED);
             times.forEach((quantity, time) -> quantities
                     .computeIfAbsent(quantity, name -> new Levels())
-                    .addTime(oldBuild, newBuild, result.at(), time, margin));
+                    .addTime(oldBuild, newBuild, result.at(), time));
             result.counts()
                     .forEach((name, count) -> quantities
                             .computeIfAbsent(name, any -> new Levels())
@@ -114,12 +116,12 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
                                     CountSteps.tolerance(result.benchmark(), name)));
         }
 
-        List<Line> lines() {
+        List<Line> lines(double margin) {
             List<Line> lines = new ArrayList<>();
             levels.keySet().stream()
                     .sorted(ORDER)
                     .forEach(benchmark -> levels.get(benchmark)
-                            .forEach((quantity, scales) -> scales.byReference()
+                            .forEach((quantity, scales) -> scales.byReference(margin)
                                     .forEach((reference, points) ->
                                             lines.add(new Line(benchmark, quantity, reference, points, scales)))));
             return lines;

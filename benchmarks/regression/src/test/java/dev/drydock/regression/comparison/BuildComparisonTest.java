@@ -284,6 +284,36 @@ class BuildComparisonTest {
     }
 
     @Test
+    void savedBytesAreComparedWithTheMeanOfBursts() {
+        race.with("a", rarely(2000, 0))
+                .with("b", rarely(1050, 0))
+                .with("c", rarely(500, 0))
+                .with("d", rarely(2000, 0), rarely(1000, 0));
+
+        assertThat(changesSinceSaved())
+                .containsExactly(
+                        Map.of("bytes", new Count(100, 200)), Map.of(), Map.of("bytes", new Count(100, 50)), Map.of());
+    }
+
+    @Test
+    void aCountThatBeginsToVaryHasChangedIfItLeavesItsValue() {
+        race.with("a", GivenRace.pair(1, 100, 0, 70, 0), GivenRace.pair(1, 100, 0, 80, 0))
+                .with("b", GivenRace.pair(1, 100, 0, 8, 0), GivenRace.pair(1, 100, 0, 6, 0));
+
+        assertThat(changesSinceSaved()).containsExactly(Map.of("events", new Count(7, 70)), Map.of());
+    }
+
+    private List<Map<String, Count>> changesSinceSaved() {
+        List<ComparedBenchmark> saved = race.benchmarks().stream()
+                .map(each -> saved(each.name(), 100, 7))
+                .toList();
+        return new BuildComparison(race, shard, saved, new ComparisonOrigin("old", "new", ""))
+                .run(progress, budget).stream()
+                        .<Map<String, Count>>map(outcome -> ((Compared) outcome).changed())
+                        .toList();
+    }
+
+    @Test
     void whatSavedCountsCannotTellIsNamed() {
         race.with("a", SAME).with("c", SAME);
         List<ComparedBenchmark> saved = List.of(saved("a", 100, 7), saved("b", 100, 7));

@@ -34,6 +34,50 @@ class ResultHistoryTest {
     private final List<String> lines = new ArrayList<>();
 
     @Test
+    void theLastClearResultOfAComparisonCountsWhereverItIs() throws Exception {
+        for (BuildVerdict first : List.of(BuildVerdict.UNCLEAR, BuildVerdict.NO_DIFFERENCE, BuildVerdict.SLOWER)) {
+            for (int again = 8; again < 30; again += 7) {
+                for (double truth : new double[] {0, 0.2}) {
+                    lines.clear();
+                    for (int i = 0; i < 30; i++) {
+                        time(
+                                "c" + i,
+                                "c" + (i + 1),
+                                i == 8 && first == BuildVerdict.SLOWER ? 0.2 : 0,
+                                i == 8 ? first : BuildVerdict.NO_DIFFERENCE);
+                        if (i == again) {
+                            time("c8", "c9", truth);
+                        }
+                    }
+
+                    Curve curve = only(history());
+                    assertThat(curve.steps().stream()
+                                    .map(step -> curve.since(step).build())
+                                    .toList())
+                            .as("%s, again at %d", first, again)
+                            .isEqualTo(truth > 0 ? List.of("c9") : List.of());
+                }
+            }
+        }
+    }
+
+    @Test
+    void singleUnclearPairsAreNoStepsAndDoNotCancel() throws Exception {
+        for (int i = 0; i < 30; i++) {
+            double change = i == 8 ? 0.25 : i == 20 ? -0.2 : 0;
+            add(
+                    "c" + i,
+                    "c" + (i + 1),
+                    Optional.of(new Change(
+                            BuildVerdict.UNCLEAR, "cpu", change, change, change, 0, MARGIN, List.of(change), 5)),
+                    Map.of());
+        }
+
+        assertThat(only(history()).steps()).isEmpty();
+        assertThat(only(history()).unsettled()).isTrue();
+    }
+
+    @Test
     void theRatioToOneReferenceIsTheLevel() throws Exception {
         for (int i = 0; i < 40; i++) {
             time("v1", "c" + i, i < 25 ? 0.01 : 0.12);

@@ -203,17 +203,23 @@ final class BenchCounts {
                 }
             }
         }
-        // With -e or -p, benchmarks missing from the results may still exist.
-        if (!flags.has("e") && (wholeFile || !flags.has("p"))) {
-            methods.stream()
-                    .filter(each -> !there.contains(each.benchmark()))
-                    .filter(each -> patterns.isEmpty()
-                            || patterns.stream()
-                                    .anyMatch(pattern -> Pattern.compile(pattern)
-                                            .matcher(each.benchmark().name())
-                                            .find()))
-                    .forEach(each -> add(new CountFinding.Gone(each.benchmark(), each.counts())));
+        removed(there).forEach(each -> add(new CountFinding.Gone(each.benchmark(), each.counts())));
+    }
+
+    /** Returns the selected methods of the file that are not there. With -e or -p, those may still exist. */
+    List<Counted> removed(List<Benchmark> there) {
+        if (flags.has("e") || (!isWholeFile() && flags.has("p"))) {
+            return List.of();
         }
+        List<String> patterns = patterns();
+        return methods().stream()
+                .filter(each -> !there.contains(each.benchmark()))
+                .filter(each -> patterns.isEmpty()
+                        || patterns.stream()
+                                .anyMatch(pattern -> Pattern.compile(pattern)
+                                        .matcher(each.benchmark().name())
+                                        .find()))
+                .toList();
     }
 
     private static List<ProcessTurn> turns(JmhRace race, Benchmark benchmark) {

@@ -157,7 +157,9 @@ record BenchSummary(
             case UNCLEAR -> faults.addAll(strictly("unclear"));
             case NOT_CHECKED -> faults.addAll(strictly("not checked"));
             case NO_DIFFERENCE, FASTER -> {
-                // Expected.
+                if (compared.result().changes().anyMatch(part -> part.verdict() == BuildVerdict.NOT_CHECKED)) {
+                    faults.addAll(strictly("partly not checked"));
+                }
             }
         }
         if (allocatesMore(compared)) {

@@ -31,7 +31,7 @@ final class BenchWords {
             default ->
                 "unclear: " + estimate(change) + ", about " + Quantities.count((long) change.morePairs())
                         + (change.morePairs() == 1 ? " more pair (" : " more pairs (")
-                        + time(change.morePairs() * pairSeconds) + ")";
+                        + roughly(change.morePairs() * pairSeconds) + ")";
         };
     }
 

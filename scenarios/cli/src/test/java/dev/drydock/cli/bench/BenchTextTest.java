@@ -87,6 +87,37 @@ class BenchTextTest {
     }
 
     @Test
+    void aForecastIsRounded() {
+        assertThat(BenchWords.change(change(BuildVerdict.UNCLEAR, -2, -18, 18, 6, 18), 153.6))
+                .endsWith("about 18 more pairs (46 min)");
+    }
+
+    @Test
+    void aPartThatWasNotCheckedFailsOnlyIfStrict() {
+        Change same = change(BuildVerdict.NO_DIFFERENCE, 0, -1, 1, 6, 0);
+        ComparedBenchmark result = new ComparedBenchmark(
+                benchmark("A.a"),
+                same.verdict(),
+                Optional.of(same),
+                Optional.empty(),
+                NONE,
+                "old",
+                "new",
+                57,
+                "",
+                "",
+                Optional.empty(),
+                new TreeMap<>(Map.of("p99", change(BuildVerdict.NOT_CHECKED, 0, 0, 0, 0, 0))));
+        List<BenchmarkOutcome> outcomes = List.of(new Compared(result, NONE, 6, Optional.empty(), List.of()));
+        BenchLabels labels = new BenchLabels(List.of(result.benchmark()));
+
+        assertThat(new BenchSummary(outcomes, 0, false, labels, false).exitStatus())
+                .isZero();
+        assertThat(new BenchSummary(outcomes, 0, false, labels, true).exitStatus())
+                .isOne();
+    }
+
+    @Test
     void eachBenchmarkHasItsAnswerInALine() {
         Benchmark other = benchmark("SameWork.run");
         assertThat(text(
