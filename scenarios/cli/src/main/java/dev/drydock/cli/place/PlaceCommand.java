@@ -115,7 +115,7 @@ public final class PlaceCommand implements Callable<Integer>, StopsImmediately {
             paramLabel = "LIST",
             split = ",",
             description = "Workloads that need a majority of their replicas. Stateful ones with 3, 5, ... replicas"
-                    + " are always included.")
+                    + " are always included, as are those that lint recognises, such as etcd.")
     private List<String> groups = new ArrayList<>();
 
     @Option(

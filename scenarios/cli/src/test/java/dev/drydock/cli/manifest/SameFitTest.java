@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -190,7 +191,7 @@ class SameFitTest {
         String blast = "place --blast --trials 1 --policy ";
         String tolerates = "tolerations: [{operator: Exists, effect: NoExecute%s}]";
         for (List<String> row : List.of(
-                List.of(tolerates.formatted(", tolerationSeconds: 10"), "41.0 to 56.0 s +[45]\\d\\."),
+                List.of(tolerates.formatted(", tolerationSeconds: 10"), "51.0 to 66.0 s +[56]\\d\\."),
                 List.of(tolerates.formatted(""), "web not replaced *\n"),
                 List.of(VOLUME, "web not replaced *\n"),
                 List.of(
@@ -201,6 +202,44 @@ class SameFitTest {
         }
         Path stack = files.write("a.yaml", "services: {web: {image: w, deploy: {restart_policy: {condition: none}}}}");
         assertThat(run(blast + "swarm", stack).out()).contains("web not replaced");
+    }
+
+    @Test
+    void simulatedRecoveriesLieInThePredictedRange() throws IOException {
+        for (String policy : List.of(
+                "kubernetes", "{kubernetes: {tolerationSeconds: 10s, nodeMonitorGrace: 20s}}", "{swarm: {grace: 9}}")) {
+            Path file = files.write(
+                    "a.yaml",
+                    "scenario: a\nabout: a\nduration: 5m\nmachines: {count: 3, cpu: 4, memory: 8GiB}\nnodes: {containers: {a: {replicas: 3, cpu: 1}}, orchestrator: "
+                            + policy + "}");
+            String out = run("place --blast --trials 3", file).out();
+            assertThat(Pattern.compile("([\\d.]+) to ([\\d.]+) s +([\\d.]+) ±")
+                            .matcher(out)
+                            .results())
+                    .as(out)
+                    .isNotEmpty()
+                    .allSatisfy(row -> assertThat(Double.valueOf(row.group(3)))
+                            .isBetween(Double.valueOf(row.group(1)), Double.valueOf(row.group(2))));
+        }
+    }
+
+    @Test
+    void aGroupThatLintKnowsNeedsItsMajority() throws IOException {
+        for (String image : List.of("etcd:3", "redis:7")) {
+            String member = "{image: '" + image + "', command: 'a b c', deploy: {mode: replicated}}";
+            for (String text : List.of(
+                    pods(4, "1").replace("web:1", image), "services: {a: %1$s, b: %1$s, c: %1$s}".formatted(member))) {
+                Path file = files.write("a.yaml", text);
+                String blast = "place --blast --trials 0 --machines ";
+                assertThat(run(blast + 2, file).status() == 1)
+                        .as(text)
+                        .isEqualTo(run("lint", file).out().contains("quorum-in-one-zone"))
+                        .isEqualTo(image.equals("etcd:3"));
+                assertThat(run(blast + 4, file).status()).isZero();
+                assertThat(said(2, "place", file, "--blast", "--groups", "typo"))
+                        .contains("'typo'");
+            }
+        }
     }
 
     @Test
@@ -218,6 +257,7 @@ class SameFitTest {
                 List.of("compose", "image: w", ""),
                 List.of("compose", "build: ., deploy: {mode: global}", ""),
                 List.of("swarm", "image: w, deploy: {placement: {max_replicas_per_node: 1}}", ""),
+                List.of("compose", "build: ., deploy: {mode: global}", "image: w, runtime: runc"),
                 List.of("swarm", "build: .", "image: w, deploy: {mode: global}"))) {
             Path base = files.write("a.yaml", "services: {web: {restart: 'no', " + row.get(1) + "}}");
             Path more = files.write("b.yaml", "services: {web: {" + row.get(2) + "}}");

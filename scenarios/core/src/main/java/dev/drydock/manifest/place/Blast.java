@@ -1,11 +1,13 @@
 package dev.drydock.manifest.place;
 
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
+import dev.drydock.orchestrator.kube.KubernetesFactory;
 import dev.drydock.orchestrator.placement.BlastRadius;
 import dev.drydock.orchestrator.placement.BlastRadius.Loss;
 import dev.drydock.orchestrator.placement.CrashTrial;
 import dev.drydock.orchestrator.placement.PlacementTerms;
 import dev.drydock.orchestrator.placement.RecoveryRule;
+import dev.drydock.orchestrator.swarm.SwarmFactory;
 import dev.drydock.record.Estimate;
 import dev.drydock.scenario.Deployed.Chosen;
 import dev.drydock.sim.orchestration.WorkloadSpec;
@@ -39,7 +41,7 @@ record Blast(
     private static final double CONFIDENCE = 0.95;
 
     /** Losses for all domains of a placement, the worst first. Only the first {@code simulate} are also simulated. */
-    static List<Blast> of(PlaceResult result, Chosen chosen, List<String> groups, int trials, int simulate) {
+    static List<Blast> of(PlaceResult result, Chosen chosen, List<List<String>> groups, int trials, int simulate) {
         List<Blast> all = new ArrayList<>();
         DeploymentSpec deployment = result.deployment();
         RecoveryRule rule = rule(chosen);
@@ -62,7 +64,7 @@ record Blast(
             boolean tried = all.size() < simulate && predicted.isPresent() && trials > 0;
             all.add(
                     tried
-                            ? simulated(loss, predicted, stays, deployment, trials)
+                            ? simulated(loss, predicted, stays, groups, deployment, trials)
                             : new Blast(loss, predicted, stays, Optional.empty(), Optional.empty(), 0, 0));
         }
         return all;
@@ -77,17 +79,21 @@ record Blast(
         if (chosen.policy().isPresent()) {
             return RecoveryRule.placement(PlacementTerms.DEFAULT);
         }
-        return switch (chosen.name()) {
-            case "swarm" -> RecoveryRule.swarm();
-            case "kubernetes" -> RecoveryRule.kubernetes();
-            default -> RecoveryRule.none();
-        };
+        if (chosen.factory() instanceof KubernetesFactory kubernetes) {
+            var set = kubernetes.options();
+            return RecoveryRule.kubernetes(
+                    set.nodeMonitorGrace(), set.leaseRenewal(), set.nodeMonitorPeriod(), set.tolerationSeconds());
+        }
+        return chosen.factory() instanceof SwarmFactory(var spec)
+                ? RecoveryRule.swarm(spec.heartbeat(), spec.jitter(), spec.grace())
+                : RecoveryRule.none();
     }
 
     private static Blast simulated(
             Loss loss,
             Optional<RecoveryRule.Span> predicted,
             List<String> stays,
+            List<List<String>> groups,
             DeploymentSpec deployment,
             int trials) {
         CrashTrial trial =
@@ -107,6 +113,8 @@ record Blast(
                 never++;
             }
             loss.quorumLost().stream()
+                    // A trial times the majorities of single workloads only.
+                    .filter(name -> groups.stream().noneMatch(group -> group.size() > 1 && group.contains(name)))
                     .map(name -> outcomes.get(name).majority())
                     .filter(OptionalLong::isPresent)
                     .mapToLong(OptionalLong::getAsLong)

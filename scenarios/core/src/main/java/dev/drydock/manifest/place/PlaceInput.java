@@ -6,6 +6,7 @@ import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.Omission;
 import dev.drydock.manifest.Target;
 import dev.drydock.manifest.files.Manifests;
+import dev.drydock.manifest.lint.QuorumGroups;
 import dev.drydock.manifest.lint.Swarms;
 import dev.drydock.orchestrator.deployment.DeploymentSpec;
 import dev.drydock.orchestrator.swarm.SwarmPlacement;
@@ -13,6 +14,7 @@ import dev.drydock.protocol.InputException;
 import dev.drydock.record.CommandLineText;
 import dev.drydock.scenario.Deployed;
 import dev.drydock.scenario.Deployed.Chosen;
+import dev.drydock.scenario.DeployedFiles;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Shards;
 import dev.drydock.scenario.Variant;
@@ -76,7 +78,20 @@ public record PlaceInput(
      *
      * @param limitsAsRequests workloads whose limits count as requests
      */
-    public record Case(Chosen chosen, DeploymentSpec deployment, List<String> limitsAsRequests) {}
+    public record Case(
+            Chosen chosen, DeploymentSpec deployment, List<String> limitsAsRequests, Optional<DeployedFiles> files) {
+        /** Returns the groups that lint recognises, and then the named ones. */
+        List<List<String>> groups(List<String> named) {
+            DeployedFiles read = files.orElse(DeployedFiles.unread(List.of()));
+            List<ScenarioText> texts = read.files().stream()
+                    .map(file -> file.source().manifest(Path.of(file.name()), Manifests.LARGEST_BYTES))
+                    .toList();
+            return Stream.concat(
+                            QuorumGroups.in(deployment.workloads(), read.origin(), texts),
+                            named.stream().map(List::of))
+                    .toList();
+        }
+    }
 
     /** Reads Compose files and manifests, which form one input, and scenarios, each of which is another. */
     public static List<PlaceInput> read(List<Path> files, PlaceChoices choices, Protocols protocols) {
@@ -107,7 +122,21 @@ public record PlaceInput(
                             orchestrators.orElseGet(() -> orchestrators(all(protocols), protocols)),
                             protocols));
         }
+        choices.groups().forEach(name -> requireWorkload(name, inputs));
         return inputs;
+    }
+
+    private static void requireWorkload(String name, List<PlaceInput> inputs) {
+        List<String> known = inputs.stream()
+                .flatMap(input -> input.cases().stream())
+                .flatMap(each -> each.deployment().workloads().stream())
+                .map(each -> each.name())
+                .distinct()
+                .toList();
+        if (!known.contains(name)) {
+            throw new InputException(
+                    "--groups must name workloads, but got '" + name + "'; choose from " + String.join(", ", known));
+        }
     }
 
     /** Every orchestrator that chooses machines, and every policy. */
@@ -145,7 +174,8 @@ public record PlaceInput(
     /** Returns the same input, with at least these amounts for each container. */
     PlaceInput assuming(AssumedNeeds amounts) {
         List<Case> assumed = cases.stream()
-                .map(each -> new Case(each.chosen(), amounts.in(each.deployment()), each.limitsAsRequests()))
+                .map(each ->
+                        new Case(each.chosen(), amounts.in(each.deployment()), each.limitsAsRequests(), each.files()))
                 .toList();
         return with(assumed);
     }
@@ -186,7 +216,8 @@ public record PlaceInput(
                     .nodes()
                     .flatMap(nodes -> nodes.deployed())
                     .orElseThrow();
-            cases.add(new Case(deployed.orchestrators().getFirst(), deployment, deployed.limitsAsRequests()));
+            cases.add(new Case(
+                    deployed.orchestrators().getFirst(), deployment, deployed.limitsAsRequests(), deployed.files()));
             deployed.files()
                     .ifPresent(files -> omissions.addAll(
                             files.imported().omissionsOn(deployment.machines().machines())));

@@ -43,7 +43,11 @@ final class PlaceManifests {
             Case first = read.cases().getFirst();
             List<Case> cases = new ArrayList<>();
             for (Case each : chosen.cases()) {
-                cases.add(new Case(each.chosen(), under(each.chosen(), first.deployment()), first.limitsAsRequests()));
+                cases.add(new Case(
+                        each.chosen(),
+                        under(each.chosen(), first.deployment()),
+                        first.limitsAsRequests(),
+                        first.files()));
             }
             return read.with(cases);
         } catch (IllegalArgumentException e) {

@@ -40,7 +40,7 @@ public final class Placements {
         for (PlaceInput.Case each : input.cases()) {
             PlaceResult result = PlaceResult.of(each, protocols, choices.seed(), choices.explain());
             List<Blast> blasts = choices.blast()
-                    ? Blast.of(result, each.chosen(), choices.groups(), choices.trials(), DOMAINS)
+                    ? Blast.of(result, each.chosen(), each.groups(choices.groups()), choices.trials(), DOMAINS)
                     : List.of();
             all.add(new Placed(result, blasts, !PlaceNotes.nothingIsKnown(each)));
         }

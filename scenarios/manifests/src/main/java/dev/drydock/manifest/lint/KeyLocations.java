@@ -9,7 +9,6 @@ import dev.drydock.scenario.text.YamlValue;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -40,7 +39,7 @@ final class KeyLocations {
     private final Map<String, Found> services = new HashMap<>();
 
     private boolean overlay;
-    private final Set<String> withImage = new HashSet<>();
+    private final Map<String, List<YamlValue>> definitions = new HashMap<>();
     /** Cached results of searches, by workload and kind of object. */
     private final Map<String, Optional<Found>> known = new HashMap<>();
 
@@ -93,7 +92,10 @@ final class KeyLocations {
             // The first format of Compose has its services at the top level.
             YamlValue all = value.under("services").orElse(value);
             Map<String, TextPosition> places = all.places();
-            all.entries().forEach((name, service) -> service.under("image").ifPresent(any -> withImage.add(name)));
+            all.entries()
+                    .forEach((name, service) -> definitions
+                            .computeIfAbsent(name, any -> new ArrayList<>())
+                            .addAll(parts(service)));
             all.entries()
                     .forEach((name, service) ->
                             services.putIfAbsent(name, new Found(file, service, places.get(name), "", name)));
@@ -117,24 +119,20 @@ final class KeyLocations {
         return overlay;
     }
 
-    /** True if any of the files names an image for a service. */
-    boolean hasImage(WorkloadSpec service) {
-        return withImage.contains(service.name()) || isSet(service, "image");
-    }
-
-    /** The top-level keys of a workload. */
-    Set<String> keys(WorkloadSpec workload) {
+    /** The top-level keys of a service, in all files. */
+    Set<String> keys(WorkloadSpec service) {
         Set<String> keys = new TreeSet<>();
-        object(workload, "")
-                .ifPresent(found -> parts(found.value())
-                        .forEach(part -> keys.addAll(part.entries().keySet())));
+        definitions
+                .getOrDefault(service.name(), List.of())
+                .forEach(part -> keys.addAll(part.entries().keySet()));
         keys.remove(MERGED);
         return keys;
     }
 
-    /** True if the value at a path of a workload is a map. */
-    boolean isMap(WorkloadSpec workload, String path) {
-        return value(workload, path).filter(YamlValue::isMap).isPresent();
+    /** True if any file gives a map for a key of a service. */
+    boolean isMap(WorkloadSpec service, String key) {
+        return definitions.getOrDefault(service.name(), List.of()).stream()
+                .anyMatch(part -> part.under(key).filter(YamlValue::isMap).isPresent());
     }
 
     /** The position of a path of a workload, or of the nearest enclosing value in the file. */

@@ -1,5 +1,7 @@
 package dev.drydock.manifest.lint;
 
+import dev.drydock.manifest.Imported.Origin;
+import dev.drydock.scenario.text.ScenarioText;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -9,12 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Finds groups that stop without a majority of their members: known distributed software, either as one workload with
  * several replicas, or as several workloads whose settings refer to each other.
  */
-final class QuorumGroups {
+public final class QuorumGroups {
     private static final int LEAST_MEMBERS = 3;
     private static final Pattern REPLICA_SET = Pattern.compile("(?i)repl(?:ica)?_?set(?:_name)?\\W+([\\w-]+)");
 
@@ -37,10 +40,19 @@ final class QuorumGroups {
             software("nats", "-js|jetstream"),
             software("clickhouse-keeper|rqlite|dqlite|tikv", ""));
 
-    private final Project project;
+    private final List<WorkloadSpec> workloads;
+    private final KeyLocations places;
 
-    QuorumGroups(Project project) {
-        this.project = project;
+    QuorumGroups(List<WorkloadSpec> workloads, KeyLocations places) {
+        this.workloads = workloads;
+        this.places = places;
+    }
+
+    /** Returns the names of each group's workloads. */
+    public static Stream<List<String>> in(List<WorkloadSpec> workloads, Origin origin, List<ScenarioText> files) {
+        return new QuorumGroups(workloads, new KeyLocations(origin, files))
+                .all().stream()
+                        .map(group -> group.stream().map(WorkloadSpec::name).toList());
     }
 
     private record Software(Pattern image, Pattern settings) {}
@@ -53,7 +65,7 @@ final class QuorumGroups {
     List<List<WorkloadSpec>> all() {
         List<List<WorkloadSpec>> groups = new ArrayList<>();
         Map<String, List<WorkloadSpec>> single = new LinkedHashMap<>();
-        for (WorkloadSpec workload : project.workloads()) {
+        for (WorkloadSpec workload : workloads) {
             Optional<String> kind = kind(workload);
             if (kind.isPresent() && workload.replicas() >= LEAST_MEMBERS) {
                 groups.add(List.of(workload));
@@ -90,8 +102,8 @@ final class QuorumGroups {
     }
 
     private String settings(WorkloadSpec workload) {
-        return project.places()
-                .textOf(workload, project.isKubernetes() ? "pod" : "")
+        return places.textOf(workload, "pod")
+                .or(() -> places.textOf(workload, ""))
                 .orElse("");
     }
 

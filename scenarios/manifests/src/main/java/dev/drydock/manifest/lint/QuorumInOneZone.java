@@ -37,7 +37,9 @@ final class QuorumInOneZone implements LintRule {
             return;
         }
         TrialPlacement trial = project.placement();
-        new QuorumGroups(project).all().forEach(group -> check(group, trial, project, report));
+        new QuorumGroups(project.workloads(), project.places())
+                .all()
+                .forEach(group -> check(group, trial, project, report));
     }
 
     private static void check(List<WorkloadSpec> group, TrialPlacement trial, Project project, Report report) {

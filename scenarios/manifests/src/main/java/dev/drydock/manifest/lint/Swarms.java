@@ -4,7 +4,6 @@ import dev.drydock.manifest.Imported;
 import dev.drydock.manifest.compose.ComposeFiles;
 import dev.drydock.manifest.files.Manifests;
 import dev.drydock.scenario.text.ScenarioText;
-import dev.drydock.sim.orchestration.Dependency.Condition;
 import dev.drydock.sim.orchestration.SwarmTerms;
 import dev.drydock.sim.orchestration.WorkloadSpec;
 import java.nio.file.Path;
@@ -67,8 +66,7 @@ public final class Swarms {
     /** True if {@code docker stack deploy} rejects the file because of a service. */
     private static boolean isRefused(WorkloadSpec service, KeyLocations places) {
         return places.isMap(service, "depends_on")
-                || service.dependsOn().stream().anyMatch(each -> each.condition() != Condition.STARTED)
-                || !places.hasImage(service)
+                || !places.keys(service).contains("image")
                 || places.keys(service).stream().anyMatch(key -> !ComposeFiles.isKeyOfStacks(key));
     }
 }

@@ -22,7 +22,7 @@ public final class BlastRadius {
      * @param cpuShare share of the processor capacity of all machines
      * @param lost number of lost replicas by workload
      * @param down workloads that have no replica left
-     * @param quorumLost groups without a majority
+     * @param quorumLost the workloads of groups without a majority
      * @param unplaceable lost replicas that do not fit on the remaining machines any more;
      *     replicas of global workloads are not counted, because they are not placed elsewhere
      */
@@ -53,13 +53,13 @@ public final class BlastRadius {
     /**
      * Returns what is lost with each domain.
      *
-     * @param groups workloads to treat as groups besides those recognised by {@link #isGroup}
+     * @param groups the workloads of each group, besides those recognised by {@link #isGroup}
      * @param room of the orchestrator; without one, only resources count, first fit decreasing
      */
     public static List<Loss> of(
             ContainerLayout layout,
             List<WorkloadSpec> workloads,
-            Collection<String> groups,
+            Collection<List<String>> groups,
             Optional<UpdateRoom> room) {
         List<Loss> losses = new ArrayList<>();
         for (Domain domain : Domain.of(layout.machines())) {
@@ -80,7 +80,7 @@ public final class BlastRadius {
             Domain domain,
             ContainerLayout layout,
             List<WorkloadSpec> workloads,
-            Collection<String> groups,
+            Collection<List<String>> groups,
             int unplaceable) {
         SortedMap<String, Integer> lost = new TreeMap<>();
         SortedMap<String, Integer> running = new TreeMap<>();
@@ -92,6 +92,8 @@ public final class BlastRadius {
                 }
             }
         }
+        Map<String, Integer> wanted = new TreeMap<>();
+        workloads.forEach(each -> wanted.put(each.name(), each.replicas()));
         List<String> down = new ArrayList<>();
         List<String> quorumLost = new ArrayList<>();
         for (WorkloadSpec workload : workloads) {
@@ -100,13 +102,20 @@ public final class BlastRadius {
             if (gone > 0 && left == 0) {
                 down.add(workload.name());
             }
-            boolean group = isGroup(workload) || groups.contains(workload.name());
-            if (group && losesMajority(workload.replicas(), left + gone, gone)) {
+            List<String> group = groups.stream()
+                    .filter(each -> each.contains(workload.name()))
+                    .findFirst()
+                    .orElse(isGroup(workload) ? List.of(workload.name()) : List.of());
+            if (losesMajority(sum(group, wanted), sum(group, running), sum(group, lost))) {
                 quorumLost.add(workload.name());
             }
         }
         double[] shares = shares(domain, layout);
         return new Loss(domain, shares[0], shares[1], lost, down, quorumLost, unplaceable);
+    }
+
+    private static int sum(List<String> group, Map<String, Integer> replicas) {
+        return group.stream().mapToInt(name -> replicas.getOrDefault(name, 0)).sum();
     }
 
     /** Returns true if the running members of a group are a majority, but are none without those that are gone. */

@@ -7,6 +7,7 @@ import dev.drydock.sim.orchestration.Claim;
 import dev.drydock.sim.orchestration.KubeTerms;
 import dev.drydock.sim.orchestration.SwarmTerms;
 import dev.drydock.sim.orchestration.WorkloadSpec;
+import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
@@ -38,20 +39,17 @@ public record RecoveryRule(Kind kind, long detectionLow, long detectionHigh, lon
         return new RecoveryRule(Kind.PLACEMENT, terms.detectionNanos(), terms.detectionNanos(), terms.delayNanos());
     }
 
-    /**
-     * Three heartbeats of 5 s, each up to half a second earlier or later, must be missed; the last one may have arrived
-     * at any time before the crash.
-     */
-    public static RecoveryRule swarm() {
-        return new RecoveryRule(Kind.SWARM, 10 * SECOND, 15_500_000_000L, 0);
+    /** So many heartbeats must be missed; the last one may have arrived at any time before the crash. */
+    public static RecoveryRule swarm(Duration heartbeat, Duration jitter, int missed) {
+        long period = heartbeat.toNanos();
+        return new RecoveryRule(Kind.SWARM, (missed - 1) * period, missed * period + jitter.toNanos(), 0);
     }
 
-    /**
-     * The node monitor's grace period of 40 s counts from the last heartbeat, which are 10 s apart; the monitor checks
-     * every 5 s; then the default toleration of 300 s passes.
-     */
-    public static RecoveryRule kubernetes() {
-        return new RecoveryRule(Kind.KUBERNETES, 30 * SECOND, 45 * SECOND, 300 * SECOND);
+    /** The grace counts from the last renewal of the lease, in whole periods of the monitor; then the toleration passes. */
+    public static RecoveryRule kubernetes(Duration grace, Duration renewal, Duration monitor, Duration toleration) {
+        long period = monitor.toNanos();
+        long silence = Math.ceilDiv(grace.toNanos(), period) * period;
+        return new RecoveryRule(Kind.KUBERNETES, silence - renewal.toNanos(), silence + period, toleration.toNanos());
     }
 
     public static RecoveryRule none() {

@@ -154,7 +154,11 @@ class BlastRadiusTest {
         SwarmFactory swarm = new SwarmFactory(SwarmSpec.DEFAULTS);
         CrashTrial trial = new CrashTrial(
                 new MachinesSpec(MACHINES, RegistrySpec.UNLIMITED, List.of()), swarm, workloads, 60 * SECOND);
-        RecoveryRule.Span span = RecoveryRule.swarm().span(workloads.get(0));
+        RecoveryRule.Span span = RecoveryRule.swarm(
+                        swarm.spec().heartbeat(),
+                        swarm.spec().jitter(),
+                        swarm.spec().grace())
+                .span(workloads.get(0));
         for (int seed = 1; seed <= 5; seed++) {
             long whole = trial.run(Domain.of(MACHINES).get(2), seed)
                     .get("web")
