@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 
 /**
  * Counts of one benchmark that need no statistics: simulated events, allocated bytes, and the benchmark's own counters.
@@ -33,8 +34,8 @@ public final class ExactCounts {
             return new Range(Math.min(low, other.low), Math.max(high, other.high));
         }
 
-        private boolean isComparableWith(Range after) {
-            return low == high && (after.low == after.high || after.low > high || after.high < low);
+        private boolean isExact() {
+            return low == high;
         }
     }
 
@@ -68,12 +69,17 @@ public final class ExactCounts {
         sides.get(side).merge(name, new Range(value, value), Range::and);
     }
 
-    /** All counts that both builds have. */
+    /** Bytes, and the counts that are exact in both builds. */
     SortedMap<String, Count> all() {
+        return bytesAnd((before, after) -> after.isExact());
+    }
+
+    private SortedMap<String, Count> bytesAnd(BiPredicate<Range, Range> wanted) {
         SortedMap<String, Count> all = new TreeMap<>();
         sides.get(0).forEach((name, before) -> {
             Range after = sides.get(1).get(name);
-            if (after != null && (name.equals(AllocatedBytes.NAME) || before.isComparableWith(after))) {
+            if (after != null
+                    && (name.equals(AllocatedBytes.NAME) || (before.isExact() && wanted.test(before, after)))) {
                 all.put(name, new Count(before.low(), after.low()));
             }
         });
@@ -84,17 +90,15 @@ public final class ExactCounts {
 
     /** Counts that differ by more than chance. */
     SortedMap<String, Count> changed() {
-        SortedMap<String, Count> changed = all();
-        changed.entrySet().removeIf(each -> !isChanged(each.getKey(), each.getValue()));
+        SortedMap<String, Count> changed =
+                bytesAnd((before, after) -> after.low > before.high || after.high < before.low);
+        changed.computeIfPresent(AllocatedBytes.NAME, (name, bytes) -> bytesChanged(bytes) ? bytes : null);
         return changed;
     }
 
-    private boolean isChanged(String name, Count count) {
-        if (!name.equals(AllocatedBytes.NAME)) {
-            return count.before() != count.after();
-        }
-        Range before = sides.get(0).get(name);
-        Range after = sides.get(1).get(name);
+    private boolean bytesChanged(Count count) {
+        Range before = sides.get(0).get(AllocatedBytes.NAME);
+        Range after = sides.get(1).get(AllocatedBytes.NAME);
         double apart = Math.max(after.low() - before.high(), before.low() - after.high());
         boolean inLowest = apart >= AllocatedBytes.LEAST && apart > bytesMargin * Math.min(before.high(), after.high());
         if (totals.above(new Count(before.low(), after.low())).isEmpty()) {

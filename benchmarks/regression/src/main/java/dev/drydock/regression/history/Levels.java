@@ -6,11 +6,9 @@ import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.history.Curve.Point;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Converts measurements that each compare two builds to a common scale. A build's level is that of the older build it
@@ -25,47 +23,54 @@ final class Levels {
     private final Map<String, List<Point>> points = new LinkedHashMap<>();
 
     private final Map<String, List<Double>> confirmed = new HashMap<>();
-    private final Set<String> provisional = new HashSet<>();
     private final List<Timed> times = new ArrayList<>();
     private final Map<List<String>, Integer> firsts = new HashMap<>();
 
-    /** @param unclear the factor in the value that comes from unclear comparisons */
-    private record Level(String reference, double value, double unclear) {}
+    /**
+     * @param unclear the factor in the value that comes from unclear comparisons
+     * @param clear whether the build's own comparison was clear
+     */
+    private record Level(String reference, double value, double unclear, boolean clear) {}
 
-    private record Timed(String oldBuild, String newBuild, String at, Change time) {}
+    private record Timed(String oldBuild, String newBuild, String at, Change time) {
+        boolean isClear() {
+            return time.verdict() != BuildVerdict.UNCLEAR;
+        }
+    }
 
     /** Adds a change of time. It also corrects the first result of the same builds, on which later ones rest. */
     void addTime(String oldBuild, String newBuild, String at, Change time) {
         int index = firsts.computeIfAbsent(List.of(oldBuild, newBuild), builds -> times.size());
         times.add(new Timed(oldBuild, newBuild, at, time));
         Timed first = times.get(index);
-        if (time.verdict() != BuildVerdict.UNCLEAR && time.verdict() != first.time.verdict()) {
+        boolean agrees = time.verdict() == first.time.verdict() && includes(time, first.time.value());
+        if (!agrees && (times.getLast().isClear() || !first.isClear())) {
             times.set(index, new Timed(oldBuild, newBuild, first.at, time));
         }
     }
 
-    /** Later builds inherit any change that exceeds the margin; an unclear one until it is measured again. */
-    private void place(String oldBuild, String newBuild, String at, Change time, double margin) {
-        Level old = levels.computeIfAbsent(oldBuild, build -> new Level(build, 1, 1));
-        if (provisional.remove(newBuild)) {
-            levels.remove(newBuild);
-        }
-        if (time.verdict() == BuildVerdict.UNCLEAR && !levels.containsKey(newBuild)) {
-            provisional.add(newBuild);
-        }
+    private static boolean includes(Change time, double value) {
+        return time.low() <= value && value <= time.high();
+    }
+
+    /** Later builds inherit a change that exceeds the margin, unless it is the noise of "no difference". */
+    private void place(Timed result, double margin) {
+        Level old = levels.computeIfAbsent(result.oldBuild, build -> new Level(build, 1, 1, true));
+        Change time = result.time;
         double ratio = 1 + time.value();
-        boolean large = Math.abs(time.value()) > margin;
-        boolean changed = large || time.verdict() == BuildVerdict.SLOWER || time.verdict() == BuildVerdict.FASTER;
-        boolean noInterval =
-                time.verdict() == BuildVerdict.UNCLEAR && time.pairs().size() == 1;
-        double unclear = large && (noInterval || (time.low() <= 0 && time.high() >= 0)) ? ratio : 1;
-        add(old, new Point(newBuild, at, old.value * ratio), changed, unclear);
+        boolean decided = time.verdict() == BuildVerdict.SLOWER || time.verdict() == BuildVerdict.FASTER;
+        boolean chance = !decided && (time.pairs().size() == 1 || includes(time, 0));
+        boolean noise = chance && time.verdict() == BuildVerdict.NO_DIFFERENCE;
+        double kept = decided || (Math.abs(time.value()) > margin && !noise) ? ratio : 1;
+        Point point = new Point(result.newBuild, result.at, old.value * ratio);
+        add(old, point, old.value * kept, chance ? kept : 1, result.isClear());
     }
 
     /** Adds a count. The first older build of a scale is a point too. */
     void addCount(String oldBuild, String newBuild, String at, Count count, double tolerance) {
         if (!levels.containsKey(oldBuild)) {
-            add(new Level(oldBuild, count.before(), 1), new Point(oldBuild, "", count.before()), false, 1);
+            double first = count.before();
+            add(new Level(oldBuild, first, 1, true), new Point(oldBuild, "", first), first, 1, true);
         }
         Level old = levels.get(oldBuild);
         double value = count.after();
@@ -76,14 +81,22 @@ final class Levels {
                     ? old.value * count.after() / count.before()
                     : Math.max(0, old.value + count.after() - count.before());
         }
-        add(old, new Point(newBuild, at, value), CountSteps.isStep(old.value, value, tolerance), 1);
+        add(
+                old,
+                new Point(newBuild, at, value),
+                CountSteps.isStep(old.value, value, tolerance) ? value : old.value,
+                1,
+                true);
     }
 
-    private void add(Level old, Point point, boolean changed, double unclear) {
+    /** A build's last result sets its level, but only a clear one on the same scale replaces a clear one. */
+    private void add(Level old, Point point, double level, double unclear, boolean clear) {
         points.computeIfAbsent(old.reference, reference -> new ArrayList<>()).add(point);
         confirmed.computeIfAbsent(old.reference, reference -> new ArrayList<>()).add(point.value() / old.unclear);
-        levels.putIfAbsent(
-                point.build(), changed ? new Level(old.reference, point.value(), old.unclear * unclear) : old);
+        levels.merge(
+                point.build(),
+                new Level(old.reference, level, old.unclear * unclear, clear),
+                (was, now) -> !was.clear || (clear && was.reference.equals(now.reference)) ? now : was);
     }
 
     /** Returns the values of a scale without inherited changes that may be chance: repeating those is no evidence. */
@@ -95,7 +108,7 @@ final class Levels {
 
     /** Points of each scale, by the build at which it starts. Call it once, after the last result. */
     Map<String, List<Point>> byReference(double margin) {
-        times.forEach(each -> place(each.oldBuild, each.newBuild, each.at, each.time, margin));
+        times.forEach(each -> place(each, margin));
         return points;
     }
 }

@@ -65,8 +65,17 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
                 line.quantity,
                 line.reference,
                 line.points,
-                steps,
+                steps.stream()
+                        .filter(step -> !unclear || !isLeftOut(step, line.points, values))
+                        .toList(),
                 isTime && (unclear || Steps.mayHide(values, steps, margin)));
+    }
+
+    /** Returns true if the curve itself stays level, and the step comes from leaving out an unclear change. */
+    private static boolean isLeftOut(Step step, List<Point> points, double[] values) {
+        double drawn = points.get(step.at()).value() / points.get(step.at() - 1).value();
+        double searched = values[step.at()] / values[step.at() - 1];
+        return Math.abs(drawn - 1) < Math.min(Math.abs(searched - 1), Math.abs(step.change())) / 4;
     }
 
     /** A curve without its steps. */

@@ -303,6 +303,16 @@ class BuildComparisonTest {
         assertThat(changesSinceSaved()).containsExactly(Map.of("events", new Count(7, 70)), Map.of());
     }
 
+    @Test
+    void aCountThatVariesIsNotSavedAsExact() {
+        ExactCounts counts = new ExactCounts(new Benchmark("a", "avgt", new TreeMap<>()));
+        counts.add(GivenRace.pair(1, 100, 100, 7, 70).turns(), 0);
+        counts.add(GivenRace.pair(1, 100, 100, 7, 80).turns(), 0);
+
+        assertThat(counts.changed()).containsOnlyKeys("events");
+        assertThat(counts.all()).containsOnlyKeys("bytes");
+    }
+
     private List<Map<String, Count>> changesSinceSaved() {
         List<ComparedBenchmark> saved = race.benchmarks().stream()
                 .map(each -> saved(each.name(), 100, 7))

@@ -62,6 +62,62 @@ class ResultHistoryTest {
     }
 
     @Test
+    void aRepetitionWithTheSameVerdictCorrectsTheSize() throws Exception {
+        for (BuildVerdict verdict : List.of(BuildVerdict.UNCLEAR, BuildVerdict.OTHER_WORK, BuildVerdict.SLOWER)) {
+            for (int again = 8; again < 30; again += 7) {
+                lines.clear();
+                for (int i = 0; i < 30; i++) {
+                    time("c" + i, "c" + (i + 1), i == 8 ? 0.04 : 0, i == 8 ? verdict : BuildVerdict.NO_DIFFERENCE);
+                    if (i == again) {
+                        time("c8", "c9", 0.5, verdict);
+                    }
+                }
+                assertThat(only(history()).steps())
+                        .as("%s, again at %d", verdict, again)
+                        .containsExactly(new Step(8, 1, 1.5));
+            }
+        }
+    }
+
+    @Test
+    void laterCountsRestOnTheLastResult() throws Exception {
+        count("c0", "c1", "bytes", 100, 100);
+        count("c0", "c1", "bytes", 100, 200);
+        count("c1", "c2", "bytes", 200, 200);
+
+        assertThat(only(history()).steps()).containsExactly(new Step(2, 100, 200));
+    }
+
+    @Test
+    void noiseWithinAWiderMarginLeavesAChainSettled() throws Exception {
+        for (int i = 0; i < 30; i++) {
+            vague("c" + i, "c" + (i + 1), i % 5 == 2 ? 0.04 : 0, BuildVerdict.NO_DIFFERENCE);
+        }
+
+        assertThat(only(history()).points().getLast().value()).isEqualTo(1);
+        assertThat(only(history()).unsettled()).isFalse();
+    }
+
+    @Test
+    void aNewBaselineIsNoStep() throws Exception {
+        for (double change : new double[] {-0.25, 0.25}) {
+            lines.clear();
+            for (int i = 1; i <= 30; i++) {
+                vague(i <= 20 ? "c0" : "c20", "c" + i, i > 10 && i <= 20 ? change : 0, BuildVerdict.UNCLEAR);
+            }
+            assertThat(only(history()).steps()).containsExactly(new Step(10, 1, 1 + change));
+        }
+    }
+
+    private void vague(String oldBuild, String newBuild, double change, BuildVerdict verdict) {
+        add(
+                oldBuild,
+                newBuild,
+                Optional.of(new Change(verdict, "cpu", change, -0.3, 0.3, 0.99, 0.3, List.of(), 0)),
+                Map.of());
+    }
+
+    @Test
     void singleUnclearPairsAreNoStepsAndDoNotCancel() throws Exception {
         for (int i = 0; i < 30; i++) {
             double change = i == 8 ? 0.25 : i == 20 ? -0.2 : 0;
@@ -69,7 +125,15 @@ class ResultHistoryTest {
                     "c" + i,
                     "c" + (i + 1),
                     Optional.of(new Change(
-                            BuildVerdict.UNCLEAR, "cpu", change, change, change, 0, MARGIN, List.of(change), 5)),
+                            i < 15 ? BuildVerdict.OTHER_WORK : BuildVerdict.UNCLEAR,
+                            "cpu",
+                            change,
+                            change,
+                            change,
+                            0,
+                            MARGIN,
+                            List.of(change),
+                            5)),
                     Map.of());
         }
 
