@@ -116,6 +116,6 @@ final class BlockQuantile {
 
     /** Returns the percentile for a figure's name; NaN for the mean. */
     static double percentile(String figure) {
-        return figure.equals(MEAN) ? Double.NaN : Measures.percentileOf(figure);
+        return figure.equals(MEAN) ? Double.NaN : figure.equals("max") ? 100 : Measures.percentileOf(figure);
     }
 }

@@ -40,6 +40,17 @@ class LiveComparerTest {
     private static final String BUSY = "The machine was too busy for this run.";
 
     @Test
+    void everyFigureOfALatencyCanBeResampled() {
+        BlockQuantile blocks = new BlockQuantile(new Runs(3, 1).run(1).blocks());
+        for (String figure : Measures.SERVICE_FIGURES) {
+            assertThat(blocks.widen(new ComparedSide(1, 1, 1, 1), BlockQuantile.percentile(figure), 0.95)
+                            .low())
+                    .as(figure)
+                    .isStrictlyBetween(0.0, 1.0);
+        }
+    }
+
+    @Test
     void theSameDistributionsAreInside() {
         OfVariant variant = compared(1, 12, Runs.NOTHING_SEEN).variants().getFirst();
         assertThat(variant.measures())

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code calibrate} gets simulated runs in place of live ones, and must find the model that they had. */
@@ -171,6 +172,22 @@ class CalibrateTruthTest {
 
         assertThat(compare(live, file("other", sweep + "[3] }"), "{}").status()).isEqualTo(2);
         assertThat(compare(live, file("other", sweep + "[1] }"), "{}").err()).containsPattern("not compared.*2'");
+        compare(live, file("other", sweep + "[2] }"), SLOW_TRUTH);
+        assertThat(live.comparison().orElseThrow().suggestions()).isEmpty();
+    }
+
+    @Test
+    @Tag("simulation")
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aClosedLoopWithoutCostsIsNotSimulatedToItsEnd() throws Exception {
+        String free = GROUP.formatted("raft", "")
+                .replace("1ms", "100ns")
+                .replace("200us", "1ns")
+                .replace("poisson: 40/s", "closed: { clients: 8 }");
+        Path live = folder.resolve("live");
+        PretendedLiveRun.write(file("scenario", HEAD + free), file("truth", GROUP_TRUTH.formatted("20ms")), live, 0);
+
+        assertThat(drydock("calibrate", live).out()).contains("sync: 20");
     }
 
     @TestFactory

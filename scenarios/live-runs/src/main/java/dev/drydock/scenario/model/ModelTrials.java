@@ -4,6 +4,7 @@ import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
+import dev.drydock.record.TrialRecord;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.scenario.Protocols;
 import dev.drydock.scenario.Variant;
@@ -25,6 +26,11 @@ public final class ModelTrials {
 
     /** For the noise of the live run: the factor by which the product of all errors may grow. */
     private static final double MARGIN = 1.25;
+
+    /** A closed loop without costs has no limit, so it is given up at this many times the live run's work. */
+    private static final int MOST_WORK = 4;
+
+    private static final int SPARE_EVENTS = 500_000;
 
     /** A measure of a variant: the median of the live trials, and a simulated trial with and without the model. */
     public record Figure(Variant variant, Measure measure, double measured, double with, double without) {
@@ -74,12 +80,14 @@ public final class ModelTrials {
         int done = live.trials().size();
         if (done > 0) {
             long seed = live.trials().get(trial % done).seed() + trial / done;
-            Map<String, Double> with = Trials.run(modelled.scenario().trial(protocols), seed, 1)
-                    .record()
-                    .measures();
-            Map<String, Double> without = Trials.run(plain.scenario().trial(protocols), seed, 1)
-                    .record()
-                    .measures();
+            TrialRecord fitted =
+                    Trials.run(modelled.scenario().trial(protocols), seed, 1).record();
+            Map<String, Double> with = fitted.measures();
+            double shortfall = Math.max(1, rate(live.trials().get(trial % done)) / rate(fitted));
+            Map<String, Double> without = Trials.of(plain.scenario().trial(protocols), seed, null)
+                    .advance((int) (SPARE_EVENTS + MOST_WORK * shortfall * (double) fitted.events()), seed, 1)
+                    .<Map<String, Double>>map(outcome -> outcome.record().measures())
+                    .orElse(Map.of());
             for (MeasureSummary summary : live.summary()) {
                 String name = summary.measure().name();
                 double measured = summary.median().value();
@@ -97,5 +105,11 @@ public final class ModelTrials {
             }
         }
         return figures;
+    }
+
+    private static double rate(TrialRecord trial) {
+        return 1
+                + trial.measures().getOrDefault(Measures.THROUGHPUT, 0.0)
+                + trial.measures().getOrDefault(Measures.GOODPUT, 0.0);
     }
 }

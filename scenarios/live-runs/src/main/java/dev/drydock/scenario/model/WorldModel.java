@@ -33,10 +33,12 @@ public final class WorldModel {
     public static ModelAssumptions assumed(RunRecord run, Loaded live, Loaded model, Protocols protocols) {
         WorldModel world = new WorldModel();
         SimulatedWork work = new SimulatedWork();
+        int matched = 0;
         for (int i = 0; i < run.variants().size(); i++) {
             Variant planned = live.variants().get(i);
             for (Variant variant : model.variants()) {
                 if (variant.settings().equals(planned.settings())) {
+                    matched++;
                     Scenario scenario = variant.scenario();
                     run.variants().get(i).trials().forEach(trial -> work.add(scenario.trial(protocols), trial));
                     PresetCosts.nodesOf(scenario)
@@ -49,7 +51,9 @@ public final class WorldModel {
         model.scenario()
                 .services()
                 .forEach(service -> world.times.addAll(work.of(service.name()).values()));
-        return new ModelAssumptions(world.times, PlannedTimes.stretched(run));
+        // Live times are pooled over all variants, so they say nothing about only some of them.
+        return new ModelAssumptions(
+                world.times, matched < run.variants().size() ? any -> true : PlannedTimes.stretched(run));
     }
 
     private void addNodes(Nodes nodes) {
