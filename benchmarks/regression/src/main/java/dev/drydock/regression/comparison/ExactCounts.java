@@ -84,7 +84,8 @@ public final class ExactCounts {
             }
         });
         all.computeIfPresent(
-                AllocatedBytes.NAME, (name, lowest) -> totals.above(lowest).orElse(lowest));
+                AllocatedBytes.NAME,
+                (name, lowest) -> totals.above(lowest, lowestChanged()).orElse(lowest));
         return all;
     }
 
@@ -96,12 +97,18 @@ public final class ExactCounts {
         return changed;
     }
 
-    private boolean bytesChanged(Count count) {
+    private boolean lowestChanged() {
         Range before = sides.get(0).get(AllocatedBytes.NAME);
         Range after = sides.get(1).get(AllocatedBytes.NAME);
         double apart = Math.max(after.low() - before.high(), before.low() - after.high());
-        boolean inLowest = apart >= AllocatedBytes.LEAST && apart > bytesMargin * Math.min(before.high(), after.high());
-        if (totals.above(new Count(before.low(), after.low())).isEmpty()) {
+        return apart >= AllocatedBytes.LEAST && apart > bytesMargin * Math.min(before.high(), after.high());
+    }
+
+    private boolean bytesChanged(Count count) {
+        Range before = sides.get(0).get(AllocatedBytes.NAME);
+        Range after = sides.get(1).get(AllocatedBytes.NAME);
+        boolean inLowest = lowestChanged();
+        if (totals.above(new Count(before.low(), after.low()), inLowest).isEmpty()) {
             return inLowest;
         }
         // Allocations may only have moved between all turns and a few.

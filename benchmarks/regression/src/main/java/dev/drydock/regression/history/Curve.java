@@ -50,10 +50,10 @@ public record Curve(
         return points.get(step.at());
     }
 
-    /** Last measurement at a step's old level, of another build if there is one. */
+    /** Last measurement at a step's old level; for a time, of another build if there is one. */
     public Point before(Step step) {
         int at = step.at() - 1;
-        while (at > 0 && points.get(at).build().equals(since(step).build())) {
+        while (isTime() && at > 0 && points.get(at).build().equals(since(step).build())) {
             at--;
         }
         return points.get(at);

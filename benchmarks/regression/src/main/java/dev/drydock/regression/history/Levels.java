@@ -6,9 +6,11 @@ import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.history.Curve.Point;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Converts measurements that each compare two builds to a common scale. A build's level is that of the older build it
@@ -24,7 +26,7 @@ final class Levels {
 
     private final Map<String, List<Double>> confirmed = new HashMap<>();
     private final List<Timed> times = new ArrayList<>();
-    private final Map<List<String>, Integer> firsts = new HashMap<>();
+    private final Map<List<String>, Timed> lasts = new HashMap<>();
 
     /**
      * @param unclear the factor in the value that comes from unclear comparisons
@@ -38,15 +40,22 @@ final class Levels {
         }
     }
 
-    /** Adds a change of time. It also corrects the first result of the same builds, on which later ones rest. */
+    /** Adds a change of time. */
     void addTime(String oldBuild, String newBuild, String at, Change time) {
-        int index = firsts.computeIfAbsent(List.of(oldBuild, newBuild), builds -> times.size());
         times.add(new Timed(oldBuild, newBuild, at, time));
-        Timed first = times.get(index);
-        boolean agrees = time.verdict() == first.time.verdict() && includes(time, first.time.value());
-        if (!agrees && (times.getLast().isClear() || !first.isClear())) {
-            times.set(index, new Timed(oldBuild, newBuild, first.at, time));
-        }
+        lasts.merge(
+                List.of(oldBuild, newBuild),
+                times.getLast(),
+                (was, now) -> now.isClear() || !was.isClear() ? now : was);
+    }
+
+    /** The last result of two builds corrects the others; if unclear, only the first, as its copies are no evidence. */
+    private Timed corrected(Timed result, Set<Timed> used) {
+        Timed last = lasts.get(List.of(result.oldBuild, result.newBuild));
+        boolean agrees = last.time.verdict() == result.time.verdict() && includes(last.time, result.time.value());
+        return (last.isClear() || used.add(last)) && !agrees
+                ? new Timed(last.oldBuild, last.newBuild, result.at, last.time)
+                : result;
     }
 
     private static boolean includes(Change time, double value) {
@@ -89,14 +98,14 @@ final class Levels {
                 true);
     }
 
-    /** A build's last result sets its level, but only a clear one on the same scale replaces a clear one. */
+    /** A build's last result on its first scale sets its level, but only a clear one replaces a clear one. */
     private void add(Level old, Point point, double level, double unclear, boolean clear) {
         points.computeIfAbsent(old.reference, reference -> new ArrayList<>()).add(point);
         confirmed.computeIfAbsent(old.reference, reference -> new ArrayList<>()).add(point.value() / old.unclear);
         levels.merge(
                 point.build(),
                 new Level(old.reference, level, old.unclear * unclear, clear),
-                (was, now) -> !was.clear || (clear && was.reference.equals(now.reference)) ? now : was);
+                (was, now) -> (clear || !was.clear) && was.reference.equals(now.reference) ? now : was);
     }
 
     /** Returns the values of a scale without inherited changes that may be chance: repeating those is no evidence. */
@@ -108,7 +117,8 @@ final class Levels {
 
     /** Points of each scale, by the build at which it starts. Call it once, after the last result. */
     Map<String, List<Point>> byReference(double margin) {
-        times.forEach(each -> place(each, margin));
+        Set<Timed> used = new HashSet<>();
+        times.forEach(each -> place(corrected(each, used), margin));
         return points;
     }
 }

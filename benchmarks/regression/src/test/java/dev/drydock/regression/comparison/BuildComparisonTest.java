@@ -296,6 +296,20 @@ class BuildComparisonTest {
     }
 
     @Test
+    void savedBytesMayBeThoseOfTheLowestTurnOrTheMean() {
+        for (int lowest : new int[] {0, 100, 104}) {
+            race.with(
+                    "from" + lowest,
+                    () -> IntStream.range(0, 10)
+                            .mapToObj(
+                                    i -> new ProcessTurn(0, false, 1000, 1, 1, lowest + (i == 4 ? 1000 : 0), Map.of()))
+                            .toList());
+        }
+
+        assertThat(changesSinceSaved()).containsExactly(Map.of(), Map.of(), Map.of("bytes", new Count(100, 204)));
+    }
+
+    @Test
     void aCountThatBeginsToVaryHasChangedIfItLeavesItsValue() {
         race.with("a", GivenRace.pair(1, 100, 0, 70, 0), GivenRace.pair(1, 100, 0, 80, 0))
                 .with("b", GivenRace.pair(1, 100, 0, 8, 0), GivenRace.pair(1, 100, 0, 6, 0));

@@ -62,6 +62,51 @@ class ResultHistoryTest {
     }
 
     @Test
+    void theLastClearResultReplacesAllOthers() throws Exception {
+        for (int repeats = 1; repeats < 8; repeats++) {
+            for (double truth : new double[] {0, 0.2}) {
+                lines.clear();
+                for (int i = 0; i < 20; i++) {
+                    for (int n = 0; n < (i == 8 ? repeats : 1); n++) {
+                        time("c" + i, "c" + (i + 1), i == 8 ? 0.2 - truth : 0);
+                    }
+                }
+                time("c8", "c9", truth);
+                vague("c8", "c9", 0.2 - truth, BuildVerdict.UNCLEAR);
+
+                Curve curve = only(history());
+                assertThat(curve.steps()).isEqualTo(truth > 0 ? List.of(new Step(8, 1, 1.2)) : List.of());
+                assertThat(curve.unsettled()).isFalse();
+            }
+        }
+    }
+
+    @Test
+    void aComparisonWithAnUnrelatedBuildDoesNotCutAChain() throws Exception {
+        for (BuildVerdict verdict : List.of(BuildVerdict.UNCLEAR, BuildVerdict.NO_DIFFERENCE)) {
+            lines.clear();
+            for (int i = 0; i < 20; i++) {
+                if (i == 7) {
+                    vague("c7", "c8", 0, BuildVerdict.UNCLEAR);
+                    vague("v1", "c8", 0, verdict);
+                } else {
+                    time("c" + i, "c" + (i + 1), i == 8 ? 0.2 : 0);
+                }
+            }
+            assertThat(history().curves().getFirst().steps()).containsExactly(new Step(8, 1, 1.2));
+        }
+    }
+
+    @Test
+    void theBuildBeforeAStepHadTheOldCount() throws Exception {
+        count("c0", "c1", "bytes", 100, 200);
+        count("c0", "c1", "bytes", 100, 100);
+
+        Curve curve = only(history());
+        assertThat(curve.steps()).extracting(step -> curve.before(step).value()).containsExactly(100.0, 200.0);
+    }
+
+    @Test
     void aRepetitionWithTheSameVerdictCorrectsTheSize() throws Exception {
         for (BuildVerdict verdict : List.of(BuildVerdict.UNCLEAR, BuildVerdict.OTHER_WORK, BuildVerdict.SLOWER)) {
             for (int again = 8; again < 30; again += 7) {
