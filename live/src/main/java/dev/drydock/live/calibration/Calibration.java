@@ -110,6 +110,14 @@ public final class Calibration {
     }
 
     private Result result(Result costs) {
+        List<String> swept =
+                costs.entries().stream().map(Entry::path).filter(this::isSwept).toList();
+        if (!swept.isEmpty()) {
+            missing.add(
+                    "The costs of the group are not fitted to its counters: they hold only together, but the sweep sets "
+                            + ListText.of(swept, "and") + ". Sweep only the load.");
+            return result(new Result(List.of(), List.of(), List.of()));
+        }
         entries.addAll(costs.entries());
         missing.addAll(costs.missing());
         if (entries.isEmpty()) {
@@ -119,12 +127,16 @@ public final class Calibration {
         starts();
         given.services().forEach(this::service);
         for (Entry entry : List.copyOf(entries)) {
-            if (given.swept().stream().anyMatch(key -> (key + ".").startsWith(entry.path() + "."))) {
+            if (isSwept(entry.path())) {
                 entries.remove(entry);
                 missing.add(entry.path() + " is not in the model, because the sweep sets it.");
             }
         }
         return new Result(entries, missing, costs.checks());
+    }
+
+    private boolean isSwept(String path) {
+        return given.swept().stream().anyMatch(key -> (key + ".").startsWith(path + "."));
     }
 
     private void nodeCosts() {

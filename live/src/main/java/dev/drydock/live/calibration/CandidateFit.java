@@ -8,5 +8,6 @@ package dev.drydock.live.calibration;
  * @param distance the Kolmogorov-Smirnov statistic: the largest difference from the measured distribution function
  * @param aic Akaike's information criterion ("A New Look at the Statistical Model Identification", IEEE Transactions on
  *     Automatic Control 19, 1974): the lower, the better the fit; NaN if there is no density
+ * @param mean in nanoseconds; NaN if there is no density
  */
-public record CandidateFit(String family, Object value, double distance, double aic) {}
+public record CandidateFit(String family, Object value, double distance, double aic, double mean) {}

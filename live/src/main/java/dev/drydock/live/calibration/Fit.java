@@ -97,7 +97,11 @@ public final class Fit {
         candidates.sort(Comparator.comparingDouble(CandidateFit::aic));
         CandidateFit best = candidates.getFirst();
         double farthest = Math.max(FARTHEST, BY_CHANCE / Math.sqrt((double) count));
-        return new Fitted(count, variation, candidates, best.distance() <= farthest ? best : empirical());
+        // A few long durations hardly move the distance, but can be much of the mean.
+        boolean fits = best.distance() <= farthest
+                && Math.abs(best.mean() / StatUtils.mean(values) - 1)
+                        <= Math.max(ONE_TIME, variation / Math.sqrt((double) count));
+        return new Fitted(count, variation, candidates, fits ? best : empirical());
     }
 
     private Optional<CandidateFit> constant() {
@@ -105,7 +109,7 @@ public final class Fit {
         double spread = values[(int) (0.99 * (values.length - 1))] - values[(int) (0.01 * (values.length - 1))];
         return Math.max(spread, StatUtils.mean(values) - median) > ONE_TIME * median
                 ? Optional.empty()
-                : Optional.of(new CandidateFit("constant", ModelNumbers.text(median), 0, Double.NaN));
+                : Optional.of(new CandidateFit("constant", ModelNumbers.text(median), 0, Double.NaN, Double.NaN));
     }
 
     private void exponential() {
@@ -186,7 +190,8 @@ public final class Fit {
         // The values may represent more or fewer measurements.
         double scaled = likelihood * Math.min(count, values.length) / values.length;
         double distance = new KolmogorovSmirnovTest().kolmogorovSmirnovStatistic(distribution, values);
-        candidates.add(new CandidateFit(family, Map.of(family, value), distance, 2 * parameters - 2 * scaled));
+        candidates.add(new CandidateFit(
+                family, Map.of(family, value), distance, 2 * parameters - 2 * scaled, distribution.getNumericalMean()));
     }
 
     /** Returns the measured distribution itself: its quantiles at the centres of equal shares. */
@@ -195,7 +200,7 @@ public final class Fit {
         for (int i = 0; i < QUANTILES; i++) {
             quantiles.add(ModelNumbers.text(values[(int) ((i + 0.5) / QUANTILES * values.length)]));
         }
-        return new CandidateFit("empirical", Map.of("empirical", quantiles), 0, Double.NaN);
+        return new CandidateFit("empirical", Map.of("empirical", quantiles), 0, Double.NaN, Double.NaN);
     }
 
     private double meanLog() {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
 
 /** Compares the measures of one variant of a simulated run with those of a live run. */
 final class ComparedMeasures {
@@ -31,6 +32,7 @@ final class ComparedMeasures {
     private final Tolerances tolerances;
     private final double confidence;
     private final boolean ofRealStore;
+    private final long endNanos;
     private final Map<String, BlockQuantile> quantiles = new HashMap<>();
 
     /**
@@ -42,7 +44,9 @@ final class ComparedMeasures {
             List<LatencyBlock> blocks,
             Tolerances tolerances,
             double confidence,
-            boolean ofRealStore) {
+            boolean ofRealStore,
+            long endNanos) {
+        this.endNanos = endNanos;
         this.ofRealStore = ofRealStore;
         this.simulated = simulated;
         this.measured = measured;
@@ -70,14 +74,14 @@ final class ComparedMeasures {
      * Compares the time without a leader after each fault that both runs have, except where there always was a leader.
      */
     List<Compared> faults() {
-        List<List<AfterFault>> theirs = FaultTimes.of(simulated);
-        List<List<AfterFault>> ours = FaultTimes.of(measured);
+        List<List<AfterFault>> theirs = FaultTimes.of(simulated, endNanos);
+        List<List<AfterFault>> ours = FaultTimes.of(measured, endNanos);
         int common = Math.min(fewest(theirs), fewest(ours));
         List<Compared> all = new ArrayList<>();
         for (int i = 0; i < common; i++) {
-            List<Double> left = times(theirs, i);
-            List<Double> right = times(ours, i);
-            if (left.stream().anyMatch(each -> each > 0) || right.stream().anyMatch(each -> each > 0)) {
+            List<AfterFault> left = times(theirs, i);
+            List<AfterFault> right = times(ours, i);
+            if (Stream.concat(left.stream(), right.stream()).anyMatch(each -> each.leaderlessNanos() > 0)) {
                 String name = i + 1 + ". " + theirs.getFirst().get(i).what();
                 all.add(median(name, left, right));
             }
@@ -89,51 +93,44 @@ final class ComparedMeasures {
         return trials.stream().mapToInt(List::size).min().orElse(0);
     }
 
-    private static List<Double> times(List<List<AfterFault>> trials, int fault) {
-        return trials.stream()
-                .map(faults -> (double) faults.get(fault).leaderlessNanos())
-                .toList();
+    private static List<AfterFault> times(List<List<AfterFault>> trials, int fault) {
+        return trials.stream().map(faults -> faults.get(fault)).toList();
     }
 
     private Optional<Compared> leaderlessMedian() {
-        List<Double> theirs = FaultTimes.losses(simulated);
-        List<Double> ours = FaultTimes.losses(measured);
+        List<AfterFault> theirs = FaultTimes.losses(simulated, endNanos);
+        List<AfterFault> ours = FaultTimes.losses(measured, endNanos);
         return theirs.isEmpty() || ours.isEmpty()
                 ? Optional.empty()
                 : Optional.of(median(Tolerances.LEADERLESS_MEDIAN, theirs, ours));
     }
 
-    private Compared median(String name, List<Double> theirs, List<Double> ours) {
-        ComparedSide left = ComparedSide.median(Samples.of(theirs), Samples.of(ours), confidence);
-        ComparedSide right = outage(ComparedSide.median(Samples.of(ours), Samples.of(theirs), confidence));
-        double tolerance = tolerances.ofLeaderlessMedian();
-        return judged(new Named(name, Unit.NANOSECONDS, middle(theirs), middle(ours)), left, right, tolerance);
+    private Compared median(String name, List<AfterFault> ofModel, List<AfterFault> ofLive) {
+        Samples theirs = Samples.of(
+                ofModel.stream().mapToDouble(AfterFault::leaderlessNanos).toArray());
+        Samples ours = Samples.of(
+                ofLive.stream().mapToDouble(AfterFault::leaderlessNanos).toArray());
+        ComparedSide left = ComparedSide.median(theirs, ours, confidence);
+        ComparedSide right = outage(ComparedSide.median(ours, theirs, confidence));
+        boolean complete = Stream.concat(ofModel.stream(), ofLive.stream()).allMatch(AfterFault::ended);
+        return judged(
+                new Named(name, Unit.NANOSECONDS, middle(theirs), middle(ours)),
+                left,
+                right,
+                tolerances.ofLeaderlessMedian(),
+                complete);
     }
 
-    private Estimate middle(List<Double> times) {
-        return Intervals.median(Samples.of(times), confidence);
+    private Estimate middle(Samples times) {
+        return Intervals.median(times, confidence);
     }
 
     private Compared compared(MeasureSummary theirs, MeasureSummary ours, double tolerance) {
         Measure measure = ours.measure();
         Named named = new Named(measure.name(), measure.unit(), theirs.mean(), ours.mean());
-        Compared all = judged(named, mean(theirs, ours), live(measure, mean(ours, theirs)), tolerance);
         boolean complete =
                 IncompleteMeasures.isComplete(simulated, theirs) && IncompleteMeasures.isComplete(measured, ours);
-        return complete || all.status() != Status.INSIDE ? all : undecided(all);
-    }
-
-    private static Compared undecided(Compared all) {
-        return new Compared(
-                all.name(),
-                all.unit(),
-                all.simulated(),
-                all.measured(),
-                all.basis(),
-                all.apart(),
-                all.tolerance(),
-                Status.UNDECIDED,
-                all.suggestions());
+        return judged(named, mean(theirs, ours), live(measure, mean(ours, theirs)), tolerance, complete);
     }
 
     private ComparedSide mean(MeasureSummary summary, MeasureSummary other) {
@@ -173,11 +170,12 @@ final class ComparedMeasures {
     /** The name of a measure and its values in both runs. */
     private record Named(String name, Unit unit, Estimate simulated, Estimate measured) {}
 
-    private Compared judged(Named named, ComparedSide left, ComparedSide right, double tolerance) {
+    private Compared judged(Named named, ComparedSide left, ComparedSide right, double tolerance, boolean complete) {
         Basis basis = Tolerances.basis(named.unit());
         Optional<Estimate> apart = Differences.of(left, right, basis, confidence);
-        Status status =
-                apart.map(each -> Differences.status(each, basis, tolerance)).orElse(Status.UNDECIDED);
+        Status status = apart.map(each -> Differences.status(each, basis, tolerance))
+                .filter(each -> complete || each != Status.INSIDE)
+                .orElse(Status.UNDECIDED);
         return new Compared(
                 named.name(),
                 named.unit(),

@@ -22,18 +22,19 @@ final class FaultTimes {
      *
      * @param what the first word of its label, such as {@code crash}
      * @param leaderlessNanos total time without a leader until the next fault began
+     * @param ended false if that time is a lower bound
      */
-    record AfterFault(String what, long atNanos, long leaderlessNanos) {}
+    record AfterFault(String what, long leaderlessNanos, boolean ended) {}
 
     /** Returns the faults of every trial with a recorded timeline, in order. */
-    static List<List<AfterFault>> of(VariantRecord variant) {
+    static List<List<AfterFault>> of(VariantRecord variant, long endNanos) {
         return variant.trials().stream()
                 .filter(trial -> !trial.timeline().isEmpty())
-                .map(FaultTimes::of)
+                .map(trial -> of(trial, endNanos))
                 .toList();
     }
 
-    private static List<AfterFault> of(TrialRecord trial) {
+    private static List<AfterFault> of(TrialRecord trial, long endNanos) {
         List<FaultBand> first = new ArrayList<>();
         trial.faults().stream()
                 .filter(band -> !band.isOfOperator())
@@ -45,16 +46,18 @@ final class FaultTimes {
                         first.add(band);
                     }
                 });
-        List<Gap> gaps = LeaderGaps.of(trial);
+        List<Gap> gaps = gaps(trial, endNanos);
         List<AfterFault> faults = new ArrayList<>();
         for (int i = 0; i < first.size(); i++) {
             long from = first.get(i).fromNanos();
             long until = i + 1 < first.size() ? first.get(i + 1).fromNanos() : Long.MAX_VALUE;
-            long leaderless = gaps.stream()
+            List<Gap> own = gaps.stream()
                     .filter(gap -> gap.fromNanos() >= from && gap.fromNanos() < until)
-                    .mapToLong(Gap::nanos)
-                    .sum();
-            faults.add(new AfterFault(first.get(i).kind().split(" ", 2)[0], from, leaderless));
+                    .toList();
+            faults.add(new AfterFault(
+                    first.get(i).kind().split(" ", 2)[0],
+                    own.stream().mapToLong(Gap::nanos).sum(),
+                    own.stream().allMatch(gap -> gap.untilNanos() < endNanos)));
         }
         return faults;
     }
@@ -63,10 +66,18 @@ final class FaultTimes {
      * Returns the duration of every loss of a leader until there was one again, over all trials with a recorded
      * timeline.
      */
-    static List<Double> losses(VariantRecord variant) {
+    static List<AfterFault> losses(VariantRecord variant, long endNanos) {
         return variant.trials().stream()
-                .flatMap(trial -> LeaderGaps.of(trial).stream())
-                .map(gap -> (double) gap.nanos())
+                .flatMap(trial -> gaps(trial, endNanos).stream())
+                .map(gap -> new AfterFault("", gap.nanos(), gap.untilNanos() < endNanos))
+                .toList();
+    }
+
+    /** Trials go on after their load, and for different times in the two runs. */
+    private static List<Gap> gaps(TrialRecord trial, long endNanos) {
+        return LeaderGaps.of(trial).stream()
+                .filter(gap -> gap.fromNanos() < endNanos)
+                .map(gap -> new Gap(gap.fromNanos(), Math.min(gap.untilNanos(), endNanos)))
                 .toList();
     }
 }

@@ -105,8 +105,14 @@ public final class LiveComparer {
                 .filter(block -> block.variant() == number)
                 .toList();
         Optional<RealStore> store = RealStore.of(input.measured(), measured);
-        ComparedMeasures compared =
-                new ComparedMeasures(simulated, measured, blocks, tolerances, CONFIDENCE, store.isPresent());
+        ComparedMeasures compared = new ComparedMeasures(
+                simulated,
+                measured,
+                blocks,
+                tolerances,
+                CONFIDENCE,
+                store.isPresent(),
+                input.measured().durationNanos());
         String label = VariantMatching.label(input.measured(), measured);
         incomplete.addAll(IncompleteMeasures.notes(label, simulated, measured, tolerances));
         List<Suggestion> reasons = new ArrayList<>(suggestions);

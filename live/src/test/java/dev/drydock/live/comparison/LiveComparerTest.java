@@ -114,6 +114,17 @@ class LiveComparerTest {
         }
     }
 
+    @Test
+    void timesWithoutALeaderThatHadNotEndedAreNeverInside() {
+        VariantRecord run = new Runs(1, 1).variant(new TreeMap<>(), 20);
+        ComparedMeasures cut =
+                new ComparedMeasures(run, run, List.of(), Tolerances.DEFAULT, 0.95, false, 21_500_000_000L);
+
+        assertThat(List.of(cut.measures().getFirst(), cut.faults().getFirst()))
+                .allMatch(each ->
+                        each.status() == Status.UNDECIDED && each.apart().low() < 1);
+    }
+
     private static Status throughput(VariantRecord simulated, VariantRecord live, double... trials) {
         MeasureSummary summary = Summaries.summarise(
                 Measures.named(Measures.THROUGHPUT).orElseThrow(),
@@ -128,7 +139,7 @@ class LiveComparerTest {
                 live.expectations(),
                 live.trials(),
                 live.latencies());
-        return new ComparedMeasures(simulated, changed, List.of(), Tolerances.DEFAULT, 0.95, false)
+        return new ComparedMeasures(simulated, changed, List.of(), Tolerances.DEFAULT, 0.95, false, Long.MAX_VALUE)
                 .measures()
                 .getLast()
                 .status();

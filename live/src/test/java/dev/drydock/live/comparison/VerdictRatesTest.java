@@ -184,7 +184,13 @@ class VerdictRatesTest {
         }
         String name = statistic == Statistic.SHARE ? Measures.ERRORS : TIME;
         Compared compared = new ComparedMeasures(
-                        variant("", name, model), variant("", name, live), List.of(), Tolerances.DEFAULT, 0.95, false)
+                        variant("", name, model),
+                        variant("", name, live),
+                        List.of(),
+                        Tolerances.DEFAULT,
+                        0.95,
+                        false,
+                        Long.MAX_VALUE)
                 .measures()
                 .getLast();
         return withInterval(compared.status(), compared.apart());

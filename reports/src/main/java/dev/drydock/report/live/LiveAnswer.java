@@ -58,12 +58,13 @@ public final class LiveAnswer {
                 .map(each -> key.measure().phrase() + " was "
                         + Quantities.format(each.measured().value(), each.unit())
                         + " live and " + Quantities.format(each.simulated().value(), each.unit())
-                        + " in the simulation" + (key.variants().size() > 1 ? ", for one variant." : "."));
+                        + " in the simulation"
+                        + (key.variants().size() > 1 || !key.everywhere() ? ", for one variant." : "."));
     }
 
     private static String sentence(LiveMeasure key, String where) {
         List<Compared> all = key.variants();
-        String phrase = key.measure().phrase();
+        String phrase = key.measure().phrase() + (key.everywhere() ? "" : " (where both runs have one)");
         if (all.size() == 1) {
             Compared only = all.getFirst();
             String measured =

@@ -89,14 +89,16 @@ public record LiveText(RunRecord live, LiveComparison comparison) {
     /** Lists the variants from the lowest simulated value of a measure to the highest. */
     private Block order(LiveMeasure key) {
         List<Compared> all = key.variants();
+        List<OfVariant> having = comparison.variants().stream()
+                .filter(each -> each.named(key.measure().name()).isPresent())
+                .toList();
         return LiveTables.table(
                 LiveWords.title(all.getFirst()),
                 IntStream.range(0, all.size())
                         .boxed()
                         .sorted(Comparator.comparingDouble(
                                 i -> all.get(i).simulated().value()))
-                        .map(i -> LiveTables.row(
-                                Cell.of(comparison.variants().get(i).settings()), all.get(i)))
+                        .map(i -> LiveTables.row(Cell.of(having.get(i).settings()), all.get(i)))
                         .toList());
     }
 

@@ -59,6 +59,20 @@ class CalibrateCostsTest {
     }
 
     @Test
+    @Tag("simulation")
+    void costsThatHoldOnlyTogetherAreNotWrittenInPart() throws IOException {
+        Path truth = Files.writeString(folder.resolve("truth.yaml"), TRUTH);
+        List<Map<String, Double>> seen = run(truth, 3, "{poisson: 2500/s}], network.jitter: [1ms");
+        LiveFiles files = live();
+        files.write(new LiveCounters(List.of(period(0, seen.getFirst()))));
+
+        Done done = drydock("calibrate", files.folder().path());
+
+        assertThat(done.out()).isEmpty();
+        assertThat(done.err()).contains("only together, but the sweep sets network.jitter");
+    }
+
+    @Test
     void runsThatCannotBeFittedSayWhy() throws IOException {
         run(Files.writeString(folder.resolve("truth.yaml"), TRUTH), 3, "{poisson: 10/s}");
         LiveFiles files = live();

@@ -2,8 +2,10 @@ package dev.drydock.cli;
 
 import static dev.drydock.cli.Done.drydock;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.drydock.record.LiveComparison.OfVariant;
 import dev.drydock.record.LiveRecord;
 import dev.drydock.record.LiveRecord.Sampled;
 import dev.drydock.record.files.LiveFiles;
@@ -25,6 +27,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.math3.distribution.NormalDistribution;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -150,6 +153,55 @@ class CalibrateTruthTest {
                 .noneMatch(cause -> cause.contains("syncs"));
     }
 
+    @Test
+    @Tag("simulation")
+    void aRareLongShareOfWorkKeepsItsWeight() throws Exception {
+        NormalDistribution normal = new NormalDistribution(Math.log(5000), 1);
+        String work = "{ empirical: "
+                + IntStream.range(0, 200)
+                        .mapToObj(i -> i < 3
+                                ? "500ms"
+                                : Math.round(Math.exp(normal.inverseCumulativeProbability((i - 2.5) / 197))) + "us")
+                        .toList()
+                + " }";
+        assertThat(check(SERVICE.formatted("{ poisson: 400/s }", work, "speed: 1", "random"), "{}", 0))
+                .contains("work");
+    }
+
+    @Test
+    @Tag("simulation")
+    void aMeasureThatOneVariantLacksIsJudgedInTheOthers() throws Exception {
+        Path scenario = file(
+                "scenario",
+                HEAD.replace("trials: 2", "trials: 3")
+                        + SERVICE.formatted("{ poisson: 100/s }", "{ exponential: 10ms }", "speed: 1", "random")
+                        + "sweep: { services.api.servers.faults: [[{ at: 0s, crash: all }], []] }");
+        LiveFiles live = PretendedLiveRun.write(scenario, file("truth", SLOW_TRUTH), folder.resolve("live"), 0);
+
+        assertThat(compare(live, scenario, "{}").out())
+                .containsIgnoringWhitespaces(
+                        "But the median latency (where both runs have one) was 59", "is off for the median latency");
+    }
+
+    @Test
+    @Tag("simulation")
+    void aLossOfTheLeaderCountsOnlyUntilTheLoadEnds() throws Exception {
+        String text = HEAD.replace("trials: 2", "trials: 3") + GROUP.formatted("raft", "{ at: 3s, crash: all }");
+        LiveFiles live = PretendedLiveRun.write(
+                file("scenario", text), file("truth", GROUP_TRUTH.formatted("1ms")), folder.resolve("live"), 0);
+
+        compare(live, file("scenario", text), "{}");
+
+        OfVariant variant = live.comparison().orElseThrow().variants().getFirst();
+        assertThat(List.of(
+                        variant.named("leaderless.median").orElseThrow(),
+                        variant.faults().getFirst()))
+                .extracting(
+                        each -> each.simulated().value(),
+                        each -> each.measured().value())
+                .containsOnly(tuple(2e9, 2e9));
+    }
+
     private List<String> causes(String text, String truth, String model) throws Exception {
         Path scenario = file("scenario", HEAD + text);
         LiveFiles live = PretendedLiveRun.write(scenario, file("truth", truth), folder.resolve("live" + ++runs), 0);
@@ -160,7 +212,7 @@ class CalibrateTruthTest {
     private Done compare(LiveFiles live, Path scenario, String model) throws IOException {
         Path out = folder.resolve("simulated" + ++runs);
         drydock("run", scenario, "--model", file("model", model), "--out", out, "--no-report", "--no-cure");
-        return drydock("compare-live", live.folder().path(), "--simulated", out, "--quiet");
+        return drydock("compare-live", live.folder().path(), "--simulated", out);
     }
 
     @Test

@@ -14,9 +14,10 @@ import java.util.stream.Stream;
 /**
  * One of the few measures by which a live run judges its simulation.
  *
- * @param variants its comparison in each variant, in their order
+ * @param variants its comparison in each variant that has it in both runs, in their order
+ * @param everywhere true if all variants do
  */
-public record LiveMeasure(Measure measure, List<Compared> variants) {
+public record LiveMeasure(Measure measure, List<Compared> variants, boolean everywhere) {
     /** What every user of a service or a group notices: whether it answers, and how fast. */
     private static final List<String> USUAL = List.of(
             Measures.OUTAGE_REQUESTS,
@@ -60,7 +61,7 @@ public record LiveMeasure(Measure measure, List<Compared> variants) {
         return Stream.concat(
                         of(live, comparison).stream(),
                         MeasureOrder.answers(live).stream().flatMap(measure -> of(measure, comparison).stream()))
-                .filter(LiveMeasure::hasIntervals)
+                .filter(key -> key.everywhere() && key.hasIntervals())
                 .findFirst()
                 .map(first -> new Finding.Explanation.Live(comparison, first));
     }
@@ -87,13 +88,14 @@ public record LiveMeasure(Measure measure, List<Compared> variants) {
                 .flatMap(name -> Measures.named(name).stream());
     }
 
-    /** Returns a measure; empty unless every variant has it in both runs. */
+    /** Returns a measure; empty if no variant has it in both runs. */
     private static Optional<LiveMeasure> of(Measure measure, LiveComparison comparison) {
         List<Compared> all = new ArrayList<>();
         comparison.variants().forEach(variant -> variant.named(measure.name()).ifPresent(all::add));
-        return all.isEmpty() || all.size() < comparison.variants().size()
+        return all.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new LiveMeasure(measure, all));
+                : Optional.of(new LiveMeasure(
+                        measure, all, all.size() == comparison.variants().size()));
     }
 
     /** Returns true if a value is 0 in both runs, which leaves nothing to judge, however many trials there are. */
