@@ -211,7 +211,7 @@ final class Volumes {
         Storage storage = storage(request);
         if (storage == Storage.LOCAL && !onePod && pool.isEmpty()) {
             boolean several = VolumeUse.hasSeveralPods(running.workload())
-                    || use.other(running.workload(), claim).isPresent();
+                    || use.others(running.workload(), claim).findAny().isPresent();
             root.ignored(
                     "the volume '" + claim.name() + "' is local: that it ties pods to its machine is not simulated",
                     new Omission(
