@@ -43,7 +43,7 @@ class LiveReportTest {
                 .contains("The simulation is off for the p99 write latency.")
                 .contains("0 of 1 measures are within their tolerance, 1 outside.")
                 .contains("× 1.80", "× 1.60 – × 2.00", "± 35 %", "Write latency, p99")
-                .contains("random ahead of two", "opposite, not significant")
+                .contains("random ahead of two", "tied or opposite, not significant")
                 .contains("&lt;b&gt;at the median")
                 .doesNotContain("<b>at the median");
     }

@@ -66,15 +66,20 @@ class LiveVerdictTest {
                     .toList())
             .build();
     private static final Compared CLOSE = compared("write.p99", 1.02, 0.03, Status.INSIDE);
+    private static final Compared GAP = compared(Measures.UNAVAILABILITY, 1, 0.03, Status.INSIDE);
+    private static final Compared RATE = compared(Measures.THROUGHPUT, 1, 0.03, Status.INSIDE);
+    private static final String ALL_CLOSE =
+            "✓ The simulation is within tolerance for the longest gap between successes,"
+                    + " the p99 write latency and the throughput.\n";
 
     @Test
     void theKeyMeasuresDecideAndOthersThatAreOffAreNamed() {
-        String text = summary(RUN, single(CLOSE, compared("leaderless.bytes", 2.8, 0.1, Status.OUTSIDE)));
+        String text = summary(RUN, single(CLOSE, GAP, RATE, compared("leaderless.bytes", 2.8, 0.1, Status.OUTSIDE)));
 
         assertThat(text)
                 .contains("1 more measure was compared; outside the tolerance: Bytes without a leader.")
                 .contains("drydock compare-live 'runs/my run'")
-                .endsWith("✓ The simulation is within tolerance for the p99 write latency.\n");
+                .endsWith(ALL_CLOSE);
     }
 
     @Test
@@ -173,14 +178,15 @@ class LiveVerdictTest {
                 Status.UNDECIDED,
                 List.of());
 
-        assertThat(summary(RUN, single(CLOSE, zero)))
+        assertThat(summary(RUN, single(CLOSE, GAP, RATE, zero)))
                 .contains("both 0")
-                .endsWith("✓ The simulation is within tolerance for the p99 write latency.\n");
+                .endsWith(ALL_CLOSE);
         assertThat(summary(RUN, single(zero))).contains("does not judge");
     }
 
     @Test
     void nothingComparedIsNoAgreement() {
+        assertThat(summary(RUN, single(CLOSE, GAP))).contains("? The simulation", "has no value: the throughput.");
         assertThat(summary(RUN, single()))
                 .contains("? This run does not judge the simulation")
                 .doesNotContain("✓");

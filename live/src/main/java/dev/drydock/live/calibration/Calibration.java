@@ -50,8 +50,10 @@ public final class Calibration {
      *
      * @param latency between a balancer and a server
      * @param simulated service times in a simulation of the same trials, by the server's process, such as {@code api-s2}
+     * @param undisturbed true if its service times are its work, so that their shape can be fitted too
      */
-    public record Service(String name, Delays work, Optional<Delays> latency, Map<String, Sampled> simulated) {}
+    public record Service(
+            String name, Delays work, Optional<Delays> latency, Map<String, Sampled> simulated, boolean undisturbed) {}
 
     /**
      * One fitted key of a scenario.
@@ -260,14 +262,16 @@ public final class Calibration {
                 .toList();
         double[] ratios = WorkRatios.of(work, service.simulated());
         long count = work.stream().mapToLong(Sampled::count).sum()
-                * Math.min(ratios.length, PooledDurations.VALUES)
+                * (service.undisturbed() ? PooledDurations.VALUES : Math.min(ratios.length, PooledDurations.VALUES))
                 / PooledDurations.VALUES;
         fit(
                 "services." + name + ".work",
                 count,
                 "service times of requests, on a core of speed 1",
                 FEWEST,
-                () -> Fit.of(service.work(), (own, ratio) -> own * ratio, ratios, count));
+                () -> service.undisturbed()
+                        ? Fit.of(PooledDurations.of(work, Kind.WORK).orElseThrow())
+                        : Fit.of(service.work(), (own, ratio) -> own * ratio, ratios, count));
         List<Sampled> proxies = sampled.stream()
                 .filter(each -> each.kind() == Kind.PROXY && each.subject().matches(Pattern.quote(name) + "-b\\d+"))
                 .map(each -> each.stretched(0.5))

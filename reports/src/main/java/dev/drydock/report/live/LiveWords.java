@@ -118,7 +118,7 @@ final class LiveWords {
         return switch (agreement) {
             case AGREES -> "the same";
             case LEANS -> "same, not significant";
-            case LEANS_AWAY -> "opposite, not significant";
+            case LEANS_AWAY -> "tied or opposite, not significant";
             case CONTRADICTS -> "the contrary";
         };
     }
@@ -186,7 +186,7 @@ final class LiveWords {
                     + switch (only.agreement()) {
                         case AGREES -> ", as does the live run.";
                         case LEANS -> ", as does the live run, but not significantly.";
-                        case LEANS_AWAY -> "; live it was behind, but not significantly.";
+                        case LEANS_AWAY -> "; live it was tied, or behind but not significantly.";
                         case CONTRADICTS -> "; live it was significantly behind.";
                     };
         }
@@ -195,7 +195,9 @@ final class LiveWords {
         long opposite = contrary + count(ranking, Agreement.LEANS_AWAY);
         return opening + " orders " + CountText.of(pairs, "pair") + " of variants. Live, "
                 + (pairs - opposite) + " had the same order (" + agree + " significantly)"
-                + (opposite == 0 ? "." : " and " + opposite + " the opposite (" + contrary + " significantly).");
+                + (opposite == 0
+                        ? "."
+                        : " and " + opposite + " a tie or the opposite (" + contrary + " significantly).");
     }
 
     private static long count(Ranking ranking, Agreement agreement) {

@@ -5,13 +5,16 @@ import dev.drydock.record.Circumstance;
 import dev.drydock.record.LiveComparison;
 import dev.drydock.record.LiveComparison.Ranking;
 import dev.drydock.record.LiveComparison.Status;
+import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.verdict.LiveMeasure;
+import dev.drydock.verdict.MeasureOrder;
 import dev.drydock.verdict.RunVerdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Whether the simulation was close enough in the measures that a scenario is about, and what decides the rest.
@@ -54,6 +57,18 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
         } else if (ranking == Verdict.Status.UNDECIDED) {
             sentences.add("There is no ranking to confirm: the simulation tells no two variants apart.");
         }
+        List<String> lacking = Stream.concat(
+                        MeasureOrder.asked(live).stream(),
+                        live.answer().stream().flatMap(name -> Measures.named(name).stream()))
+                .filter(measure -> measure.traits().tolerance() > 0)
+                .filter(measure -> comparison.variants().stream()
+                        .allMatch(variant -> variant.named(measure.name()).isEmpty()))
+                .map(measure -> "the " + measure.phrase())
+                .distinct()
+                .toList();
+        if (!lacking.isEmpty()) {
+            sentences.add("Not judged, because a run has no value: " + ListText.of(lacking, "and") + ".");
+        }
         Optional<String> command = Optional.empty();
         if (!open.isEmpty()) {
             MoreTrials more = MoreTrials.toDecide(keys, comparison);
@@ -65,8 +80,9 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
                     + ", in about " + more.minutes(live) + " min:");
             command = Optional.of(more.command(live));
         }
-        Verdict.Status status =
-                off ? Verdict.Status.BROKEN : open.isEmpty() ? Verdict.Status.HELD : Verdict.Status.UNDECIDED;
+        Verdict.Status status = off
+                ? Verdict.Status.BROKEN
+                : open.isEmpty() && lacking.isEmpty() ? Verdict.Status.HELD : Verdict.Status.UNDECIDED;
         return new ModelVerdict(status, String.join(" ", sentences), command);
     }
 

@@ -151,6 +151,8 @@ class CalibrateTruthTest {
         assertThat(causes(disks, GROUP_TRUTH.formatted("1ms"), "{}"))
                 .isNotEmpty()
                 .noneMatch(cause -> cause.contains("syncs"));
+        assertThat(causes(disks, GROUP_TRUTH.formatted("1ms"), "nodes: { cpu: { perSend: 40us } }"))
+                .noneMatch(cause -> cause.contains("steps"));
     }
 
     @Test
@@ -166,6 +168,31 @@ class CalibrateTruthTest {
                 + " }";
         assertThat(check(SERVICE.formatted("{ poisson: 400/s }", work, "speed: 1", "random"), "{}", 0))
                 .contains("work");
+    }
+
+    @Test
+    @Tag("simulation")
+    void undisturbedWorkGetsTheShapeThatWasMeasured() throws Exception {
+        String service = SERVICE.formatted("{ poisson: 300/s }", "{ empirical: [%s] }", "speed: 1", "random");
+        String truth = "services: { api: { work: { empirical: [200us, 200us, 200us, 10.1ms] } } }";
+        for (String work : List.of("200us", "100us, 100us, 100us, 10ms")) {
+            assertThat(check(service.formatted(work), truth, 0)).contains("work");
+        }
+    }
+
+    @Test
+    @Tag("simulation")
+    void anAnswerThatOneRunLacksIsNamed() throws Exception {
+        String text = HEAD + GROUP + "answer: [leaderless.mean]";
+        LiveFiles live = PretendedLiveRun.write(
+                file("scenario", text.formatted("raft", "{ at: 3s, crash: leader }")),
+                file("truth", GROUP_TRUTH.formatted("1ms")),
+                folder.resolve("live"),
+                0);
+
+        assertThat(compare(live, file("other", text.formatted("raft", "")), "{}")
+                        .out())
+                .containsIgnoringWhitespaces("Not judged, because a run has no value: the mean leaderless time.");
     }
 
     @Test
@@ -186,7 +213,8 @@ class CalibrateTruthTest {
     @Test
     @Tag("simulation")
     void aLossOfTheLeaderCountsOnlyUntilTheLoadEnds() throws Exception {
-        String text = HEAD.replace("trials: 2", "trials: 3") + GROUP.formatted("raft", "{ at: 3s, crash: all }");
+        String text = HEAD.replace("trials: 2", "trials: 3") + GROUP.formatted("raft", "{ at: 4s, crash: all }")
+                + "sweep: { duration: [6s] }";
         LiveFiles live = PretendedLiveRun.write(
                 file("scenario", text), file("truth", GROUP_TRUTH.formatted("1ms")), folder.resolve("live"), 0);
 

@@ -204,7 +204,7 @@ public record LiveComparison(
         AGREES,
         /** The same order, but not significantly. */
         LEANS,
-        /** The opposite order, but not significantly. */
+        /** A tie, or the opposite order but not significantly. */
         LEANS_AWAY,
         /** The opposite order, significantly. */
         CONTRADICTS

@@ -1,5 +1,6 @@
 package dev.drydock.scenario.model;
 
+import dev.drydock.engine.server.Discipline;
 import dev.drydock.live.calibration.Calibration.Given;
 import dev.drydock.live.calibration.Calibration.Service;
 import dev.drydock.live.plan.Delays;
@@ -14,6 +15,8 @@ import dev.drydock.scenario.Scenario;
 import dev.drydock.scenario.load.ScenarioLoader.Loaded;
 import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.random.RandomStream;
+import dev.drydock.sim.service.spec.ServiceSpec;
+import dev.drydock.sim.service.spec.SpeedChanges;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -47,7 +50,8 @@ public final class PlannedTimes {
                                 service.name(),
                                 delays(service.work()),
                                 service.balancer().latency().map(PlannedTimes::delays),
-                                work.of(service.name())))
+                                work.of(service.name()),
+                                work.timedEachAttempt(service.name()) && isSteady(service, run, loaded)))
                         .toList(),
                 stretched(run),
                 loaded.variants().stream()
@@ -57,7 +61,22 @@ public final class PlannedTimes {
                 loaded.variants().stream().anyMatch(variant -> PresetCosts.applyTo(variant.scenario())));
     }
 
-    private static void addParts(Nodes nodes, Map<Kind, String> parts) {
+    /** Returns true if all variants do the service's own work at speed 1 throughout. */
+    private static boolean isSteady(ServiceSpec service, RunRecord run, Loaded loaded) {
+        return run.variants().stream()
+                        .flatMap(variant -> variant.trials().stream())
+                        .allMatch(trial -> trial.faults().isEmpty())
+                && loaded.variants().stream()
+                        .flatMap(variant -> variant.scenario().services().stream())
+                        .filter(each -> each.name().equals(service.name()))
+                        .allMatch(each -> each.work().mean() == service.work().mean()
+                                && each.servers().discipline() == Discipline.FIFO
+                                && each.servers().servers().stream()
+                                        .allMatch(server -> server.speed() == 1
+                                                && server.changes().equals(SpeedChanges.NONE)));
+    }
+
+    static void addParts(Nodes nodes, Map<Kind, String> parts) {
         nodes.disk().bytesPerSecond().ifPresent(any -> parts.put(Kind.DISK_SYNC, "nodes.disk.bandwidth"));
         BiConsumer<String, Optional<Distribution>> ofSteps = (key, time) -> {
             if (time.isPresent() && time.get().mean() > 0) {

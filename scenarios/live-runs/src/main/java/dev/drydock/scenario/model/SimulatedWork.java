@@ -15,6 +15,7 @@ import java.util.TreeMap;
 /** Times the work of simulated servers as live ones time theirs. */
 final class SimulatedWork implements ServiceWitness {
     private final Map<String, Map<String, Timings>> services = new TreeMap<>();
+    private final Map<String, Long> attempts = new TreeMap<>();
     private ServicesSpec running;
 
     /** Simulates a trial, if it has services, and adds its times. */
@@ -30,6 +31,19 @@ final class SimulatedWork implements ServiceWitness {
         Map<String, Sampled> sampled = new TreeMap<>();
         services.getOrDefault(service, Map.of()).forEach((process, times) -> sampled.put(process, times.sampled()));
         return sampled;
+    }
+
+    /** Returns true if the times are those of the attempts, within 1 %: none cancelled, and no health checks. */
+    boolean timedEachAttempt(String service) {
+        long timed = of(service).values().stream().mapToLong(Sampled::count).sum();
+        return 100 * Math.abs(attempts.getOrDefault(service, 0L) - timed) <= timed;
+    }
+
+    @Override
+    public void sent(long now, int service, int request, int attempt) {
+        if (now >= running.measure().warmupNanos()) {
+            attempts.merge(running.services().get(service).name(), 1L, Long::sum);
+        }
     }
 
     @Override

@@ -15,12 +15,15 @@ import dev.drydock.sim.random.Distribution;
 import dev.drydock.sim.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The assumptions of a scenario about its environment, in the terms of a live run. */
 public final class WorldModel {
     private final List<Sampled> times = new ArrayList<>();
+    private final Map<Kind, String> parts = new EnumMap<>(Kind.class);
 
     private WorldModel() {}
 
@@ -53,10 +56,14 @@ public final class WorldModel {
                 .forEach(service -> world.times.addAll(work.of(service.name()).values()));
         // Live times are pooled over all variants, so they say nothing about only some of them.
         return new ModelAssumptions(
-                world.times, matched < run.variants().size() ? any -> true : PlannedTimes.stretched(run));
+                world.times,
+                matched < run.variants().size()
+                        ? any -> true
+                        : PlannedTimes.stretched(run).or(each -> world.parts.containsKey(each.kind())));
     }
 
     private void addNodes(Nodes nodes) {
+        PlannedTimes.addParts(nodes, parts);
         add(Kind.DISK_SYNC, quantiles(nodes.disk().sync()));
         add(Kind.STEP_MESSAGE, quantiles(nodes.cpu().perMessage()));
         add(Kind.STEP_REQUEST, quantiles(nodes.cpu().perRequest()));
