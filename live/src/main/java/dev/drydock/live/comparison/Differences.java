@@ -4,6 +4,7 @@ import dev.drydock.record.Estimate;
 import dev.drydock.record.LiveComparison.Basis;
 import dev.drydock.record.LiveComparison.Status;
 import java.util.Optional;
+import org.apache.commons.math3.util.FastMath;
 
 /** The difference or ratio of two independent numbers. Its interval adds their margins of error in quadrature. */
 final class Differences {
@@ -37,8 +38,8 @@ final class Differences {
             low = xDown == x ? 0 : 1 / highestRatio(y, simulated.high() - y, x, xDown);
             high = highestRatio(x, measured.high() - x, y, y - Math.max(y / ComparedSide.UNBOUNDED, simulated.low()));
         } else {
-            low = value - StrictMath.hypot(xDown, Math.min(1, simulated.high()) - y);
-            high = value + StrictMath.hypot(Math.min(1, measured.high()) - x, y - Math.max(0, simulated.low()));
+            low = value - FastMath.hypot(xDown, Math.min(1, simulated.high()) - y);
+            high = value + FastMath.hypot(Math.min(1, measured.high()) - x, y - Math.max(0, simulated.low()));
         }
         return Optional.of(
                 simulated.low() == simulated.high() && measured.low() == measured.high()

@@ -23,8 +23,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Replays the events of a live trial in order to the same classes that measure a simulated one. */
@@ -46,7 +46,7 @@ final class Replay {
     private final Map<String, Integer> bands = new HashMap<>();
     private final List<OpenFault> faults = new ArrayList<>();
     /** The reasons of the nodes that have halted although no disk had a fault. */
-    private final SortedMap<Integer, String> ownHalts = new TreeMap<>();
+    private final NavigableMap<Integer, String> ownHalts = new TreeMap<>();
 
     private List<String> members;
     private long lastDisturbance = -1;

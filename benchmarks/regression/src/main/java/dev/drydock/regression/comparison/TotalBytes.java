@@ -19,7 +19,6 @@ final class TotalBytes {
     private static final double MARGIN = 0.1;
 
     private static final double LEVEL = 0.99;
-    private static final ToDoubleFunction<ProcessTurn> OF_JMH = turn -> Measured.JMH_BYTES / (double) turn.operations();
 
     private final List<Pair> pairs = new ArrayList<>();
     private boolean saved;
@@ -32,19 +31,23 @@ final class TotalBytes {
         add(new Pair(
                 mean(round, 0, ProcessTurn::bytes),
                 mean(round, 1, ProcessTurn::bytes),
-                Math.abs(mean(round, 1, OF_JMH) - mean(round, 0, OF_JMH))));
+                Math.abs(mean(round, 1, TotalBytes::ofJmh) - mean(round, 0, TotalBytes::ofJmh))));
     }
 
     /** Adds a round of the new build alone, beside the saved bytes of the old one. */
     void add(double before, List<ProcessTurn> round) {
         saved = true;
-        add(new Pair(before, mean(round, 0, ProcessTurn::bytes), mean(round, 0, OF_JMH)));
+        add(new Pair(before, mean(round, 0, ProcessTurn::bytes), mean(round, 0, TotalBytes::ofJmh)));
     }
 
     private void add(Pair pair) {
         if (Double.isFinite(pair.before + pair.after + pair.noise)) {
             pairs.add(pair);
         }
+    }
+
+    private static double ofJmh(ProcessTurn turn) {
+        return Measured.JMH_BYTES / (double) turn.operations();
     }
 
     private static double mean(List<ProcessTurn> round, int side, ToDoubleFunction<ProcessTurn> bytes) {

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.commons.math3.util.FastMath;
 
 /** Simulates a live run with a model and without it, to find out whether the model does harm. */
 public final class ModelTrials {
@@ -35,7 +36,7 @@ public final class ModelTrials {
     /** A measure of a variant: the median of the live trials, and a simulated trial with and without the model. */
     public record Figure(Variant variant, Measure measure, double measured, double with, double without) {
         private double error(double simulated) {
-            return Math.abs(Math.log(Math.max(1e-6, simulated / measured)));
+            return Math.abs(FastMath.log(Math.max(1e-6, simulated / measured)));
         }
     }
 
@@ -66,7 +67,7 @@ public final class ModelTrials {
                     figures.stream()
                             .mapToDouble(each -> each.error(each.without()))
                             .sum());
-            if (bestWith <= worstWithout + Math.log(MARGIN)) {
+            if (bestWith <= worstWithout + FastMath.log(MARGIN)) {
                 return Optional.empty();
             }
         }
