@@ -31,7 +31,7 @@ class LibraryLoggerTest {
     private static final Object BACKEND = Proxy.newProxyInstance(
             LOADER,
             new Class<?>[] {LocationAwareLogger.class},
-            (proxy, method, arguments) -> method.getName().equals("equals") ? Boolean.FALSE : "backend");
+            (proxy, method, arguments) -> method.getName().equals("equals") ? false : "backend");
 
     @ParameterizedTest
     @CsvSource({
