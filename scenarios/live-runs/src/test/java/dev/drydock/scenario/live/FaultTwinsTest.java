@@ -1,5 +1,10 @@
 package dev.drydock.scenario.live;
 
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.concurrent.ConcurrentHashMap;
+import dev.drydock.live.fleet.FleetProcess;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drydock.engine.server.Trouble;
@@ -76,8 +81,10 @@ class FaultTwinsTest {
               - { at: 9s, clock: n2, jump: 1s }
               - { at: 10s, for: 2s, network: { loss: 100% } }
               - { at: 13s, for: 5s, pause: n2 }
+              - { at: 13s, for: 5s, slow: n2, factor: 2 }
               - { at: 14s, for: 2s, crash: n2, torn: true }
               - { at: 15s, for: 2s, crash: n2 }
+              - { at: 15s, for: 4s, slow: n2, factor: 2 }
               - { at: 16s, clock: n2, jump: 2s, drift: 1ppm }
               - { at: 16s, for: 3s, oneWay: { from: n2, to: n1 } }
               - { at: 20s, for: 2s, fullDisk: n2 }
@@ -120,15 +127,18 @@ class FaultTwinsTest {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
+    /** The CPU limit of each process; 0 for none. */
+    private final Map<String, Double> limits = new ConcurrentHashMap<>();
+
     @AfterEach
     void end() {
         http.shutdownNow();
     }
 
-    /** Live runs refuse lying disks, and only a container can be given less CPU. */
+    /** Live runs refuse lying disks. */
     @Test
     void noKindOfFaultIsLeftOut() {
-        List<Class<?>> kinds = new ArrayList<>(List.of(Fault.LyingDisk.class, Fault.Slow.class));
+        List<Class<?>> kinds = new ArrayList<>(List.of(Fault.LyingDisk.class));
         LiveTrialPlans.lasting("31s", GROUP)
                 .cluster()
                 .orElseThrow()
@@ -159,6 +169,14 @@ class FaultTwinsTest {
                         .as("the twin serves in step %d", step)
                         .isEqualTo(List.of(0, 7, 12, 19, 22, 24).contains(step));
                 for (String node : List.of("n1", "n2")) {
+                    long slowdowns = twin.record().faults().stream()
+                            .filter(band -> band.fromNanos() <= until && until < band.untilNanos())
+                            .filter(band -> band.disruption().hitsNodesBy("slow")
+                                    && band.disruption().nodes().contains(node))
+                            .count();
+                    assertThat(limits.getOrDefault(node, 0.0))
+                            .as("the CPU limit of %s in step %d", node, step)
+                            .isEqualTo(slowdowns == 0 ? 0 : 1.0 / (1 << slowdowns));
                     List<Kind> expected = states(twin.record(), node, until);
                     await(step, expected, () -> {
                         if (expected.getLast() == Kind.HALTED) {
@@ -174,6 +192,7 @@ class FaultTwinsTest {
                     assertThat(writes(run)).as("a write in step %d", step).isFalse();
                 }
             }
+            assertThat(limits).containsKey("n2");
             List<String> journals = run.record().timeline().stream()
                     .filter(event ->
                             event.kind() == Kind.STARTED && event.node().equals("n2"))
@@ -234,7 +253,23 @@ class FaultTwinsTest {
         return all;
     }
 
-    private static SteppedRun start(ProcessFleet fleet, TrialSpec spec) throws InterruptedException {
+    /** Only a container can be given less CPU, so this records the limits instead of applying them. */
+    private <T> T recordingLimits(Class<T> type, T real) {
+        InvocationHandler handler = (proxy, method, arguments) -> {
+            if (real instanceof FleetProcess process && method.getName().equals("limitProcessors")) {
+                return limits.put(process.name(), (Double) arguments[0]);
+            }
+            try {
+                Object result = method.invoke(real, arguments);
+                return result instanceof FleetProcess process ? recordingLimits(FleetProcess.class, process) : result;
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        };
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    private SteppedRun start(ProcessFleet fleet, TrialSpec spec) throws InterruptedException {
         LiveTrialPlan plan = new LiveTrialPlan(
                 spec,
                 1,
@@ -246,7 +281,7 @@ class FaultTwinsTest {
                         Member.Limits.NONE,
                         Optional.empty(),
                         List.of()));
-        return new SteppedRun(fleet, plan.processes(), plan::plan);
+        return new SteppedRun(recordingLimits(ProcessFleet.class, fleet), plan.processes(), plan::plan);
     }
 
     private static <T> void await(int step, T expected, Supplier<T> seen) throws InterruptedException {
