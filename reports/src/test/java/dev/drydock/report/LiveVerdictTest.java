@@ -186,7 +186,9 @@ class LiveVerdictTest {
 
     @Test
     void nothingComparedIsNoAgreement() {
-        assertThat(summary(RUN, single(CLOSE, GAP))).contains("? The simulation", "has no value: the throughput.");
+        assertThat(summary(RUN, single(CLOSE, GAP)))
+                .containsIgnoringWhitespaces(
+                        "? The simulation", "The throughput was not compared, because at least one run has no value.");
         assertThat(summary(RUN, single()))
                 .contains("? This run does not judge the simulation")
                 .doesNotContain("✓");

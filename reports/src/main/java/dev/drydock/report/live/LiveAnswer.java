@@ -64,7 +64,7 @@ public final class LiveAnswer {
 
     private static String sentence(LiveMeasure key, String where) {
         List<Compared> all = key.variants();
-        String phrase = key.measure().phrase() + (key.everywhere() ? "" : " (where both runs have one)");
+        String phrase = LiveWords.phrase(key);
         if (all.size() == 1) {
             Compared only = all.getFirst();
             String measured =

@@ -30,6 +30,10 @@ final class LiveWords {
 
     private LiveWords() {}
 
+    static String phrase(LiveMeasure key) {
+        return key.measure().phrase() + (key.everywhere() ? "" : " (where both runs have one)");
+    }
+
     static String title(Compared compared) {
         if (compared.name().equals(LEADERLESS_MEDIAN)) {
             return "Leaderless time, median";

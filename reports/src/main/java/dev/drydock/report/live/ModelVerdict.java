@@ -1,5 +1,11 @@
 package dev.drydock.report.live;
 
+import dev.drydock.verdict.Variants;
+import dev.drydock.verdict.MeasureOrder.Reason;
+import dev.drydock.record.Measure;
+import java.util.stream.Collectors;
+import java.util.TreeMap;
+import java.util.Map;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Circumstance;
 import dev.drydock.record.LiveComparison;
@@ -14,7 +20,6 @@ import dev.drydock.verdict.RunVerdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Whether the simulation was close enough in the measures that a scenario is about, and what decides the rest.
@@ -57,18 +62,17 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
         } else if (ranking == Verdict.Status.UNDECIDED) {
             sentences.add("There is no ranking to confirm: the simulation tells no two variants apart.");
         }
-        List<String> lacking = Stream.concat(
-                        MeasureOrder.asked(live).stream(),
-                        live.answer().stream().flatMap(name -> Measures.named(name).stream()))
-                .filter(measure -> measure.traits().tolerance() > 0)
+        Map<Boolean, List<Measure>> skipped = MeasureOrder.names(live, Reason.COMPARED, Reason.NAMED, Reason.EXPECTED)
+                .distinct()
+                .flatMap(name -> Variants.measure(live, name).or(() -> Measures.named(name)).stream())
                 .filter(measure -> comparison.variants().stream()
                         .allMatch(variant -> variant.named(measure.name()).isEmpty()))
-                .map(measure -> "the " + measure.phrase())
-                .distinct()
-                .toList();
-        if (!lacking.isEmpty()) {
-            sentences.add("Not judged, because a run has no value: " + ListText.of(lacking, "and") + ".");
-        }
+                .collect(Collectors.groupingBy(
+                        measure -> measure.traits().tolerance() > 0, TreeMap::new, Collectors.toList()));
+        skipped.forEach((hasTolerance, some) -> sentences.add("The "
+                + ListText.of(some.stream().map(Measure::phrase).toList(), "and")
+                + (some.size() == 1 ? " was" : " were") + " not compared, because "
+                + (hasTolerance ? "at least one run has no value." : "no tolerance is set.")));
         Optional<String> command = Optional.empty();
         if (!open.isEmpty()) {
             MoreTrials more = MoreTrials.toDecide(keys, comparison);
@@ -82,7 +86,7 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
         }
         Verdict.Status status = off
                 ? Verdict.Status.BROKEN
-                : open.isEmpty() && lacking.isEmpty() ? Verdict.Status.HELD : Verdict.Status.UNDECIDED;
+                : open.isEmpty() && !skipped.containsKey(true) ? Verdict.Status.HELD : Verdict.Status.UNDECIDED;
         return new ModelVerdict(status, String.join(" ", sentences), command);
     }
 
@@ -114,7 +118,7 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
     private static List<String> named(List<LiveMeasure> keys, Status status) {
         return keys.stream()
                 .filter(key -> key.status() == status)
-                .map(key -> "the " + key.measure().phrase())
+                .map(key -> "the " + LiveWords.phrase(key))
                 .toList();
     }
 }
