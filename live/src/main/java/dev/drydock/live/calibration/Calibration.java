@@ -1,5 +1,7 @@
 package dev.drydock.live.calibration;
 
+import java.util.Locale;
+import java.util.Set;
 import dev.drydock.live.plan.Delays;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.LiveRecord;
@@ -22,6 +24,9 @@ public final class Calibration {
 
     /** Minimum number of container starts for fitting their duration. */
     static final int FEWEST_STARTS = 3;
+
+    /** Minimum share of the service times that steady servers must have, to stand for all. */
+    private static final double REPRESENTATIVE = 0.25;
 
     private final List<Sampled> sampled;
     private final Given given;
@@ -50,10 +55,16 @@ public final class Calibration {
      *
      * @param latency between a balancer and a server
      * @param simulated service times in a simulation of the same trials, by the server's process, such as {@code api-s2}
-     * @param undisturbed true if its service times are its work, so that their shape can be fitted too
+     * @param faulted the processes that a fault can hit
+     * @param steady the speed of each process whose service times are just the work at that speed
      */
     public record Service(
-            String name, Delays work, Optional<Delays> latency, Map<String, Sampled> simulated, boolean undisturbed) {}
+            String name,
+            Delays work,
+            Optional<Delays> latency,
+            Map<String, Sampled> simulated,
+            Set<String> faulted,
+            Map<String, Double> steady) {}
 
     /**
      * One fitted key of a scenario.
@@ -254,24 +265,40 @@ public final class Calibration {
                 quantiles.stream().sorted().toList());
     }
 
-    private void service(Service service) {
-        String name = service.name();
+    private void work(Service service) {
+        String path = "services." + service.name() + ".work";
         List<Sampled> work = sampled.stream()
                 .filter(each -> each.kind() == Kind.WORK && !each.quantiles().isEmpty())
                 .filter(each -> service.simulated().containsKey(each.subject()))
                 .toList();
-        double[] ratios = WorkRatios.of(work, service.simulated());
-        long count = work.stream().mapToLong(Sampled::count).sum()
-                * (service.undisturbed() ? PooledDurations.VALUES : Math.min(ratios.length, PooledDurations.VALUES))
-                / PooledDurations.VALUES;
-        fit(
-                "services." + name + ".work",
-                count,
-                "service times of requests, on a core of speed 1",
-                FEWEST,
-                () -> service.undisturbed()
-                        ? Fit.of(PooledDurations.of(work, Kind.WORK).orElseThrow())
-                        : Fit.of(service.work(), (own, ratio) -> own * ratio, ratios, count));
+        long all = work.stream().mapToLong(Sampled::count).sum();
+        Optional<PooledDurations> steady = PooledDurations.of(
+                        work.stream()
+                                .filter(each -> service.steady().containsKey(each.subject()))
+                                .map(each -> each.stretched(service.steady().get(each.subject())))
+                                .toList(),
+                        Kind.WORK)
+                .filter(times -> times.count() >= Math.max(FEWEST, REPRESENTATIVE * (double) all));
+        double[] ratios = WorkRatios.of(work, service.simulated(), service.faulted());
+        long count = steady.map(PooledDurations::count)
+                .orElse(all * Math.min(ratios.length, PooledDurations.VALUES) / PooledDurations.VALUES);
+        fit(path, count, "service times, scaled to speed 1", FEWEST, () -> steady.map(Fit::of)
+                .orElseGet(() -> Fit.of(service.work(), (own, ratio) -> own * ratio, ratios, count)));
+        if (count < all && !isSwept(path)) {
+            missing.add(String.format(
+                    Locale.ROOT,
+                    "The fit of %s leaves out %.1f %% of the measured times. They %s.",
+                    path,
+                    Math.max(0.1, 100.0 * (double) (all - count) / (double) all),
+                    steady.isPresent()
+                            ? "come from servers with faults or changing speeds"
+                            : "are health checks, or far from any simulated time"));
+        }
+    }
+
+    private void service(Service service) {
+        work(service);
+        String name = service.name();
         List<Sampled> proxies = sampled.stream()
                 .filter(each -> each.kind() == Kind.PROXY && each.subject().matches(Pattern.quote(name) + "-b\\d+"))
                 .map(each -> each.stretched(0.5))

@@ -1,5 +1,7 @@
 package dev.drydock.live.calibration;
 
+import java.util.stream.DoubleStream;
+import java.util.Set;
 import dev.drydock.record.LiveRecord.Sampled;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,7 +23,7 @@ final class WorkRatios {
     private static final double STRAY = 3;
 
     /** The same quantile of one server in both runs, and all of its simulated ones. */
-    private record Pair(double share, double measured, double simulated, List<Long> all) {
+    private record Pair(double share, double measured, double simulated, List<Long> all, boolean faulted) {
         double ratio() {
             return measured / simulated;
         }
@@ -42,16 +44,18 @@ final class WorkRatios {
      * Returns about {@link PooledDurations#VALUES} ratios, less the share of strays and of health checks, which take no time.
      *
      * @param simulated by the name of the server's process, for every measured one
+     * @param faulted the processes that a fault can hit; on the others, a long time is work
      */
-    static double[] of(List<Sampled> measured, Map<String, Sampled> simulated) {
+    static double[] of(List<Sampled> measured, Map<String, Sampled> simulated, Set<String> faulted) {
         long count = measured.stream().mapToLong(Sampled::count).sum();
         List<Pair> pairs = new ArrayList<>();
         for (Sampled server : measured) {
             List<Long> twin = simulated.get(server.subject()).quantiles();
+            boolean hit = faulted.contains(server.subject());
             double number = Math.ceil(PooledDurations.VALUES * (double) server.count() / (double) count);
             for (int i = 0; i < number; i++) {
                 double share = (i + 0.5) / number;
-                pairs.add(new Pair(share, at(server.quantiles(), share), at(twin, share), twin));
+                pairs.add(new Pair(share, at(server.quantiles(), share), at(twin, share), twin, hit));
             }
         }
         pairs.removeIf(pair -> pair.simulated() == 0 || pair.measured() == 0);
@@ -65,8 +69,8 @@ final class WorkRatios {
         double usual = alike.stream().mapToDouble(Pair::measured).sum()
                 / alike.stream().mapToDouble(Pair::simulated).sum();
         return pairs.stream()
-                .mapToDouble(pair -> pair.ratioNear(usual))
-                .filter(ratio -> apart(ratio, usual) < STRAY)
+                .flatMapToDouble(pair -> DoubleStream.of(pair.ratioNear(usual))
+                        .filter(ratio -> apart(ratio, usual) < STRAY || (ratio > usual && !pair.faulted())))
                 .toArray();
     }
 

@@ -1,5 +1,6 @@
 package dev.drydock.live.calibration;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -95,7 +96,8 @@ class FitTest {
                                 new Sampled(Kind.WORK, "api-s1", 500, List.of(16_000_000L)),
                                 "api-s2",
                                 new Sampled(Kind.WORK, "api-s2", 500, List.of(8_000_000L))),
-                        false)),
+                        Set.of(),
+                        Map.of())),
                 times -> false,
                 List.of(),
                 Map.of(),

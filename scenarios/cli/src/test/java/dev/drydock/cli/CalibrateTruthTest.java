@@ -182,17 +182,42 @@ class CalibrateTruthTest {
 
     @Test
     @Tag("simulation")
-    void anAnswerThatOneRunLacksIsNamed() throws Exception {
-        String text = HEAD + GROUP + "answer: [leaderless.mean]";
-        LiveFiles live = PretendedLiveRun.write(
-                file("scenario", text.formatted("raft", "{ at: 3s, crash: leader }")),
-                file("truth", GROUP_TRUTH.formatted("1ms")),
-                folder.resolve("live"),
-                0);
+    void rareLongWorkAndOverheadsAreFittedBesideFaultsAndSpeeds() throws Exception {
+        String truth = "services: { api: { work: { empirical: [200us, 200us, 200us, 10.1ms] } } }";
+        String work = "{ empirical: [100us, 100us, 100us, 10ms] }";
+        for (String servers : List.of("speed: 2", "faults: [{ at: 2s, slow: 1 of s1 }, { at: 4s, crash: s1 }]")) {
+            assertThat(check(SERVICE.formatted("{ poisson: 300/s }", work, servers, "random"), truth, 0))
+                    .contains("work");
+        }
+        String drift = "drift: [{ at: 4s, speed: 0.9 }]";
+        assertThat(check(SERVICE.formatted("{ poisson: 300/s }", "200us", drift, "random"), truth, 0))
+                .contains("work");
+        assertThat(folder.resolve("model1.yaml")).content().doesNotContain("leaves out");
+        assertThat(folder.resolve("model2.yaml")).content().containsPattern("work leaves out 4\\d\\.\\d %");
+    }
 
-        assertThat(compare(live, file("other", text.formatted("raft", "")), "{}")
-                        .out())
-                .containsIgnoringWhitespaces("Not judged, because a run has no value: the mean leaderless time.");
+    @Test
+    @Tag("simulation")
+    void aMeasureThatIsAskedForAndNotComparedIsNamed() throws Exception {
+        List<String> faults = List.of("{ at: 3s, crash: leader }", "");
+        for (String asked : List.of(
+                "answer: [leaderless.mean, syncsPerOperation]",
+                "expect: [leaderless.mean < 9s, syncsPerOperation < 9]")) {
+            String text = HEAD + GROUP + asked;
+            for (List<String> both : List.of(faults, faults.reversed())) {
+                LiveFiles live = PretendedLiveRun.write(
+                        file("scenario", text.formatted("raft", both.getFirst())),
+                        file("truth", GROUP_TRUTH.formatted("1ms")),
+                        folder.resolve("live" + ++runs),
+                        0);
+
+                assertThat(compare(live, file("other", text.formatted("raft", both.getLast())), "{}")
+                                .out())
+                        .containsIgnoringWhitespaces(
+                                "The mean leaderless time was not compared, because at least one run has no value.",
+                                "syncs per operation was not compared, because no tolerance is set.");
+            }
+        }
     }
 
     @Test
@@ -207,7 +232,8 @@ class CalibrateTruthTest {
 
         assertThat(compare(live, scenario, "{}").out())
                 .containsIgnoringWhitespaces(
-                        "But the median latency (where both runs have one) was 59", "is off for the median latency");
+                        "But the median latency (where both runs have one) was 59", 
+                        "is off for the median latency (where both runs have one)");
     }
 
     @Test

@@ -1,5 +1,9 @@
 package dev.drydock.scenario.model;
 
+import dev.drydock.sim.service.spec.ServerSpec;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Set;
 import dev.drydock.engine.server.Discipline;
 import dev.drydock.live.calibration.Calibration.Given;
 import dev.drydock.live.calibration.Calibration.Service;
@@ -46,12 +50,7 @@ public final class PlannedTimes {
         return new Given(
                 loaded.scenario().network().jitter().map(PlannedTimes::delays),
                 loaded.scenario().services().stream()
-                        .map(service -> new Service(
-                                service.name(),
-                                delays(service.work()),
-                                service.balancer().latency().map(PlannedTimes::delays),
-                                work.of(service.name()),
-                                work.timedEachAttempt(service.name()) && isSteady(service, run, loaded)))
+                        .map(service -> service(service, loaded, work))
                         .toList(),
                 stretched(run),
                 loaded.variants().stream()
@@ -61,19 +60,37 @@ public final class PlannedTimes {
                 loaded.variants().stream().anyMatch(variant -> PresetCosts.applyTo(variant.scenario())));
     }
 
-    /** Returns true if all variants do the service's own work at speed 1 throughout. */
-    private static boolean isSteady(ServiceSpec service, RunRecord run, Loaded loaded) {
-        return run.variants().stream()
-                        .flatMap(variant -> variant.trials().stream())
-                        .allMatch(trial -> trial.faults().isEmpty())
-                && loaded.variants().stream()
-                        .flatMap(variant -> variant.scenario().services().stream())
-                        .filter(each -> each.name().equals(service.name()))
-                        .allMatch(each -> each.work().mean() == service.work().mean()
-                                && each.servers().discipline() == Discipline.FIFO
-                                && each.servers().servers().stream()
-                                        .allMatch(server -> server.speed() == 1
-                                                && server.changes().equals(SpeedChanges.NONE)));
+    private static Service service(ServiceSpec service, Loaded loaded, SimulatedWork work) {
+        String name = service.name();
+        Set<String> faulted = new HashSet<>();
+        // 0 for a server whose times are not the service's own work at one speed.
+        Map<String, Double> speeds = new HashMap<>();
+        for (ServiceSpec each : loaded.variants().stream()
+                .flatMap(variant -> variant.scenario().services().stream())
+                .filter(other -> other.name().equals(name))
+                .toList()) {
+            List<ServerSpec> servers = each.servers().servers();
+            each.servers().faults().stream()
+                    .flatMap(fault -> fault.servers().candidates(servers).stream())
+                    .forEach(server -> faulted.add(SimulatedWork.process(name, server)));
+            for (int i = 0; i < servers.size(); i++) {
+                boolean steady = each.work().mean() == service.work().mean()
+                        && each.servers().discipline() == Discipline.FIFO
+                        && servers.get(i).changes().equals(SpeedChanges.NONE);
+                speeds.merge(
+                        SimulatedWork.process(name, i),
+                        steady ? servers.get(i).speed() : 0,
+                        (one, other) -> one.equals(other) ? one : 0);
+            }
+        }
+        speeds.entrySet().removeIf(each -> each.getValue() == 0 || faulted.contains(each.getKey()));
+        return new Service(
+                name,
+                delays(service.work()),
+                service.balancer().latency().map(PlannedTimes::delays),
+                work.of(name),
+                faulted,
+                work.timedEachAttempt(name, speeds.keySet()) ? speeds : Map.of());
     }
 
     static void addParts(Nodes nodes, Map<Kind, String> parts) {

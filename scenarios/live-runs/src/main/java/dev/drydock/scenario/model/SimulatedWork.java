@@ -1,5 +1,7 @@
 package dev.drydock.scenario.model;
 
+import dev.drydock.engine.balance.Decision;
+import java.util.Set;
 import dev.drydock.engine.balance.ServiceWitness;
 import dev.drydock.live.process.Timings;
 import dev.drydock.record.LiveRecord.Kind;
@@ -34,15 +36,25 @@ final class SimulatedWork implements ServiceWitness {
     }
 
     /** Returns true if the times are those of the attempts, within 1 %: none cancelled, and no health checks. */
-    boolean timedEachAttempt(String service) {
-        long timed = of(service).values().stream().mapToLong(Sampled::count).sum();
-        return 100 * Math.abs(attempts.getOrDefault(service, 0L) - timed) <= timed;
+    boolean timedEachAttempt(String service, Set<String> processes) {
+        long timed = of(service).values().stream()
+                .filter(each -> processes.contains(each.subject()))
+                .mapToLong(Sampled::count)
+                .sum();
+        long sent = processes.stream()
+                .mapToLong(each -> attempts.getOrDefault(each, 0L))
+                .sum();
+        return 100 * Math.abs(sent - timed) <= timed;
+    }
+
+    static String process(String service, int server) {
+        return service + "-" + ServerSpec.name(server);
     }
 
     @Override
-    public void sent(long now, int service, int request, int attempt) {
+    public void decided(long now, int service, int request, Decision decision) {
         if (now >= running.measure().warmupNanos()) {
-            attempts.merge(running.services().get(service).name(), 1L, Long::sum);
+            attempts.merge(process(running.services().get(service).name(), decision.chosen()), 1L, Long::sum);
         }
     }
 
@@ -51,7 +63,7 @@ final class SimulatedWork implements ServiceWitness {
         if (now >= running.measure().warmupNanos()) {
             String name = running.services().get(service).name();
             services.computeIfAbsent(name, any -> new TreeMap<>())
-                    .computeIfAbsent(name + "-" + ServerSpec.name(server), process -> new Timings(Kind.WORK, process))
+                    .computeIfAbsent(process(name, server), process -> new Timings(Kind.WORK, process))
                     .add(nanos);
         }
     }
