@@ -77,7 +77,7 @@ class LiveVerdictTest {
         String text = summary(RUN, single(CLOSE, GAP, RATE, compared("leaderless.bytes", 2.8, 0.1, Status.OUTSIDE)));
 
         assertThat(text)
-                .contains("1 more measure was compared; outside the tolerance: Bytes without a leader.")
+                .contains("1 more measure was compared, with 1 out of tolerance: Bytes without a leader.")
                 .contains("drydock compare-live 'runs/my run'")
                 .endsWith(ALL_CLOSE);
     }
@@ -95,7 +95,7 @@ class LiveVerdictTest {
     @Test
     void aDifferenceAtTheEdgeOfItsToleranceIsNotPromisedAVerdict() {
         assertThat(summary(RUN, single(compared("write.p99", 1.199, 0.05, Status.UNDECIDED))))
-                .contains("30 will decide more, though perhaps not all");
+                .contains("30 would help, but may not be enough");
     }
 
     @Test
@@ -268,7 +268,7 @@ class LiveVerdictTest {
         assertThat(screen.lines()).hasSizeLessThanOrEqualTo(22).allMatch(line -> line.length() <= 80);
         assertThat(screen.substring(screen.lastIndexOf("\n\n")).replaceAll("\\s+", " "))
                 .containsSubsequence(
-                        "was 1.80 times that of the simulation, in every variant.", "✗ The simulation is off");
+                        "was 1.80 times the simulated value in every variant.", "✗ The simulation is off");
         assertThat(screen).contains("policy-0 ");
         assertThat(TextReport.render(PASSED, off, new TextStyle(false, true, 300)))
                 .containsOnlyOnce("ahead of")
@@ -286,7 +286,7 @@ class LiveVerdictTest {
         assertThat(screen.render()).contains("× 1.55").doesNotContain("interval", "Too few");
         assertThat(TextReport.render(PASSED, Optional.of(vague), screen.style()))
                 .containsOnlyOnce("too few")
-                .doesNotContain("% interval");
+                .doesNotContain("% interval", "% CI");
     }
 
     private static String summary(RunRecord run, LiveComparison comparison) {

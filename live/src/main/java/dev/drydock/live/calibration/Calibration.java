@@ -102,9 +102,8 @@ public final class Calibration {
                 .sorted()
                 .toList();
         if (!places.isEmpty()) {
-            missing.add("Times that a fault made longer at " + ListText.of(places, "and")
-                    + " are left out, because a simulation"
-                    + " applies the fault itself. To fit them, measure without it.");
+            missing.add("The fit leaves out the times that a fault increased at " + ListText.of(places, "and")
+                    + ", because the simulation applies that fault too. To fit them, measure without the fault.");
         }
         this.given = given;
     }
@@ -127,7 +126,8 @@ public final class Calibration {
                 costs.entries().stream().map(Entry::path).filter(this::isSwept).toList();
         if (!swept.isEmpty()) {
             missing.add(
-                    "The costs of the group are not fitted to its counters: they hold only together, but the sweep sets "
+                    "The group's costs are not fitted to its counters."
+                            + " They are valid only together, but the sweep sets "
                             + ListText.of(swept, "and") + ". Sweep only the load.");
             return result(new Result(List.of(), List.of(), List.of()));
         }
@@ -180,7 +180,7 @@ public final class Calibration {
      * of all processes are added.
      */
     private void starts() {
-        String about = "container starts, until the process was ready";
+        String about = "start-up times";
         Optional<PooledDurations> alone = PooledDurations.of(sampled, Kind.START);
         if (alone.filter(times -> times.count() >= FEWEST_STARTS).isPresent()) {
             fit("nodes.cpu.start", alone, about, FEWEST_STARTS);
@@ -196,7 +196,7 @@ public final class Calibration {
         fit(
                 "nodes.cpu.start",
                 PooledDurations.of(all, Kind.START),
-                together == 0 ? about : about + " (" + together + " of them started at the same time)",
+                together == 0 ? about : about + " (" + together + " from simultaneous starts)",
                 FEWEST_STARTS);
     }
 
@@ -219,7 +219,7 @@ public final class Calibration {
 
     private void fit(String path, long count, String about, int fewest, Supplier<Fitted> fit) {
         if (count < fewest) {
-            missing.add(path + " is not in the model: fitting it needs at least " + fewest + " " + about
+            missing.add(path + " is not in the model. Fitting it needs at least " + fewest + " " + about
                     + ", but the run has " + (count == 0 ? "none" : count) + " that can be used.");
         } else {
             Fitted fitted = fit.get();
@@ -246,7 +246,7 @@ public final class Calibration {
                 "network.jitter",
                 PooledDurations.of(beyond, Kind.ONE_WAY),
                 given.jitter(),
-                "message latencies without the delay added on purpose");
+                "message latencies without the injected delay");
     }
 
     private static Sampled difference(Sampled way, PooledDurations whole, Optional<PooledDurations> added) {
@@ -307,6 +307,6 @@ public final class Calibration {
                 "services." + name + ".balancer.latency",
                 PooledDurations.of(proxies, Kind.PROXY),
                 service.latency(),
-                "delays of requests in balancers, half for each direction");
+                "one-way balancer delays");
     }
 }

@@ -45,7 +45,7 @@ public final class GroupCalibration {
      */
     public GroupCalibration(LiveCounters counters, List<Load> offered, String command) {
         if (counters.periods().isEmpty() && !offered.isEmpty()) {
-            gaps.add("The costs of the group are not fitted, because the run has no counters of its nodes."
+            gaps.add("The group's costs are not fitted, because the run has no node counters."
                     + " Repeat it with at least 5s between the warm-up and the first fault or the end.");
             return;
         }
@@ -70,7 +70,7 @@ public final class GroupCalibration {
                 .toList();
         String leftOut = "No costs are fitted to " + load.label() + ": ";
         if (steady.isEmpty()) {
-            gaps.add(leftOut + "that needs counters over " + FEWEST_OPERATIONS
+            gaps.add(leftOut + "the fit needs at least " + FEWEST_OPERATIONS
                     + " operations under one leader, before the first fault. Measure for longer.");
         } else if (keptUp.isEmpty()) {
             gaps.add(leftOut + "the group did not keep up. Use a lower rate or a closed loop.");
@@ -110,7 +110,7 @@ public final class GroupCalibration {
         });
         entries.add(new Entry(
                 "nodes.cpu.sharedCores",
-                "What clients and all other work left to the nodes; remove it if each node has its own machine",
+                "Cores left for the nodes after clients and other work. Remove this key if each node has its own machine",
                 String.format(Locale.ROOT, "%.3f", Math.max(0.001, costs.sharedCores())),
                 Optional.empty()));
         List<Check> checks = solution.checks();
@@ -146,7 +146,7 @@ public final class GroupCalibration {
         Map<CostKey, Double> fitted = solution.uncertainty();
         if (!fitted.containsKey(CostKey.KIB)) {
             sentences.add(
-                    "The cost of bytes is not in the model: add a variant with a much larger workload.valueSize.");
+                    "The cost of bytes is not in the model. Add a variant with a much larger workload.valueSize.");
         }
         if (!fitted.containsKey(CostKey.SYNC)) {
             sentences.add("The nodes reported no syncs, so the disk's time is part of the other costs.");
@@ -155,8 +155,8 @@ public final class GroupCalibration {
         if (background.leaderCores() >= NOTICEABLE_CORES) {
             sentences.add(String.format(
                     Locale.ROOT,
-                    "At every load, %.2f cores at the leader and %.2f at a follower delayed no operation;"
-                            + " the fit counts them, but simulations leave them out.",
+                    "Background work used %.2f cores on the leader and %.2f on each follower."
+                            + " The fit allows for it, but simulations leave it out.",
                     background.leaderCores(),
                     background.followerCores()));
         }
@@ -176,13 +176,13 @@ public final class GroupCalibration {
         Performance simulated = check.simulated();
         if (measured.leaderNanos() * measured.throughput() > 1e9) {
             return Optional.of(
-                    "In " + check.label() + " the leader used more than one core, which a simulated node cannot;"
-                            + " the model's greatest throughput is too low.");
+                    "In " + check.label() + " the leader used more than one core, which a simulated node cannot."
+                            + " The model's peak throughput is therefore too low.");
         }
         boolean misses = Math.abs(simulated.medianNanos() / measured.medianNanos() - 1) > TOLERANCE
                 || Math.abs(simulated.throughput() / measured.throughput() - 1) > TOLERANCE;
         return misses
-                ? Optional.of("The model misses the median or throughput of " + check.label()
+                ? Optional.of("The model misses the median latency or throughput of " + check.label()
                         + " by more than 25 %. If the machine was busy or the" + " warm-up short, measure again.")
                 : Optional.empty();
     }

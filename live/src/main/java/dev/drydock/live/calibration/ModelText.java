@@ -24,7 +24,7 @@ public final class ModelText {
         text.append("# Measured in a live run: ").append(oneLine(source)).append(".\n");
         text.append("# Use it with `model: FILE` in a scenario or with the option --model FILE; these values"
                 + " replace those of\n");
-        text.append("# the scenario. Distance (Kolmogorov-Smirnov): 0 is a perfect fit; AIC: the lower the better.\n");
+        text.append("# the scenario. A Kolmogorov-Smirnov distance of 0 is a perfect fit. A lower AIC is better.\n");
         result.missing().forEach(each -> text.append("# ").append(oneLine(each)).append('\n'));
         quality(result).forEach(line -> text.append("# ").append(line).append('\n'));
         Map<String, Object> tree = new LinkedHashMap<>();
@@ -40,11 +40,11 @@ public final class ModelText {
         for (Calibration.Check check : result.checks()) {
             lines.add(String.format(
                     Locale.ROOT, "%-44s %9s %9s", "Fit to " + oneLine(check.label()), "measured", "model"));
-            row(lines, check, "operations a second", "%,9.0f", Performance::throughput);
+            row(lines, check, "operations per second", "%,9.0f", Performance::throughput);
             row(lines, check, "median latency, ms", "%,9.2f", each -> each.medianNanos() / 1e6);
-            row(lines, check, "leader's processor per operation, ms", "%9.3f", each -> each.leaderNanos() / 1e6);
-            row(lines, check, "a follower's, ms", "%9.3f", each -> each.followerNanos() / 1e6);
-            row(lines, check, "a node's syncs per operation", "%9.2f", Performance::syncs);
+            row(lines, check, "leader CPU per operation, ms", "%9.3f", each -> each.leaderNanos() / 1e6);
+            row(lines, check, "follower CPU per operation, ms", "%9.3f", each -> each.followerNanos() / 1e6);
+            row(lines, check, "syncs per node and operation", "%9.2f", Performance::syncs);
         }
         return lines;
     }

@@ -104,8 +104,8 @@ class FitTest {
                 false);
         Calibration.Result result = Calibration.of(live, given);
         assertThat(result.missing())
-                .contains("nodes.cpu.start is not in the model: fitting it needs at least 3 container"
-                        + " starts, until the process was ready, but the run has 2 that can be used.");
+                .contains("nodes.cpu.start is not in the model. Fitting it needs at least 3"
+                        + " start-up times, but the run has 2 that can be used.");
         String text = ModelText.of(result, "a run");
         assertThat(text)
                 .contains("network:\n")
@@ -122,7 +122,7 @@ class FitTest {
         for (String process : List.of("n1", "n2", "n3", "load")) {
             starts.add(new Sampled(Kind.START_TOGETHER, process, 1, List.of(2_000 * (long) MS)));
         }
-        assertThat(start(starts).about()).endsWith("(4 of them started at the same time)");
+        assertThat(start(starts).about()).endsWith("(4 from simultaneous starts)");
         assertThat(start(starts).fitted().orElseThrow().count()).isEqualTo(5);
 
         starts.add(new Sampled(Kind.START, "n2", 2, List.of(900 * (long) MS)));

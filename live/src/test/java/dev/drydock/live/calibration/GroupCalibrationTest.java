@@ -99,7 +99,7 @@ class GroupCalibrationTest {
                 .contains(
                         "throughput of v0",
                         "v1: the group did not keep up",
-                        "v2: that needs counters",
+                        "v2: the fit needs at least 50 operations",
                         "reported no syncs",
                         "Other programs used 50 %");
     }

@@ -73,9 +73,9 @@ public final class LiveAnswer {
                     ? measured + " and " + Quantities.format(only.simulated().value(), only.unit())
                             + " in the simulation."
                     : measured + ", "
-                            + apart(only) + " the "
+                            + apart(only) + " the simulated "
                             + Quantities.format(only.simulated().value(), only.unit())
-                            + " of the simulation" + interval(only) + ".";
+                            + interval(only) + ".";
         }
         DoubleSummaryStatistics apart =
                 all.stream().mapToDouble(each -> each.apart().value()).summaryStatistics();
@@ -87,11 +87,11 @@ public final class LiveAnswer {
                 .distinct()
                 .toList();
         return phrase + where + " was " + String.join(" to ", ends) + (isRatio ? " times" : " points from")
-                + " that of the simulation"
-                + (ends.size() == 1 ? ", in every variant." : ", depending on the variant.");
+                + " the simulated value"
+                + (ends.size() == 1 ? " in every variant." : ", depending on the variant.");
     }
 
-    /** States the difference, to be followed by the simulated value, such as {@code 4.2 % more than}. */
+    /** States the difference, to be followed by the simulated value, such as {@code 4.2 % higher than}. */
     private static String apart(Compared compared) {
         double value = compared.apart().value();
         if (isFar(compared)) {
@@ -101,7 +101,7 @@ public final class LiveAnswer {
         String size = String.format(Locale.ROOT, "%.1f", Math.abs(difference));
         return size.equals("0.0")
                 ? "the same as"
-                : size + (compared.basis() == Basis.RATIO ? " % " : " points ") + (difference < 0 ? "less" : "more")
+                : size + (compared.basis() == Basis.RATIO ? " % " : " points ") + (difference < 0 ? "lower" : "higher")
                         + " than";
     }
 
@@ -110,7 +110,7 @@ public final class LiveAnswer {
         if (apart.low() == apart.high()) {
             return "";
         }
-        String level = " (" + Quantities.percent(apart.confidence()) + " interval ";
+        String level = " (" + Quantities.percent(apart.confidence()) + " CI ";
         if (isFar(compared)) {
             return level + LiveWords.interval(compared) + ")";
         }
@@ -138,7 +138,7 @@ public final class LiveAnswer {
         return switch (ModelVerdict.ranking(comparison)) {
             case HELD -> " The variants rank the same.";
             case BROKEN -> " The variants rank differently.";
-            case UNDECIDED -> " Whether the variants rank the same is undecided.";
+            case UNDECIDED -> " The ranking is not confirmed.";
         };
     }
 }

@@ -58,7 +58,7 @@ public final class LiveSection {
                                                 verdict.command().stream().toList(),
                                                 command -> pre(code(command)).attr("tabindex", "0")))
                                 .withClass("banner " + RunOutcome.styleClass(verdict.status())),
-                        p("Counting every comparison: " + LiveWords.sentence(comparison)),
+                        p(LiveWords.sentence(comparison)),
                         trust(comparison),
                         each(
                                 comparison.notes().stream()
@@ -147,7 +147,7 @@ public final class LiveSection {
                 ? lanes
                 : div(
                         h3("Measured and simulated timeline"),
-                        p("Point at a bar for details. The measured trial is also shown below, with its rates"
+                        p("Hover over a bar for details. The measured trial is also shown below, with its rates"
                                         + " and latencies.")
                                 .withClass("note"),
                         lanes);
@@ -162,13 +162,14 @@ public final class LiveSection {
         return each(
                 List.of(
                         h2("The machine"),
-                        p(text("Processes ran on: "), code(live.engine())),
+                        p(text("The processes ran on "), code(live.engine())),
                         drawn
                                 ? div(
                                         chooser("Show ", "live-resource", RESOURCES),
                                         div().withId("live-usage").withClass("chart needs-script"),
                                         modelled
-                                                ? p("With CPU %, a thin dashed line is the model of the server with that colour: its mean utilisation times its cores.")
+                                                ? p("Dashed lines show each server's simulated CPU %"
+                                                                + " (mean utilisation times cores).")
                                                         .withClass("note needs-script")
                                                 : PageFrame.nothing(),
                                         ResourceTable.of(run, beside))

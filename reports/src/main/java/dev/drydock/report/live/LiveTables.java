@@ -57,9 +57,9 @@ final class LiveTables {
                         : steady);
         List<Block> further =
                 new ArrayList<>(List.of(new Block.Note(CountText.grouped(variant.measuredTrials(), "live trial")
-                        + " and " + Quantities.count(variant.simulatedTrials()) + " simulated. Intervals have "
+                        + " and " + Quantities.count(variant.simulatedTrials()) + " simulated were compared, with "
                         + Quantities.percent(confidence)
-                        + " confidence; the distance of identical distributions is 0.")));
+                        + " confidence intervals. Identical distributions have a distance of 0.")));
         Map<String, List<String>> explained = new LinkedHashMap<>();
         all.forEach(each -> each.suggestions()
                 .forEach(why ->

@@ -42,7 +42,7 @@ final class LiveWords {
                 .filter(measure -> measure.unit() == compared.unit())
                 .map(Measure::title)
                 .orElseGet(() -> Character.isDigit(compared.name().charAt(0))
-                        ? "Leaderless in all after the " + ordinal(compared)
+                        ? "Leaderless time after the " + ordinal(compared)
                         : compared.name());
     }
 
@@ -120,10 +120,10 @@ final class LiveWords {
 
     static String agreement(Agreement agreement) {
         return switch (agreement) {
-            case AGREES -> "the same";
+            case AGREES -> "same";
             case LEANS -> "same, not significant";
             case LEANS_AWAY -> "tied or opposite, not significant";
-            case CONTRADICTS -> "the contrary";
+            case CONTRADICTS -> "opposite";
         };
     }
 
@@ -142,7 +142,7 @@ final class LiveWords {
         long outside = count(comparison, Status.OUTSIDE);
         long undecided = count(comparison, Status.UNDECIDED);
         if (count == 0) {
-            return "Nothing to compare: no measure with a tolerance is in both runs.";
+            return "The two runs share no measure that has a tolerance.";
         }
         List<String> parts = new ArrayList<>();
         parts.add(Quantities.count(inside) + " of " + Quantities.count(count) + " measures are within their tolerance");
@@ -173,16 +173,17 @@ final class LiveWords {
         if (outside.isEmpty()) {
             return opening + ".";
         }
-        return opening + "; outside the tolerance: " + ListText.first(outside, MOST_NAMED, "; ") + ".";
+        return opening + ", with " + outside.size() + " out of tolerance: "
+                + ListText.first(outside, MOST_NAMED, "; ") + ".";
     }
 
     /** Summarises how the pairs of a ranking came out live. */
     static String sentence(Ranking ranking) {
         String opening =
-                "By the " + Measures.named(ranking.measure()).orElseThrow().phrase() + ", the simulation";
+                "For the " + Measures.named(ranking.measure()).orElseThrow().phrase() + ", the simulation";
         int pairs = ranking.pairs().size();
         if (pairs == 0) {
-            return opening + " tells no two variants apart.";
+            return opening + " finds no significant difference.";
         }
         if (pairs == 1) {
             LiveComparison.Pair only = ranking.pairs().getFirst();
@@ -190,18 +191,18 @@ final class LiveWords {
                     + switch (only.agreement()) {
                         case AGREES -> ", as does the live run.";
                         case LEANS -> ", as does the live run, but not significantly.";
-                        case LEANS_AWAY -> "; live it was tied, or behind but not significantly.";
-                        case CONTRADICTS -> "; live it was significantly behind.";
+                        case LEANS_AWAY -> ". The live run shows no significant difference.";
+                        case CONTRADICTS -> ". The live run significantly reverses that order.";
                     };
         }
         long agree = count(ranking, Agreement.AGREES);
         long contrary = count(ranking, Agreement.CONTRADICTS);
         long opposite = contrary + count(ranking, Agreement.LEANS_AWAY);
-        return opening + " orders " + CountText.of(pairs, "pair") + " of variants. Live, "
+        return opening + " ranks " + CountText.of(pairs, "pair") + " of variants. Live, "
                 + (pairs - opposite) + " had the same order (" + agree + " significantly)"
                 + (opposite == 0
                         ? "."
-                        : " and " + opposite + " a tie or the opposite (" + contrary + " significantly).");
+                        : " and " + opposite + " had a tie or the reverse order (" + contrary + " significantly).");
     }
 
     private static long count(Ranking ranking, Agreement agreement) {

@@ -37,11 +37,11 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
             return undecided("This run does not judge the simulation, because the machine was too busy.");
         } else if (comparison.variants().stream()
                 .anyMatch(variant -> variant.againstItself().status() == Verdict.Status.BROKEN)) {
-            return undecided("This run does not judge the simulation, because its own trials disagree: the speed of"
-                    + " the machine changed.");
+            return undecided("This run does not judge the simulation, because its own trials disagree."
+                    + " The machine's speed changed.");
         } else if (keys.isEmpty()) {
-            return undecided("This run does not judge the simulation: it has no latency, rate or expected measure"
-                    + " that both runs have and that is above 0.");
+            return undecided("This run does not judge the simulation, because the two runs share no nonzero"
+                    + " latency, rate or expected measure.");
         }
         Verdict.Status ranking = ranking(comparison);
         List<String> sentences = new ArrayList<>();
@@ -60,7 +60,7 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
         if (ranking == Verdict.Status.UNDECIDED && ordersAny(comparison)) {
             open.add("the ranking");
         } else if (ranking == Verdict.Status.UNDECIDED) {
-            sentences.add("There is no ranking to confirm: the simulation tells no two variants apart.");
+            sentences.add("There is no ranking to confirm, because no simulated variants differ significantly.");
         }
         Map<Boolean, List<Measure>> skipped = MeasureOrder.names(live, Reason.COMPARED, Reason.NAMED, Reason.EXPECTED)
                 .distinct()
@@ -80,8 +80,8 @@ record ModelVerdict(Verdict.Status status, String text, Optional<String> command
             sentences.add((trials == 1 ? "One trial is" : trials + " trials are") + " too few to judge "
                     + ListText.of(open, "and")
                     + "; " + more.live()
-                    + (more.enough() ? " should be enough" : " will decide more, though perhaps not all")
-                    + ", in about " + more.minutes(live) + " min:");
+                    + (more.enough() ? " should be enough" : " would help, but may not be enough")
+                    + " (about " + more.minutes(live) + " min):");
             command = Optional.of(more.command(live));
         }
         Verdict.Status status = off

@@ -32,7 +32,7 @@ final class ResourceTable {
         boolean hasServers = !beside.live().servers().isEmpty();
         List<String> headings = new ArrayList<>(List.of("Process", "CPU %, mean", "CPU %, peak", "Memory, peak"));
         if (hasLimits) {
-            headings.add("Of its limit");
+            headings.add("Share of limit");
         }
         if (hasServers) {
             headings.addAll(List.of("Utilisation, measured", "Utilisation, simulated"));
@@ -80,17 +80,19 @@ final class ResourceTable {
     }
 
     private static String note(RunRecord run, LiveResults beside, boolean inContainers) {
-        String note = "From the end of the warm-up to the end of the load, in the first trial"
+        String note = "The table covers the load after the warm-up, in the first trial"
                 + (run.variants().size() > 1 ? " of the first variant. " : ". ")
                 + (inContainers
-                        ? "CPU % and memory are computed as docker stats does; 100 % is one processor."
-                        : "A CPU % of 100 is one processor; memory is the resident set.");
+                        ? "CPU % and memory are computed as in docker stats; 100 % is one core."
+                        : "100 % CPU is one core; memory is the resident set size.");
         if (beside.live().servers().isEmpty()) {
             return note;
         }
-        return note + " Utilisation is the share of the time in which a server's cores worked on requests. "
+        return note + " Utilisation is the share of time that a server's cores spent on requests. "
                 + (beside.live().servers().getFirst().spins()
-                        ? "They computed meanwhile, so its CPU % should be about the simulated utilisation times its cores, plus the cost of Java and HTTP."
-                        : "They slept meanwhile, so its CPU % is only the cost of Java and HTTP; with --spin they compute.");
+                        ? "The servers ran busy loops, so CPU % should be about the simulated utilisation times"
+                                + " the cores, plus Java and HTTP overhead."
+                        : "The servers slept instead of computing, so CPU % shows only Java and HTTP overhead."
+                                + " Use --spin for real CPU load.");
     }
 }

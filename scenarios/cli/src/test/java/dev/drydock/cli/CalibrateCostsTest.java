@@ -76,7 +76,7 @@ class CalibrateCostsTest {
     void runsThatCannotBeFittedSayWhy() throws IOException {
         run(Files.writeString(folder.resolve("truth.yaml"), TRUTH), 3, "{poisson: 10/s}");
         LiveFiles files = live();
-        assertThat(drydock("calibrate", files.folder().path()).err()).contains("the run has no counters of its nodes");
+        assertThat(drydock("calibrate", files.folder().path()).err()).contains("the run has no node counters");
 
         Files.writeString(files.folder().file(LiveFiles.COUNTERS), "{\"periods\": [{}]}");
         assertThat(drydock("calibrate", files.folder().path()).err()).contains("counters.json", "damaged");

@@ -103,7 +103,7 @@ class CalibrateTruthTest {
         Done done = drydock("calibrate", files.folder().path(), "--out", folder.resolve("model.yaml"));
 
         assertThat(done.status()).isEqualTo(2);
-        assertThat(done.err()).contains("worse than none: sojourn.p50 was 225 ms live", "204 ms without it");
+        assertThat(done.err()).contains("less accurate: sojourn.p50 was 225 ms live", "204 ms without it");
         assertThat(folder.resolve("model.yaml")).doesNotExist();
     }
 
@@ -118,7 +118,7 @@ class CalibrateTruthTest {
                 .toList();
         files.write(new LiveRecord("Simulator", List.of(), wrong, List.of(), List.of()));
 
-        assertThat(drydock("calibrate", files.folder().path()).err()).contains("worse than none: web.sojourn.p50");
+        assertThat(drydock("calibrate", files.folder().path()).err()).contains("less accurate: web.sojourn.p50");
     }
 
     @Test
@@ -201,8 +201,8 @@ class CalibrateTruthTest {
     void aMeasureThatIsAskedForAndNotComparedIsNamed() throws Exception {
         List<String> faults = List.of("{ at: 3s, crash: leader }", "");
         for (String asked : List.of(
-                "answer: [leaderless.mean, syncsPerOperation]",
-                "expect: [leaderless.mean < 9s, syncsPerOperation < 9]")) {
+                "answer: [leaderless.mean, terms]",
+                "expect: [leaderless.mean < 9s, terms < 9]")) {
             String text = HEAD + GROUP + asked;
             for (List<String> both : List.of(faults, faults.reversed())) {
                 LiveFiles live = PretendedLiveRun.write(
@@ -215,7 +215,7 @@ class CalibrateTruthTest {
                                 .out())
                         .containsIgnoringWhitespaces(
                                 "The mean leaderless time was not compared, because at least one run has no value.",
-                                "syncs per operation was not compared, because no tolerance is set.");
+                                "term was not compared, because no tolerance is set.");
             }
         }
     }
@@ -232,7 +232,7 @@ class CalibrateTruthTest {
 
         assertThat(compare(live, scenario, "{}").out())
                 .containsIgnoringWhitespaces(
-                        "But the median latency (where both runs have one) was 59", 
+                        "But the median latency (where both runs have one) was 59",
                         "is off for the median latency (where both runs have one)");
     }
 

@@ -130,7 +130,7 @@ class LiveRecordCommandsTest {
         assertThat(done.status()).as(done.err()).isZero();
         assertThat(done.err())
                 .contains(
-                        "nodes.cpu.perMessage is not in the model: fitting it needs at least 20 protocol steps for messages");
+                        "nodes.cpu.perMessage is not in the model. Fitting it needs at least 20 protocol steps for messages");
         assertThat(Files.readString(model)).contains("nodes:", "sync:", "start:");
         Path calibrated = folder.resolve("calibrated");
         assertThat(drydock("run", scenario, "--model", model, "--out", calibrated, "--quiet", "--no-report")

@@ -136,11 +136,11 @@ public final class CalibrateCommand implements Callable<Integer>, StopsImmediate
 
     private static String refusal(Figure figure) {
         Measure measure = figure.measure();
-        return "no model was written, because it fits the run worse than none: " + measure.name()
+        return "no model was written, because it makes the simulation less accurate: " + measure.name()
                 + (figure.variant().settings().isEmpty()
                         ? ""
                         : " of '" + figure.variant().label() + "'")
-                + " was " + Quantities.format(figure.measured(), measure.unit()) + " live, and is "
+                + " was " + Quantities.format(figure.measured(), measure.unit()) + " live, "
                 + Quantities.format(figure.with(), measure.unit()) + " with the model and "
                 + Quantities.format(figure.without(), measure.unit())
                 + " without it. Use the scenario as it is, or measure again on an idle machine, without faults";
