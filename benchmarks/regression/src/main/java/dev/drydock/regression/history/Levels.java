@@ -4,121 +4,127 @@ import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.history.Curve.Point;
+import dev.drydock.stats.Samples;
+import dev.drydock.stats.Steps;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * Converts measurements that each compare two builds to a common scale. A build's level is that of the older build it
- * was compared with, times the measured ratio. An older build that was not measured itself starts a separate scale,
- * because nothing connects it with the others.
+ * Converts comparisons of two builds to a common scale. An older build that was not measured itself starts a new scale.
  *
- * <p>A build whose comparison showed no change takes the older build's level. Otherwise, in a chain in which each commit
- * is compared with the previous one, small errors would accumulate and look like steps.
+ * <p>Each pair of builds has one time: its last clear result, or else its last, in the place of its first. A build's
+ * level is that of its baseline times the measured change, unless that is noise, which would add up in a chain. A result
+ * that cannot tell its build from the previous one is doubtful, and the search for steps believes its neighbours
+ * instead, unless {@link Steps#SHORTEST} results in a row support it.
  */
 final class Levels {
     private final Map<String, Level> levels = new HashMap<>();
-    private final Map<String, List<Point>> points = new LinkedHashMap<>();
-
-    private final Map<String, List<Double>> confirmed = new HashMap<>();
-    private final List<Timed> times = new ArrayList<>();
-    private final Map<List<String>, Timed> lasts = new HashMap<>();
+    private final Map<String, List<Level>> scales = new LinkedHashMap<>();
+    private final Map<List<String>, Timed> times = new LinkedHashMap<>();
 
     /**
-     * @param unclear the factor in the value that comes from unclear comparisons
-     * @param clear whether the build's own comparison was clear
+     * A result on a scale.
+     *
+     * @param searched the point's value without the doubtful changes of its baselines
+     * @param drawn the baseline for the points of later builds
+     * @param firm the baseline for their searched values
      */
-    private record Level(String reference, double value, double unclear, boolean clear) {}
+    record Level(String reference, Point point, double searched, double drawn, double firm, boolean doubtful) {
+        private static Level of(String reference, Point point, double level) {
+            return new Level(reference, point, point.value(), level, level, false);
+        }
+    }
 
-    private record Timed(String oldBuild, String newBuild, String at, Change time) {
-        boolean isClear() {
-            return time.verdict() != BuildVerdict.UNCLEAR;
+    private record Timed(String at, Change time) {
+        Timed then(Timed next) {
+            boolean worse = next.time.verdict() == BuildVerdict.UNCLEAR && time.verdict() != BuildVerdict.UNCLEAR;
+            return worse ? this : new Timed(at, next.time);
         }
     }
 
     /** Adds a change of time. */
     void addTime(String oldBuild, String newBuild, String at, Change time) {
-        times.add(new Timed(oldBuild, newBuild, at, time));
-        lasts.merge(
-                List.of(oldBuild, newBuild),
-                times.getLast(),
-                (was, now) -> now.isClear() || !was.isClear() ? now : was);
+        times.merge(List.of(oldBuild, newBuild), new Timed(at, time), Timed::then);
     }
 
-    /** The last result of two builds corrects the others; if unclear, only the first, as its copies are no evidence. */
-    private Timed corrected(Timed result, Set<Timed> used) {
-        Timed last = lasts.get(List.of(result.oldBuild, result.newBuild));
-        boolean agrees = last.time.verdict() == result.time.verdict() && includes(last.time, result.time.value());
-        return (last.isClear() || used.add(last)) && !agrees
-                ? new Timed(last.oldBuild, last.newBuild, result.at, last.time)
-                : result;
-    }
-
-    private static boolean includes(Change time, double value) {
-        return time.low() <= value && value <= time.high();
-    }
-
-    /** Later builds inherit a change that exceeds the margin, unless it is the noise of "no difference". */
-    private void place(Timed result, double margin) {
-        Level old = levels.computeIfAbsent(result.oldBuild, build -> new Level(build, 1, 1, true));
+    private void place(String oldBuild, String newBuild, Timed result, double margin) {
+        Level old = levels.computeIfAbsent(oldBuild, build -> Level.of(build, new Point(build, "", 1), 1));
+        List<Level> scale = scales.getOrDefault(old.reference, List.of(old));
+        old = old.doubtful ? settle(old, scale, margin) : old;
+        levels.put(oldBuild, old);
+        double previous = scale.getLast().firm;
+        double expected = previous / old.firm - 1;
         Change time = result.time;
         double ratio = 1 + time.value();
         boolean decided = time.verdict() == BuildVerdict.SLOWER || time.verdict() == BuildVerdict.FASTER;
-        boolean chance = !decided && (time.pairs().size() == 1 || includes(time, 0));
+        boolean chance = !decided && (time.pairs().size() == 1 || (time.low() <= expected && expected <= time.high()));
         boolean noise = chance && time.verdict() == BuildVerdict.NO_DIFFERENCE;
+        boolean doubtful = chance && !noise;
         double kept = decided || (Math.abs(time.value()) > margin && !noise) ? ratio : 1;
-        Point point = new Point(result.newBuild, result.at, old.value * ratio);
-        add(old, point, old.value * kept, chance ? kept : 1, result.isClear());
+        double firm = doubtful ? previous : old.firm * kept;
+        Point point = new Point(newBuild, result.at, old.drawn * ratio);
+        add(new Level(old.reference, point, old.firm * ratio, old.drawn * kept, firm, doubtful));
+    }
+
+    /** Moves a doubtful level into the range of the results around it, before any other result depends on it. */
+    private Level settle(Level old, List<Level> scale, double margin) {
+        int at = scale.lastIndexOf(old);
+        int until = Math.min(at + Steps.SHORTEST, scale.size());
+        var range = scale.subList(Math.max(0, until - Steps.SHORTEST), until).stream()
+                .collect(Collectors.summarizingDouble(Level::searched));
+        double nearest = Math.clamp(old.firm, range.getMin(), range.getMax());
+        double firm = until >= Steps.SHORTEST && Math.abs(nearest / old.firm - 1) > margin ? nearest : old.firm;
+        scale.set(at, new Level(old.reference, old.point, old.searched, old.drawn, firm, true));
+        return new Level(old.reference, old.point, old.searched, old.drawn, firm, false);
+    }
+
+    /** Returns the values to search for steps. A short run of doubtful ones stays between its neighbours. */
+    static double[] searched(List<Level> scale) {
+        double[] values = scale.stream().mapToDouble(Level::searched).toArray();
+        int last = 0;
+        for (int next = 1; next < values.length; next++) {
+            if (!scale.get(next).doubtful) {
+                for (int i = last + 1; i < next && next - last <= Steps.SHORTEST; i++) {
+                    values[i] = Samples.of(values[last], values[i], values[next]).quantile(0.5);
+                }
+                last = next;
+            }
+        }
+        return values;
     }
 
     /** Adds a count. The first older build of a scale is a point too. */
     void addCount(String oldBuild, String newBuild, String at, Count count, double tolerance) {
         if (!levels.containsKey(oldBuild)) {
-            double first = count.before();
-            add(new Level(oldBuild, first, 1, true), new Point(oldBuild, "", first), first, 1, true);
+            add(Level.of(oldBuild, new Point(oldBuild, "", count.before()), count.before()));
         }
         Level old = levels.get(oldBuild);
         double value = count.after();
-        if (CountSteps.isStep(old.value, count.before(), tolerance)) {
+        if (CountSteps.isStep(old.drawn, count.before(), tolerance)) {
             // The environment changed the older build's count, so only the ratio is comparable, or near 0 the
             // difference.
-            value = CountSteps.isStep(0, Math.min(old.value, count.before()), tolerance)
-                    ? old.value * count.after() / count.before()
-                    : Math.max(0, old.value + count.after() - count.before());
+            value = CountSteps.isStep(0, Math.min(old.drawn, count.before()), tolerance)
+                    ? old.drawn * count.after() / count.before()
+                    : Math.max(0, old.drawn + count.after() - count.before());
         }
-        add(
-                old,
-                new Point(newBuild, at, value),
-                CountSteps.isStep(old.value, value, tolerance) ? value : old.value,
-                1,
-                true);
+        double level = CountSteps.isStep(old.drawn, value, tolerance) ? value : old.drawn;
+        add(Level.of(old.reference, new Point(newBuild, at, value), level));
     }
 
-    /** A build's last result on its first scale sets its level, but only a clear one replaces a clear one. */
-    private void add(Level old, Point point, double level, double unclear, boolean clear) {
-        points.computeIfAbsent(old.reference, reference -> new ArrayList<>()).add(point);
-        confirmed.computeIfAbsent(old.reference, reference -> new ArrayList<>()).add(point.value() / old.unclear);
-        levels.merge(
-                point.build(),
-                new Level(old.reference, level, old.unclear * unclear, clear),
-                (was, now) -> (clear || !was.clear) && was.reference.equals(now.reference) ? now : was);
+    /** Adds a point. Its build stays on its first scale, and a doubtful level replaces no other. */
+    private void add(Level level) {
+        scales.computeIfAbsent(level.reference, reference -> new ArrayList<>()).add(level);
+        String build = level.point.build();
+        levels.merge(build, level, (was, now) -> !now.doubtful && was.reference.equals(now.reference) ? now : was);
     }
 
-    /** Returns the values of a scale without inherited changes that may be chance: repeating those is no evidence. */
-    double[] confirmed(String reference) {
-        return confirmed.get(reference).stream()
-                .mapToDouble(Double::doubleValue)
-                .toArray();
-    }
-
-    /** Points of each scale, by the build at which it starts. Call it once, after the last result. */
-    Map<String, List<Point>> byReference(double margin) {
-        Set<Timed> used = new HashSet<>();
-        times.forEach(each -> place(corrected(each, used), margin));
-        return points;
+    /** Returns each scale, by the build at which it starts. Call it once, after the last result. */
+    Map<String, List<Level>> byReference(double margin) {
+        times.forEach((builds, result) -> place(builds.getFirst(), builds.getLast(), result, margin));
+        return scales;
     }
 }

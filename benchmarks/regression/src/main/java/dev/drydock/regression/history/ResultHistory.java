@@ -6,6 +6,7 @@ import dev.drydock.regression.BuildVerdict;
 import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Change;
 import dev.drydock.regression.history.Curve.Point;
+import dev.drydock.regression.history.Levels.Level;
 import dev.drydock.stats.Steps;
 import dev.drydock.stats.Steps.Step;
 import java.nio.file.Path;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /**
  * History of benchmarks from a results file: a curve for each quantity of each benchmark, with its steps.
@@ -53,33 +53,20 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
     }
 
     private static Curve curve(Line line, double margin) {
-        double[] values = line.levels.confirmed(line.reference);
-        boolean unclear = IntStream.range(0, values.length)
-                .anyMatch(i -> Math.abs(line.points.get(i).value() / values[i] - 1) > margin);
+        double[] values = Levels.searched(line.levels);
+        List<Point> points = line.levels.stream().map(Level::point).toList();
+        boolean unclear =
+                line.levels.stream().anyMatch(each -> Math.abs(each.point().value() / each.searched() - 1) > margin);
         boolean isTime = Curve.isTime(line.quantity);
         List<Step> steps = isTime
                 ? NoisySteps.ofTimes(values, margin)
                 : CountSteps.of(values, CountSteps.tolerance(line.benchmark, line.quantity));
-        return new Curve(
-                line.benchmark,
-                line.quantity,
-                line.reference,
-                line.points,
-                steps.stream()
-                        .filter(step -> !unclear || !isLeftOut(step, line.points, values))
-                        .toList(),
-                isTime && (unclear || Steps.mayHide(values, steps, margin)));
-    }
-
-    /** Returns true if the curve itself stays level, and the step comes from leaving out an unclear change. */
-    private static boolean isLeftOut(Step step, List<Point> points, double[] values) {
-        double drawn = points.get(step.at()).value() / points.get(step.at() - 1).value();
-        double searched = values[step.at()] / values[step.at() - 1];
-        return Math.abs(drawn - 1) < Math.min(Math.abs(searched - 1), Math.abs(step.change())) / 4;
+        boolean unsettled = isTime && (unclear || Steps.mayHide(values, steps, margin));
+        return new Curve(line.benchmark, line.quantity, line.reference, points, steps, unsettled);
     }
 
     /** A curve without its steps. */
-    private record Line(Benchmark benchmark, String quantity, String reference, List<Point> points, Levels levels) {}
+    private record Line(Benchmark benchmark, String quantity, String reference, List<Level> levels) {}
 
     private static final class Collector {
         private final Predicate<Benchmark> wanted;
@@ -131,8 +118,8 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
                     .sorted(ORDER)
                     .forEach(benchmark -> levels.get(benchmark)
                             .forEach((quantity, scales) -> scales.byReference(margin)
-                                    .forEach((reference, points) ->
-                                            lines.add(new Line(benchmark, quantity, reference, points, scales)))));
+                                    .forEach((reference, scale) ->
+                                            lines.add(new Line(benchmark, quantity, reference, scale)))));
             return lines;
         }
     }

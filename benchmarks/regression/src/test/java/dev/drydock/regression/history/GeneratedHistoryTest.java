@@ -1,0 +1,161 @@
+package dev.drydock.regression.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import dev.drydock.regression.Benchmark;
+import dev.drydock.regression.BuildVerdict;
+import dev.drydock.regression.ComparedBenchmark;
+import dev.drydock.regression.ComparedBenchmark.Change;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Histories of builds whose true times are known. The property {@code histories} sets their number. */
+class GeneratedHistoryTest {
+    private static final double MARGIN = 0.03;
+
+    @TempDir
+    private Path folder;
+
+    private final List<Double> truth = new ArrayList<>(List.of(1.0));
+    private final List<Integer> baselines = new ArrayList<>(List.of(0));
+    private final List<String> planted = new ArrayList<>();
+    private final List<String> lines = new ArrayList<>();
+    private Random random;
+    private Shape shape;
+
+    private enum Shape {
+        CHAIN,
+        FIXED,
+        RELEASES,
+        TREE
+    }
+
+    static IntStream seeds() {
+        return IntStream.range(0, Integer.getInteger("histories", 40));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void showsThePlantedStepsAndNoOthers(int seed) throws IOException {
+        random = new Random(seed);
+        shape = Shape.values()[seed % Shape.values().length];
+        addLevel(1);
+        for (int steps = random.nextInt(3); steps > 0; steps--) {
+            addLevel(factor());
+        }
+        assertTrueSteps("planted steps");
+
+        addLevel(1.2 + random.nextDouble());
+        Curve curve = assertTrueSteps("a further regression");
+
+        for (String line : List.copyOf(lines)) {
+            int after = random.nextInt(lines.indexOf(line), lines.size()) + 1;
+            lines.addAll(after, Collections.nCopies(random.nextInt(8) == 0 ? 6 : 0, line));
+        }
+        assertThat(curve()).as("repeated results").isEqualTo(curve);
+
+        for (String name : planted) {
+            int build = Integer.parseInt(name);
+            lines.add(unclear(build, factor()));
+            lines.add(line(-1, build, BuildVerdict.SLOWER, 1, 0.01, 6));
+        }
+        assertThat(curve()).as("unclear repetitions and unrelated baselines").isEqualTo(curve);
+
+        IntStream.range(1, truth.size()).forEach(build -> lines.add(clear(build, factor())));
+        IntStream.range(1, truth.size()).forEach(build -> lines.add(clear(build, 1)));
+        assertThat(assertTrueSteps("corrected results").unsettled()).isFalse();
+    }
+
+    /** Adds builds of equal speed. Unclear results are far off only where they leave five good ones beside a step. */
+    private void addLevel(double factor) {
+        double level = truth.getLast() * factor;
+        if (factor != 1) {
+            planted.add(String.valueOf(truth.size()));
+        }
+        int length = 5 + random.nextInt(14);
+        for (int i = 0; i < length; i++) {
+            int build = truth.size();
+            truth.add(level);
+            baselines.add(
+                    switch (shape) {
+                        case CHAIN -> build - 1;
+                        case FIXED -> 0;
+                        case RELEASES -> random.nextInt(4) == 0 ? build - 1 : baselines.getLast();
+                        case TREE -> random.nextInt(build);
+                    });
+            double error = i >= 5 && i < length - 5 ? factor() : 1;
+            lines.add(i > 0 && random.nextInt(4) == 0 ? unclear(build, error) : clear(build, 1));
+        }
+    }
+
+    private Curve assertTrueSteps(String relation) throws IOException {
+        Curve curve = curve();
+        assertThat(curve.steps().stream().map(step -> curve.since(step).build()).toList())
+                .as(() -> relation + ", " + shape + ", unsettled: " + curve.unsettled() + "\n" + String.join("\n", lines))
+                .isEqualTo(planted);
+        curve.steps().forEach(step -> assertThat(1 + step.change())
+                .isCloseTo(truth.get(step.at() + 1) / truth.get(step.at()), withinPercentage(3)));
+        return curve;
+    }
+
+    private double factor() {
+        double size = 1.2 + random.nextDouble() / 2;
+        return random.nextBoolean() ? size : 1 / size;
+    }
+
+    private double measure(int build, double error) {
+        return truth.get(build) / truth.get(baselines.get(build)) * error * random.nextDouble(0.995, 1.005) - 1;
+    }
+
+    private String clear(int build, double error) {
+        double change = measure(build, error);
+        BuildVerdict verdict = Math.abs(change) < MARGIN
+                ? BuildVerdict.NO_DIFFERENCE
+                : change > 0 ? BuildVerdict.SLOWER : BuildVerdict.FASTER;
+        return line(baselines.get(build), build, verdict, change, 0.01 * (1 + change), 6);
+    }
+
+    /** Returns a single pair, or an interval that includes the truth. */
+    private String unclear(int build, double error) {
+        double change = measure(build, error);
+        boolean single = random.nextBoolean();
+        double width = single ? 0 : 0.9 * (1 + change);
+        return line(baselines.get(build), build, BuildVerdict.UNCLEAR, change, width, single ? 1 : 6);
+    }
+
+    private static String line(int old, int build, BuildVerdict verdict, double change, double width, int pairs) {
+        List<Double> values = Collections.nCopies(pairs, change);
+        Change time = new Change(verdict, "cpu", change, change - width, change + width, 0.99, MARGIN, values, 0);
+        return ResultJson.write(new ComparedBenchmark(
+                new Benchmark("A.a", "avgt", new TreeMap<>()),
+                verdict,
+                Optional.of(time),
+                Optional.empty(),
+                new TreeMap<>(),
+                String.valueOf(old),
+                String.valueOf(build),
+                1,
+                "2026-05-03T10:00:00Z",
+                "",
+                Optional.empty(),
+                new TreeMap<>()));
+    }
+
+    private Curve curve() throws IOException {
+        return ResultHistory.read(Files.write(folder.resolve("results.jsonl"), lines), MARGIN, any -> true)
+                .curves()
+                .getFirst();
+    }
+}
