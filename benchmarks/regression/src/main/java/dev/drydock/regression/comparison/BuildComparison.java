@@ -84,11 +84,9 @@ public final class BuildComparison {
      * @param saved results whose newer side is the old build; benchmarks without one are not checked
      */
     public BuildComparison(Race race, Shard shard, List<ComparedBenchmark> saved, ComparisonOrigin origin) {
-        Map<Benchmark, Map<String, Double>> before = new HashMap<>();
+        Map<Benchmark, ComparedBenchmark> before = new HashMap<>();
         for (ComparedBenchmark result : saved) {
-            Map<String, Double> counts = new HashMap<>();
-            result.counts().forEach((name, count) -> counts.put(name, count.after()));
-            before.put(result.benchmark(), counts);
+            before.put(result.benchmark(), result);
             if (!jdk(result.machine()).equals(jdk(origin.machine()))) {
                 notes.add("warning: the saved counts are from another version of Java, which may allocate differently");
             }

@@ -2,12 +2,12 @@ package dev.drydock.regression.comparison;
 
 import dev.drydock.regression.Benchmark;
 import dev.drydock.regression.BuildVerdict;
+import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.Race;
 import dev.drydock.regression.Round;
 import dev.drydock.regression.comparison.BenchmarkOutcome.Compared;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -25,16 +25,16 @@ final class CountMeasurement implements Measurement {
 
     /**
      * @param race with one side, the new build
-     * @param saved counts of the old build
+     * @param saved the result whose new build is now the old one
      */
     CountMeasurement(
-            Race race, Benchmark benchmark, int number, Map<String, Double> saved, ComparisonProgress progress) {
+            Race race, Benchmark benchmark, int number, ComparedBenchmark saved, ComparisonProgress progress) {
         this.race = race;
         this.benchmark = benchmark;
         this.number = number;
         this.progress = progress;
         this.counts = new ExactCounts(benchmark);
-        saved.forEach((name, value) -> counts.add(0, name, value));
+        counts.addSaved(saved);
     }
 
     @Override

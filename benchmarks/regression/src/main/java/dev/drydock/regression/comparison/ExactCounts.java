@@ -2,6 +2,7 @@ package dev.drydock.regression.comparison;
 
 import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.Benchmark;
+import dev.drydock.regression.ComparedBenchmark;
 import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.ProcessTurn;
 import java.util.List;
@@ -19,10 +20,14 @@ import java.util.function.BiPredicate;
  * the same in every turn of a build; those that are not are ignored, unless they have left an exact value of the old build.
  */
 public final class ExactCounts {
+    /** Earlier releases saved only the lowest turn. Results have no version, so only their date shows that. */
+    private static final String MEANS_SINCE = "2026-12-29";
+
     private final double bytesMargin;
     private final List<SortedMap<String, Range>> sides = List.of(new TreeMap<>(), new TreeMap<>());
 
     private final TotalBytes totals = new TotalBytes();
+    private boolean savedLowest;
 
     ExactCounts(Benchmark benchmark) {
         bytesMargin = AllocatedBytes.margin(benchmark);
@@ -47,7 +52,7 @@ public final class ExactCounts {
     void add(List<ProcessTurn> round, int first) {
         if (first == 0) {
             totals.add(round);
-        } else if (sides.get(0).containsKey(AllocatedBytes.NAME)) {
+        } else if (!savedLowest && sides.get(0).containsKey(AllocatedBytes.NAME)) {
             totals.add(sides.get(0).get(AllocatedBytes.NAME).low(), round);
         }
         for (int side = first; side < sides.size(); side++) {
@@ -62,6 +67,12 @@ public final class ExactCounts {
                     .ifPresent(lowest -> add(here, AllocatedBytes.NAME, lowest));
             measured.forEach(turn -> turn.counts().forEach((name, value) -> add(here, name, value)));
         }
+    }
+
+    /** Takes the new build of a saved result as the old build. */
+    void addSaved(ComparedBenchmark saved) {
+        saved.counts().forEach((name, count) -> add(0, name, count.after()));
+        savedLowest = !saved.at().isEmpty() && saved.at().compareTo(MEANS_SINCE) < 0;
     }
 
     /** Adds a count of one side: 0 for the old build, 1 for the new one. */

@@ -86,6 +86,7 @@ class BuildComparisonTest {
         assertThat(outcomes).singleElement().isInstanceOf(Compared.class);
         return (Compared) outcomes.getFirst();
     }
+    private String savedAt = "";
 
     @Test
     void stopsAsSoonAsThereIsAnAnswer() {
@@ -296,6 +297,16 @@ class BuildComparisonTest {
     }
 
     @Test
+    void bytesSavedByEarlyReleasesAreComparedWithTheLowestTurn() {
+        race.with("a", rarely(2000, 0));
+        savedAt = "2026-12-25T10:00:00Z";
+        assertThat(changesSinceSaved()).containsExactly(Map.of("bytes", new Count(100, 0)));
+
+        savedAt = "2026-12-29T10:00:00Z";
+        assertThat(changesSinceSaved()).containsExactly(Map.of("bytes", new Count(100, 200)));
+    }
+
+    @Test
     void savedBytesMayBeThoseOfTheLowestTurnOrTheMean() {
         for (int lowest : new int[] {0, 100, 104}) {
             race.with(
@@ -349,7 +360,7 @@ class BuildComparisonTest {
                 .anyMatch(note -> note.contains("another version of Java"));
     }
 
-    private static ComparedBenchmark saved(String name, double bytes, double events) {
+    private ComparedBenchmark saved(String name, double bytes, double events) {
         return new ComparedBenchmark(
                 new Benchmark(name, "avgt", new TreeMap<>()),
                 BuildVerdict.FASTER,
@@ -359,7 +370,7 @@ class BuildComparisonTest {
                 "older",
                 "old",
                 1,
-                "",
+                savedAt,
                 "EPYC, JDK 21.0.4",
                 Optional.empty(),
                 new TreeMap<>());
