@@ -255,10 +255,7 @@ public record PlaceInput(
         boolean kubernetes = imported.origin() == Imported.Origin.KUBERNETES;
 
         if (orchestrators.contains("swarm") && !SwarmPlacement.accepts(imported.workloads())) {
-            throw new InputException(Manifests.read(files, reading.of(Target.SWARM))
-                    .errors()
-                    .getFirst()
-                    .headline());
+            throw new InputException(swarmError(files, reading).orElseThrow());
         }
         StringBuilder text = new StringBuilder("scenario: placement\nabout: Where does it go?\nduration: 10m\n");
         if (machines.isEmpty()) {
@@ -277,10 +274,9 @@ public record PlaceInput(
         List<Omission> omissions = new ArrayList<>(input.omissions());
         if (!kubernetes
                 && input.cases().stream().allMatch(each -> each.chosen().name().equals("swarm"))) {
-            Manifests.read(files, reading.of(Target.SWARM)).errors().stream()
-                    .limit(1)
-                    .forEach(error -> omissions.add(new Omission(
-                            "an error (" + error.headline() + ")", "make Swarm refuse the stack", Concern.ROOM)));
+            swarmError(files, reading)
+                    .map(error -> new Omission("an error (" + error + ")", "make Swarm refuse the stack", Concern.ROOM))
+                    .ifPresent(omissions::add);
         }
         return new PlaceInput(
                 input.name(),
@@ -293,6 +289,11 @@ public record PlaceInput(
                 !kubernetes && !Swarms.isFor(imported, files, 0),
                 omissions,
                 Optional.of(imported));
+    }
+
+    private static Optional<String> swarmError(List<Path> files, ImportOptions reading) {
+        Imported stack = Manifests.read(files, reading.of(Target.SWARM));
+        return stack.errors().stream().findFirst().map(error -> error.headline());
     }
 
     /** Explains why files with errors, or without workloads, cannot be placed. */
