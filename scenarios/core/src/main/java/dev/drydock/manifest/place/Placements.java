@@ -1,5 +1,7 @@
 package dev.drydock.manifest.place;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import dev.drydock.manifest.Concern;
 import dev.drydock.manifest.LuckText;
 import dev.drydock.manifest.Omissions;
@@ -37,11 +39,15 @@ public final class Placements {
     public static Placements of(PlaceInput given, PlaceChoices choices, Protocols protocols) {
         PlaceInput input = choices.needs().map(given::assuming).orElse(given);
         List<Placed> all = new ArrayList<>();
+        Map<List<?>, List<List<String>>> known = new LinkedHashMap<>();
         for (PlaceInput.Case each : input.cases()) {
             PlaceResult result = PlaceResult.of(each, protocols, choices.seed(), choices.explain());
-            List<Blast> blasts = choices.blast()
-                    ? Blast.of(result, each.chosen(), each.groups(choices.groups()), choices.trials(), DOMAINS)
-                    : List.of();
+            List<Blast> blasts = List.of();
+            if (choices.blast()) {
+                List<List<String>> groups = known.computeIfAbsent(
+                        List.of(each.files(), each.deployment().workloads()), any -> each.groups(choices.groups()));
+                blasts = Blast.of(result, each.chosen(), groups, choices.trials(), DOMAINS);
+            }
             all.add(new Placed(result, blasts, !PlaceNotes.nothingIsKnown(each)));
         }
         return new Placements(input, choices, all);
