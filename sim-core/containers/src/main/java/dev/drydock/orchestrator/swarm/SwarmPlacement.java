@@ -9,7 +9,6 @@ import dev.drydock.orchestrator.swarm.scheduling.NodeInfo;
 import dev.drydock.orchestrator.swarm.scheduling.SwarmScheduler;
 import dev.drydock.orchestrator.swarm.scheduling.TaskGroup;
 import dev.drydock.protocol.placement.MachineSpec;
-import dev.drydock.protocol.placement.Resources;
 import dev.drydock.sim.Simulation;
 import dev.drydock.sim.orchestration.Course;
 import dev.drydock.sim.orchestration.KubeTerms.NodeTerm;
@@ -87,63 +86,6 @@ public record SwarmPlacement(SwarmFactory factory, long seed) implements Schedul
                         .toList()));
     }
 
-    private record SwarmRoom(Batch batch, Map<String, TaskGroup> groups, List<String> replicated)
-            implements UpdateRoom {
-        @Override
-        public Optional<String> refusal(WorkloadSpec service) {
-            return batch.refusal(groups.get(service.name()), service, node -> node.active(service.name()) > 0);
-        }
-
-        @Override
-        public Optional<PendingReason> pending(WorkloadSpec service) {
-            TaskGroup group = groups.get(service.name());
-            Predicate<NodeInfo> waits = node -> node.active(service.name()) == 0
-                    && group.constraints().stream().allMatch(each -> each.holds(node));
-            Optional<String> certain = batch.refusal(certain(group, group.reservations()), service, waits);
-            boolean lacksRoom = certain.isPresent()
-                    && batch.refusal(certain(group, Resources.NONE), service, waits)
-                            .isEmpty();
-            return certain.or(() -> batch.refusal(group, service, waits))
-                    .map(why -> new PendingReason(why, lacksRoom, certain.isEmpty()));
-        }
-
-        @Override
-        public int unplaceable(List<Integer> lost) {
-            List<NodeInfo> closed = lost.stream().map(batch.nodes::get).toList();
-            closed.forEach(node -> node.open(false));
-            Map<Long, Integer> moved = new TreeMap<>();
-            int unplaceable = 0;
-            for (String service : replicated) {
-                int left =
-                        closed.stream().mapToInt(node -> node.active(service)).sum();
-                // A task may get its node only in a later batch.
-                for (int before = 0; left > 0 && left != before; ) {
-                    before = left;
-                    left = batch.assign(groups.get(service), left, moved::put);
-                }
-                unplaceable += left;
-            }
-            moved.forEach((task, node) -> batch.nodes.get(node).remove(task));
-            closed.forEach(node -> node.open(true));
-            return unplaceable;
-        }
-
-        /** Leaves out the rules about what the model only assumes of a node. */
-        private static TaskGroup certain(TaskGroup group, Resources reservations) {
-            return new TaskGroup(
-                    group.service(),
-                    group.version(),
-                    reservations,
-                    group.constraints().stream()
-                            .filter(each -> !each.isOnAssumedValue())
-                            .toList(),
-                    group.preferences(),
-                    group.maxReplicas(),
-                    group.hostPorts(),
-                    List.of());
-        }
-    }
-
     @Override
     public Predicate<List<MachineSpec>> suffice(List<WorkloadSpec> workloads) {
         Predicate<List<MachineSpec>> simulated = Scheduler.super.suffice(workloads);
@@ -177,8 +119,8 @@ public record SwarmPlacement(SwarmFactory factory, long seed) implements Schedul
     }
 
     /** The first batch of tasks on empty machines. */
-    private final class Batch {
-        private final List<NodeInfo> nodes;
+    final class Batch {
+        final List<NodeInfo> nodes;
         private final SwarmScheduler scheduler;
         private long lastTask;
 
