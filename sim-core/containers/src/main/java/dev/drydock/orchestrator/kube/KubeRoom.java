@@ -82,9 +82,9 @@ public final class KubeRoom implements UpdateRoom {
     @Override
     public int unplaceable(List<Integer> lost) {
         if (loss == null) {
-            loss = new NodeLoss(layout, scheduler(any -> true));
+            loss = new NodeLoss(layout, scheduler(any -> true), daemonSets, deployments);
         }
-        return loss.unplaceable(lost, daemonSets, deployments);
+        return loss.unplaceable(lost);
     }
 
     /** Counts the nodes that run a pod of a workload, or would take the next one. */

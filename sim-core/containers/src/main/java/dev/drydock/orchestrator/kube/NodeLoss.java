@@ -22,14 +22,18 @@ final class NodeLoss {
 
     private final ContainerLayout layout;
     private final KubeScheduler scheduler;
+    private final Set<String> daemonSets;
+    private final Set<String> deployments;
     private final NodeTable nodes;
     private final Preemption preemption;
     private final Map<Integer, List<PlacedPod>> before = new TreeMap<>();
     private int lowestPriority = Integer.MAX_VALUE;
 
-    NodeLoss(ContainerLayout layout, KubeScheduler scheduler) {
+    NodeLoss(ContainerLayout layout, KubeScheduler scheduler, Set<String> daemonSets, Set<String> deployments) {
         this.layout = layout;
         this.scheduler = scheduler;
+        this.daemonSets = daemonSets;
+        this.deployments = deployments;
         nodes = scheduler.nodes();
         preemption = new Preemption(scheduler, pod -> List.of(), new Simulation(1).stream("preemption"));
         for (int node = 0; node < nodes.size(); node++) {
@@ -42,7 +46,7 @@ final class NodeLoss {
     }
 
     /** Counts the lost and preempted pods that find no node, except those of DaemonSets. */
-    int unplaceable(List<Integer> lost, Set<String> daemonSets, Set<String> deployments) {
+    int unplaceable(List<Integer> lost) {
         List<PlacedPod> waiting = new ArrayList<>();
         Map<Integer, Long> limits = new TreeMap<>();
         for (int node : lost) {
