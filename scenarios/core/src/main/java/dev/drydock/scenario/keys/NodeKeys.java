@@ -41,7 +41,8 @@ final class NodeKeys {
     /** Returns the form of {@code nodes}, with a key for the options of each protocol. */
     static RecordForm<Nodes> form(Protocols protocols) {
         RecordForm.Builder<Nodes> form = RecordForm.<Nodes>of(
-                        "the nodes, a map with the key group, compose, kubernetes or containers")
+                        "a map with group, compose, kubernetes or containers,"
+                                + " such as { group: { protocol: raft, count: 3 } }")
                 .optional(
                         "group",
                         group(protocols),

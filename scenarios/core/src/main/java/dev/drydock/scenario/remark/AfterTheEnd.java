@@ -108,7 +108,7 @@ final class AfterTheEnd implements RemarkRule {
         if (begin >= duration) {
             view.remark(
                     key,
-                    "it begins at " + Quantity.DURATION.print(begin) + ", after the end of the run of "
+                    "it starts at " + Quantity.DURATION.print(begin) + ", but the run ends at "
                             + Quantity.DURATION.print(duration),
                     "start it earlier, or set a longer duration");
         } else if (begin > 0 && view.scenario().measure().untilLeader()) {

@@ -162,7 +162,7 @@ final class IdleFaults implements RemarkRule {
     private static Remark instantProcessor(String key) {
         return new Remark(
                 key,
-                "has no effect in a simulation: processors take no time, however much they are slowed",
+                "has no effect in a simulation: this scenario has no CPU costs, so there is nothing to slow down",
                 "set nodes.cpu.perMessage, such as 5us",
                 Remark.Kind.NO_EFFECT);
     }

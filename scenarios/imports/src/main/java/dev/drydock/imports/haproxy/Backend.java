@@ -242,7 +242,7 @@ final class Backend {
                 default -> !on.contains("response-timeout");
             });
             if (on.stream().anyMatch(word -> !word.matches("none|conn-failure|response-timeout|0rtt-rejected"))) {
-                to.list(line, "500 stands for all errors, 503 for all refusals");
+                to.list(line, "every error is treated as a 500, and every rejection as a 503");
             }
         }
         return outcomes;

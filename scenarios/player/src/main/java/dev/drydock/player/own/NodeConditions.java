@@ -202,7 +202,9 @@ final class NodeConditions {
                 name + " has applied " + text + often,
                 name + " has not applied " + text + often,
                 () -> wanted.accepts(times.getAsInt()),
-                () -> name + " has applied " + text + " " + times(Integer.toString(times.getAsInt())));
+                () -> times.getAsInt() == 0
+                        ? name + " has not applied " + text
+                        : name + " has applied " + text + " " + times(Integer.toString(times.getAsInt())));
     }
 
     private static String times(String count) {
