@@ -138,7 +138,7 @@ holds 'all(.variants[]; .measures.throughput.min > 40)'
 
 cp -R group grown
 ends 0 drydock run group.yaml --out grown --no-report --trials 3
-complains '^2 of 3 trials are already stored'
+complains '^Reusing 2 of 3 trials'
 [ "$(cut -d, -f2 grown/trials.csv | xargs)" = 'trial 1 2 3' ] || fail "trials.csv must have each trial"
 
 ends 0 drydock run grown --out repeated --no-report

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 /**
  * Grades the mutants of correct solutions of the Raft lab, and prints a table of how many fail a check.
  *
- * <p>Arguments: the file of points, the labels, a file for the results, a regular expression, and the folder of each solution. If the
+ * <p>Arguments: the rubric, the labels, a file for the results, a regular expression, and the folder of each solution. If the
  * expression is empty, it grades the solutions and all mutants that have no result yet. Otherwise it grades the mutants whose names
  * contain a match, with or without a result. The grader compiles only against jars whose names begin with {@code drydock-}.
  */

@@ -19,17 +19,17 @@ import picocli.CommandLine.Spec;
         },
         exitCodeList = {Exit.SUCCESS},
         footer = {
-            "  # for this shell only",
+            "  # enable it in the current shell",
             "  source <(drydock completion bash)",
             "  source <(drydock completion zsh)",
             "  drydock completion fish | source",
-            "  # for every new shell",
+            "  # enable it in every new shell",
             "  drydock completion bash > ~/.local/share/bash-completion/completions/drydock",
             "  drydock completion fish > ~/.config/fish/completions/drydock.fish",
             "  echo 'source <(drydock completion zsh)' >> ~/.zshrc"
         })
 final class CompletionCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "SHELL", description = "bash, zsh or fish.")
+    @Parameters(paramLabel = "SHELL", description = "Shell to generate the script for: bash, zsh or fish.")
     private Shell shell;
 
     @Spec

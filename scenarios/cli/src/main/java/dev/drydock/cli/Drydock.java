@@ -34,13 +34,13 @@ import picocli.CommandLine.Spec;
         commandListHeading = "%nCommands:%n",
         exitCodeListHeading = "%nExit status:%n",
         exitCodeList = {
-            "0:success; every expectation held",
+            "0:success; all expectations were met",
             "1:an expectation, an invariant or a check failed",
             Exit.STOPPED
         },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  # the ready-made scenarios",
+            "  # list the ready-made scenarios",
             "  drydock list scenarios",
             "  # run one of them, or your own file",
             "  drydock run leader-crash-five-regions",
@@ -139,7 +139,7 @@ public final class Drydock implements Runnable {
         commandLine.addSubcommand(help);
         help.getCommandSpec()
                 .usageMessage()
-                .header("Show the help page of a command.")
+                .header("Show help for a command.")
                 .description(new String[0])
                 .exitCodeListHeading("")
                 .exitCodeList(Map.of())

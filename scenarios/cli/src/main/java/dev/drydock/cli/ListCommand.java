@@ -36,15 +36,15 @@ import picocli.CommandLine.Spec;
         header = "List scenarios, protocols, policies and measures, or search by symptom.",
         exitCodeList = {Exit.SUCCESS},
         footer = {
-            "  # everything except the measures",
+            "  # list everything except measures",
             "  drydock list",
             "  # scenarios that show a symptom",
             "  drydock list consumers keep rebalancing",
-            "  # all symptoms, with links to the public reports of incidents",
+            "  # list all symptoms, with links to public incident reports",
             "  drydock list symptoms --sources --full",
-            "  # the ready-made scenarios",
+            "  # list the ready-made scenarios",
             "  drydock list scenarios",
-            "  # the measures that expectations can use",
+            "  # list the measures you can use in expectations",
             "  drydock list measures",
             "  # policies, with the paper or program that each comes from",
             "  drydock list policies --sources",
@@ -91,8 +91,9 @@ final class ListCommand implements Callable<Integer> {
             defaultValue = "all",
             completionCandidates = Kinds.class,
             description =
-                    "symptoms, scenarios, protocols, policies, policy, placements, leader-policies, orchestrators,"
-                            + " topologies, measures or all. Other words search the ready-made scenarios. Default: all.")
+                    "What to list: symptoms, scenarios, protocols, policies, policy, placements, leader-policies,"
+                            + " orchestrators, topologies, measures or all. Anything else is used to search the"
+                            + " ready-made scenarios. Default: all.")
     private String first;
 
     @Parameters(
@@ -101,7 +102,8 @@ final class ListCommand implements Callable<Integer> {
             paramLabel = "NAME",
             completionCandidates = Names.Described.class,
             description =
-                    "For policy, placements and leader-policies: show details of this policy only. Otherwise more words to search for.")
+                    "With policy, placements or leader-policies, the name of a policy to show in detail. Otherwise,"
+                            + " additional search terms.")
     private List<String> more = new ArrayList<>();
 
     @Option(
@@ -261,7 +263,7 @@ final class ListCommand implements Callable<Integer> {
                                     new Item("latency.FIGURE", "The same as sojourn.FIGURE, such as latency.p99."),
                                     new Item(
                                             PlaceMeasures.name("PLACE", "NAME"),
-                                            "If clients are at several places, a measure of those at one: "
+                                            "With clients in several locations, a measure for one location: "
                                                     + String.join(", ", PlaceMeasures.plainNames()) + "."))));
         }
         if (all) {

@@ -18,7 +18,7 @@ import picocli.CommandLine.IHelpSectionRenderer;
 
 /** The help page of {@code drydock} itself: the commands by purpose, and in a terminal only their names. */
 final class Overview {
-    private static final String LAB = "The lab page, lab.html, has the simulator and the lessons in a browser.";
+    private static final String LAB = "Open lab.html to use the simulator and the lessons in a browser.";
     private static final Set<String> ALWAYS =
             Set.of(SECTION_KEY_HEADER, SECTION_KEY_SYNOPSIS_HEADING, SECTION_KEY_SYNOPSIS);
     private static final String EXAMPLES = """
@@ -45,7 +45,7 @@ final class Overview {
             case SECTION_KEY_FOOTER_HEADING -> usual.render(help);
             case SECTION_KEY_FOOTER ->
                 EXAMPLES + "\n"
-                        + lines("drydock help COMMAND explains one command; drydock --help --full, all.", width);
+                        + lines("See drydock help COMMAND for details, or drydock --help --full for an overview.", width);
             default -> ALWAYS.contains(key) ? usual.render(help) : "";
         };
     }

@@ -38,9 +38,9 @@ final class PolicyText {
 
     private static <O extends Record> String weights(PolicyProvider<O> policy) {
         return switch (policy.weights(policy.defaults())) {
-            case IGNORED -> "It ignores the weights of servers and slow start";
-            case CONFIGURED -> "It uses the weights of servers, but ignores slow start";
-            case CURRENT -> "It uses the weights of servers and supports slow start";
+            case IGNORED -> "It ignores server weights and slow start";
+            case CONFIGURED -> "It uses server weights, but ignores slow start";
+            case CURRENT -> "It uses server weights and supports slow start";
         };
     }
 

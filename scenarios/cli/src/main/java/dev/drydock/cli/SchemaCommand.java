@@ -15,23 +15,23 @@ import picocli.CommandLine.Spec;
 /** Prints the JSON Schema of scenario files, or of what a command prints. */
 @Command(
         name = "schema",
-        header = "Print the JSON Schema of scenario files, or of a command's --json.",
+        header = "Print the JSON Schema for scenario files or for a command's --json output.",
         description = {
             "",
-            "VS Code, with Red Hat's YAML extension, and other editors complete and check scenario files that start"
-                    + " with this line:",
+            "To get completion and validation in VS Code (with Red Hat's YAML extension) and other editors, start"
+                    + " your scenario file with this line:",
             "",
             "  # yaml-language-server: $schema=drydock.schema.json",
             "",
-            "Editors of JetBrains need this one:",
+            "In JetBrains IDEs, use this line instead:",
             "",
             "  # $schema: drydock.schema.json"
         },
         exitCodeList = {Exit.SUCCESS},
         footer = {
-            "  # of scenario files",
+            "  # save the schema for scenario files",
             "  drydock schema > drydock.schema.json",
-            "  # of what drydock run --json prints",
+            "  # print the schema for the output of drydock run --json",
             "  drydock schema run"
         })
 final class SchemaCommand implements Callable<Integer> {
@@ -39,7 +39,8 @@ final class SchemaCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "COMMAND",
             completionCandidates = OutputSchemas.Commands.class,
-            description = "Command whose --json to describe, such as run. Default: none; describes scenario files.")
+            description = "Command whose --json output to describe, such as run. If omitted, prints the schema for"
+                    + " scenario files.")
     private String command;
 
     @Mixin

@@ -46,7 +46,7 @@ final class EveryScreenTest {
     record Case(String line, String ending) {}
 
     static final List<Case> CASES = List.of(
-            new Case("--help", "drydock help COMMAND .*"),
+            new Case("--help", "See drydock help COMMAND .*"),
             new Case("list", "Measures: .*"),
             new Case("list scenarios", "\\d+ scenarios\\."),
             new Case("list symptoms", "\\d+ symptoms\\."),
@@ -55,7 +55,7 @@ final class EveryScreenTest {
             new Case("list measures", "\\d+ measures\\."),
             new Case("list policies --sources", "\\d+ policies\\."),
             new Case("list policy prequal", "prequal: .*"),
-            new Case("play", "Name what to play.*"),
+            new Case("play", "Choose what to play.*"),
             new Case("play @/lesson.txt --check", "The lesson plays.*"),
             new Case("play @/lesson.txt --check @/class", "0 of 40 scripts reached the goal\\."),
             new Case(

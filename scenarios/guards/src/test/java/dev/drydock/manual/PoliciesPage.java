@@ -118,7 +118,7 @@ final class PoliciesPage {
             String weights = Done.of(drydock, "list", "policy", name)
                     .out()
                     .lines()
-                    .filter(line -> line.matches("It \\w+ the weights of servers.*"))
+                    .filter(line -> line.matches("It \\w+ server weights.*"))
                     .findFirst()
                     .orElseThrow();
             entry(POLICIES, name, policy.summary(), policy.source(), sentence(weights));

@@ -22,22 +22,22 @@ final class BenchAnswerOptions {
 
     @Option(
             names = "--strict",
-            description = "Also exit with status 1 if an answer is unclear, or a time was not checked.")
+            description = "Also exit with status 1 if a result is unclear or a timing could not be checked.")
     private boolean strict;
 
     @Option(
             names = "--budget",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "End after about this time, such as 20m, builds included. It is spent on the answers that are"
-                    + " still open, first on benchmarks that seem slower.")
+            description = "Approximate time limit, including builds, such as 20m. The time goes to benchmarks that"
+                    + " are still undecided, starting with those that look slower.")
     private Duration budget;
 
     @Option(
             names = "--shard",
             paramLabel = "I/N",
             converter = BenchShard.class,
-            description = "Compare only the I-th of N parts of the benchmarks, for N runners.")
+            description = "Split the benchmarks across N runners and compare only shard I.")
     private Shard shard = Shard.ALL;
 
     @Option(
@@ -46,12 +46,12 @@ final class BenchAnswerOptions {
             description = "Append each result to FILE, as one line of" + " JSON.")
     private Path save;
 
-    @Option(names = "--json", description = "Print the results as lines of JSON instead of a table.")
+    @Option(names = "--json", description = "Print the results as JSON Lines instead of a table.")
     private boolean json;
 
     @Option(
             names = "--no-profile",
-            description = "Do not search for the cause of a slowdown, which takes a" + " minute.")
+            description = "Skip the profiling step, which takes a minute and looks for the cause of a slowdown.")
     private boolean withoutProfile;
 
     double margin() {

@@ -37,32 +37,33 @@ import picocli.CommandLine.Spec;
         header = "Run JMH benchmarks, and tell a slowdown from noise.",
         description = {
             "",
-            "With --against, both builds run at the same time and take turns of 20 ms, so that other load on"
-                    + " the machine affects them equally. The answer for each benchmark is: no difference, slower,"
-                    + " faster, or unclear. That takes one to three minutes. Without --against, JMH runs as usual.",
+            "With --against, both builds run at the same time and alternate in 20 ms turns, so background load"
+                    + " affects them equally. Each benchmark is reported as 'no difference', 'slower', 'faster'"
+                    + " or 'unclear'. A comparison takes one to three minutes. Without --against, JMH runs as"
+                    + " usual.",
             "",
-            "JMH's own flags keep their meaning, such as -p size=10,1000, -t 4, -prof gc or -jvmArgs"
-                    + " \"-Xmx1g\". In a comparison, -f is the maximum number of pairs of processes (default: 40), -i"
-                    + " the number of turns in each (100) and -r their length (20ms)."
+            "Standard JMH flags, such as -p size=10,1000, -t 4, -prof gc and -jvmArgs \"-Xmx1g\", work as usual. In"
+                    + " a comparison, -f sets the maximum number of process pairs (default: 40), -i the number of"
+                    + " turns per pair (default: 100), and -r the length of a turn (default: 20ms)."
         },
         exitCodeList = {
             "0:no difference, or faster",
-            "1:slower, changed counts, or a failed benchmark",
+            "1:a benchmark got slower or failed, or its counts changed",
             "3:nothing was compared, or a build failed",
-            "130:stopped by Ctrl-C (143: by SIGTERM); results so far are printed"
+            "130:stopped by Ctrl-C (143 for SIGTERM); results so far are printed"
         },
         footer = {
             "  # is the working tree slower than the main branch?",
             "  drydock bench PickBenchmark --against main",
-            "  # the same for any two jars with JMH benchmarks",
+            "  # compare any two JMH benchmark jars",
             "  drydock bench --jar new.jar --against old.jar",
-            "  # a shorter measurement, with one value of a parameter",
+            "  # take a shorter measurement with a single parameter value",
             "  drydock bench Pick -f 6 -p policy=random --against main",
-            "  # a large suite: the second of four runners, for 20 minutes",
+            "  # run shard 2 of 4 of a large suite for 20 minutes",
             "  drydock bench --against main --shard 2/4 --budget 20m",
-            "  # a whole scenario as a benchmark",
+            "  # benchmark a whole scenario",
             "  drydock bench leader-partition --against main",
-            "  # since which commit is it slower?",
+            "  # which commit made it slower?",
             "  drydock bench --history results.jsonl",
             "  # plain JMH",
             "  drydock bench --jar new.jar -wi 5 -i 5 -f 1 -prof gc"
@@ -81,8 +82,8 @@ public final class BenchCommand implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "PATTERN",
             completionCandidates = Names.Scenarios.class,
-            description = "Regular expressions for names of benchmarks, or scenarios: files, or names of ready-made"
-                    + " ones. Default: all benchmarks.")
+            description = "Regular expressions that match benchmark names. You can also give scenario files or names"
+                    + " of ready-made scenarios. Default: all benchmarks.")
     private List<String> patterns = new ArrayList<>();
 
     @Option(
@@ -96,8 +97,8 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--against",
             paramLabel = "BASELINE",
             completionCandidates = Names.OnlyFiles.class,
-            description = "The older build: a jar, a commit or branch of the checkout, or a file written by --save."
-                    + " The last ten builds of commits are kept in ~/.cache/drydock.")
+            description = "Baseline to compare against: a jar, a commit, a branch, or a file written by --save. The"
+                    + " ten most recently built commits are cached in ~/.cache/drydock.")
     private String against;
 
     @Option(
@@ -113,24 +114,24 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--counts",
             paramLabel = "FILE",
-            description = "Compare exact counts, such as simulated events and allocated bytes, with those accepted"
-                    + " in FILE. This needs no second build. Without a pattern, measures everything in FILE.")
+            description = "Compare exact counts, such as simulated events and allocated bytes, with the baseline in"
+                    + " FILE. No second build is needed. Without a pattern, every benchmark in FILE is measured.")
     private Path counts;
 
-    @Option(names = "--accept", description = "Write the measured counts to the FILE of --counts.")
+    @Option(names = "--accept", description = "Save the measured counts to the --counts file as the new baseline.")
     private boolean accept;
 
     @Option(
             names = "--history",
             paramLabel = "FILE",
-            description = "Instead of measuring, find the builds at which benchmarks became slower or faster, from a"
-                    + " FILE written by --save. Also writes a page with the curves.")
+            description = "Read a FILE written by --save and find the builds that made benchmarks slower or faster,"
+                    + " without measuring anything. Also writes an HTML page with charts.")
     private Path history;
 
     @Option(
             names = "--peers",
-            description = "Compare Drydock's speed with similar projects; needs a checkout of Drydock. PATTERN"
-                    + " selects some of them.")
+            description = "Benchmark Drydock against similar projects. Requires a Drydock checkout. Use PATTERN to"
+                    + " select projects.")
     private boolean peers;
 
     @Mixin

@@ -173,7 +173,7 @@ final class BenchText {
         result.otherClock()
                 .filter(other -> other.verdict() == BuildVerdict.SLOWER || other.verdict() == BuildVerdict.FASTER)
                 .ifPresent(
-                        other -> remarks.add((other.clock().equals("wall") ? "by wall time: " : "by processor time: ")
+                        other -> remarks.add((other.clock().equals("wall") ? "by wall time: " : "by CPU time: ")
                                 + BenchWords.change(other, compared.pairSeconds())));
         if (compared.changed().get(AllocatedBytes.NAME) != null) {
             remarks.add(BenchWords.bytes(compared.changed().get(AllocatedBytes.NAME)));

@@ -39,39 +39,41 @@ import picocli.CommandLine.Spec;
         header = "Check a recorded history for linearizability or isolation.",
         description = {
             "",
-            "Reads operations in Jepsen's format, such as {:process 0, :type :invoke, :f :cas, :value [1 3]}, one per"
-                    + " line or in one vector, lines of Jepsen's log, or whole operations as Porcupine has them. An"
-                    + " operation that ended with :ok took effect between its invocation and its completion; with :info,"
-                    + " or without an end, it may take effect at any later time or never; with :fail it never did. An :ok"
-                    + " read of nil saw an object without a value; Knossos accepts it anywhere.",
+            "Reads operations in Jepsen's format, such as {:process 0, :type :invoke, :f :cas, :value [1 3]}, either"
+                    + " one per line or in a single vector. Jepsen logs and Porcupine-style operations are also"
+                    + " accepted. An :ok operation took effect between its invocation and its completion. An"
+                    + " :info or unfinished operation may take effect at any later time, or never. A :fail"
+                    + " operation had no effect. A successful read of nil means that the object had no value"
+                    + " (unlike in Knossos, where it matches any value).",
             "",
-            "If the history is not linearizable, it says why in a sentence, with line numbers, and prints the few"
-                    + " operations that conflict.",
+            "If the history is not linearizable, the output explains why and lists the conflicting operations with"
+                    + " their line numbers.",
             "",
-            "Transactions, such as :value [[:r 1 [2]] [:append 1 3]] or [[:r :x 1] [:w :y 2]], are judged by levels of"
-                    + " isolation. The answer names the strongest level that the history does not contradict, and the"
-                    + " anomaly that rules out the next."
+            "Transactions, such as :value [[:r 1 [2]] [:append 1 3]] or [[:r :x 1] [:w :y 2]], are checked against"
+                    + " isolation levels. The output shows the strongest level consistent with the history, and"
+                    + " the anomaly that rules out the next stronger one."
         },
         exitCodeList = {
-            "0:the history is linearizable, or its transactions have the level",
-            "1:it is not, or the level is contradicted; the reason is printed",
+            "0:the history is linearizable, or satisfies the isolation level",
+            "1:the history violates linearizability or the isolation level; the reason is printed",
             "2:invalid history or command line",
-            "3:undecided: time or memory ran out, no operation succeeded, an answer was not understood, or the history cannot show the level"
+            "3:undecided: time or memory ran out, no operation succeeded, a response was not recognized, or the"
+                    + " history has too little information to check the isolation level"
         },
         footer = {
-            "  # one register, or one per key if the operations name keys",
+            "  # check a single register, or one per key if operations have keys",
             "  drydock check history.edn",
             "  # registers that hold 0 before the first write",
             "  drydock check history.edn --initial 0",
-            "  # a failed compare-and-set says that the value differed",
+            "  # treat a failed compare-and-set as proof that the value differed",
             "  drydock check etcd.log --failed-cas observed",
             "  # a lock instead of a register",
             "  drydock check history.edn --model mutex",
-            "  # transactions of a database",
+            "  # check database transactions",
             "  drydock check history.edn --consistency snapshot-isolation",
-            "  # a page with all clients over time",
+            "  # write an HTML timeline of all clients",
             "  drydock check history.edn --html why.html",
-            "  # from standard input, the answer as JSON",
+            "  # read from standard input and print JSON",
             "  zcat history.edn.gz | drydock check - --json"
         })
 public final class CheckCommand implements Callable<Integer>, StopsImmediately {
@@ -81,8 +83,7 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
 
     @Parameters(
             paramLabel = "HISTORY",
-            description = "History file, optionally compressed (.gz), folder of Jepsen's store, or - for standard"
-                    + " input.")
+            description = "History file (optionally gzipped), Jepsen store folder, or - for standard input.")
     private String file = "-";
 
     @Option(
@@ -90,10 +91,10 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
             completionCandidates = Names.Models.class,
             paramLabel = "MODEL",
             description =
-                    "Type of object: register, cas-register, kv (one register per key), multi-register, mutex, queue,"
-                            + " set, counter, string (get, put and append), or that of a plug-in. Default: string if there"
-                            + " is an append; kv if the operations name keys, by :key or :value [key value]; otherwise"
-                            + " cas-register.")
+                    "Type of object: register, cas-register, kv (one register per key), multi-register, mutex,"
+                            + " queue, set, counter, string (get, put and append), or a model from a plug-in."
+                            + " Default: string if there is an append; kv if the operations have keys (:key, or"
+                            + " :value [key value]); otherwise cas-register.")
     private String model;
 
     @Option(
@@ -101,20 +102,21 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
             completionCandidates = Names.Levels.class,
             paramLabel = "LEVEL",
             converter = CheckConverters.Level.class,
-            description = "Level that transactions must have: read-uncommitted, read-committed, snapshot-isolation"
-                    + " (PostgreSQL's repeatable read), serializable or strict-serializable; also"
-                    + " strong-session-snapshot-isolation, strong-snapshot-isolation and strong-session-serializable."
-                    + " It decides the exit status. Default: strict-serializable.")
+            description = "Required isolation level: read-uncommitted, read-committed, snapshot-isolation"
+                    + " (PostgreSQL's repeatable read), serializable or strict-serializable. You can also use"
+                    + " strong-session-snapshot-isolation, strong-snapshot-isolation or"
+                    + " strong-session-serializable. This level determines the exit status. Default:"
+                    + " strict-serializable.")
     private IsolationLevel consistency;
 
-    @Option(names = "--plugin", paramLabel = "JAR", description = "Add the models of this jar; may be repeated.")
+    @Option(names = "--plugin", paramLabel = "JAR", description = "Load additional models from this jar; may be repeated.")
     private List<Path> plugins = new ArrayList<>();
 
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
             converter = DurationConverter.class,
-            description = "Time limit of the check, such as 500ms, 60s or 5m. Default: 60s.")
+            description = "Time limit for the check, such as 500ms, 60s or 5m. Default: 60s.")
     private Duration timeout = Duration.ofSeconds(60);
 
     @Option(
@@ -122,32 +124,34 @@ public final class CheckCommand implements Callable<Integer>, StopsImmediately {
             completionCandidates = Names.Readings.class,
             paramLabel = "READING",
             converter = CheckConverters.Reading.class,
-            description = "Meaning of a compare-and-set with :fail. observed: the object held another value, unless"
-                    + " :error gives another reason; ignored: nothing, as in Knossos; either: observed if :error says"
-                    + " so, as :precondition-failed does, otherwise ignored, with a note if that decides. Default:"
-                    + " either; for the history.edn of a run's folder, observed.")
+            description = "How to interpret a failed compare-and-set. With 'observed', it shows that the object held"
+                    + " a different value, unless :error gives another reason. With 'ignored', it is skipped, as"
+                    + " in Knossos. With 'either', it counts as observed only if :error reports a mismatch, such"
+                    + " as :precondition-failed; a note tells you if this affects the verdict. Default: 'either',"
+                    + " or 'observed' for the history.edn in a run folder.")
     private FailedCas failedCas;
 
     @Option(
             names = "--ignore-missing-keys",
             description =
-                    "Ignore operations with :fail whose key did not exist, as Knossos does. Default: they count as"
-                            + " reads of nil.")
+                    "Ignore operations that failed because the key did not exist, as Knossos does. By default, they"
+                            + " count as reads of nil.")
     private boolean ignoreMissingKeys;
 
     @Option(
             names = "--initial",
             paramLabel = "VALUE",
             description =
-                    "Value of an object before its first write. Default: nil, which means no value; an empty set; a"
-                            + " count of 0.")
+                    "Value of an object before its first write. Default: nil (no value); sets start empty and"
+                            + " counters start at 0.")
     private String initial;
 
     @Option(
             names = "--html",
             paramLabel = "FILE",
             description =
-                    "Also write a page with the operations of all clients over time, and the faults; for transactions, with a picture of each anomaly.")
+                    "Also write an HTML timeline of all client operations and faults. For transactions, it includes"
+                            + " a diagram of each anomaly.")
     private Path page;
 
     @Option(names = "--json", description = "Print the result as JSON.")

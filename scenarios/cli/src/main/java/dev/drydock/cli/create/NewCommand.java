@@ -22,14 +22,14 @@ import picocli.CommandLine.Spec;
 /** Makes a project for a protocol or a policy of one's own, or a student's folder for a lab. */
 @Command(
         name = "new",
-        header = "Start a protocol or a policy of your own, or a graded lab.",
+        header = "Create a new protocol, policy or graded lab from a template.",
         description = {
             "",
-            "For a protocol or a policy, writes a Maven project with a small example that works, its tests and a"
-                    + " scenario. mvn package builds it, and --plugin loads it.",
+            "For a protocol or policy, this creates a Maven project with a small working example, tests and a"
+                    + " scenario. Build it with mvn package and load it with --plugin.",
             "",
-            "For a lab, writes the handout and the checks that drydock grade runs. The labs are raft, in Java, and"
-                    + " broadcast, in any language."
+            "For a lab, it creates the handout and the checks that drydock grade runs. Two labs are available: raft"
+                    + " (Java) and broadcast (any language)."
         },
         exitCodeList = {Exit.SUCCESS},
         footer = {
@@ -49,19 +49,19 @@ public final class NewCommand implements Callable<Integer> {
         }
     }
 
-    @Parameters(index = "0", paramLabel = "KIND", description = "protocol, policy or lab.")
+    @Parameters(index = "0", paramLabel = "KIND", description = "What to create: protocol, policy or lab.")
     private What what;
 
     @Parameters(
             index = "1",
             paramLabel = "NAME",
-            description = "Its name in scenario files, such as chain-replication; or that of the lab.")
+            description = "Name to use in scenario files, such as chain-replication, or the name of the lab.")
     private String name;
 
     @Option(names = "--package", paramLabel = "PACKAGE", description = "Java package. Default: NAME without hyphens.")
     private String ofPackage;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Folder to make. Default: NAME.")
+    @Option(names = "--out", paramLabel = "DIR", description = "Folder to create. Default: NAME.")
     private Path out;
 
     @Spec
@@ -87,7 +87,7 @@ public final class NewCommand implements Callable<Integer> {
         Path folder = out == null ? Path.of(name) : out;
         lab.write(folder);
         text.print(
-                Console.wrapped("Made the lab in " + folder + ". Its README.md has the task. To see your points:", ""));
+                Console.wrapped("Created the lab in " + folder + ". See README.md for the assignment. To check your score:", ""));
         boolean ofPrograms =
                 !Points.read(folder.resolve(Points.FILE)).programs().isEmpty();
         String grade = "drydock grade" + (ofPrograms ? " " + ProgramProvider.CONSENT : "");
@@ -104,7 +104,7 @@ public final class NewCommand implements Callable<Integer> {
         Path folder = out == null ? Path.of(names.inScenarios()) : out;
         Artifacts artifacts = Artifacts.here();
         new Project(kind, names, artifacts).write(folder);
-        text.print(Console.wrapped("Made a project in " + folder + ". To build and run it:", ""));
+        text.print(Console.wrapped("Created a project in " + folder + ". To build and run it:", ""));
         print(
                 Stream.concat(
                         artifacts.commands().stream(),
@@ -118,7 +118,7 @@ public final class NewCommand implements Callable<Integer> {
         if (kind == Kind.PROTOCOL && Protocols.builtIn().withExamples().containsKey(names.inScenarios())) {
             text.print(Console.wrapped(
                     "Drydock has an example called " + names.inScenarios()
-                            + ". Commands without --plugin use that, and not yours.",
+                            + ". Commands without --plugin use that example instead of yours.",
                     ""));
         }
     }

@@ -11,89 +11,88 @@ import picocli.CommandLine.Option;
 
 /** The options that bound a search. Each is null unless it was given. */
 final class BoundOptions {
-    @Option(names = "--members", paramLabel = "N", description = "Number of members, up to 9.")
+    @Option(names = "--members", paramLabel = "N", description = "Number of nodes in the group, up to 9.")
     private String members;
 
-    @Option(names = "--writes", paramLabel = "N", description = "Max writes: w1, w2 and so on, each to any node.")
+    @Option(names = "--writes", paramLabel = "N", description = "Maximum number of writes. They are named w1, w2 and so on, and can go to any node.")
     private String writes;
 
-    @Option(names = "--reads", paramLabel = "N", description = "Max reads.")
+    @Option(names = "--reads", paramLabel = "N", description = "Maximum number of reads.")
     private String reads;
 
     @Option(
             names = "--one-client",
             negatable = true,
-            description = "Let one client send all writes and reads, each after the answer to the one before.")
+            description = "Send all writes and reads from a single client, one request at a time.")
     private Boolean oneClient;
 
-    @Option(names = "--cas", paramLabel = "N", description = "Max compare-and-sets, each of any other request's value.")
+    @Option(names = "--cas", paramLabel = "N", description = "Maximum number of compare-and-sets. Each can expect the value of any other request.")
     private String cas;
 
     @Option(names = "--keys", paramLabel = "N", description = "Number of keys that requests choose from, up to 3.")
     private String keys;
 
-    @Option(names = "--timeouts", paramLabel = "N", description = "Max timers that fire, heartbeats too; or any.")
+    @Option(names = "--timeouts", paramLabel = "N", description = "Maximum number of timeouts, including heartbeats, or 'any'.")
     private String timeouts;
 
     @Option(
             names = {"--terms", "--ballots"},
             paramLabel = "N",
-            description = "Highest term, or round of a ballot; or any.")
+            description = "Maximum term or ballot round, or 'any'.")
     private String terms;
 
-    @Option(names = "--crashes", paramLabel = "N", description = "Max crashes, each with a restart; or any.")
+    @Option(names = "--crashes", paramLabel = "N", description = "Maximum number of crashes, or 'any'. Crashed nodes restart.")
     private String crashes;
 
     @Option(
             names = "--slow-disks",
             negatable = true,
-            description = "Let each write to a disk finish in a step of its own, so that a crash can come first.")
+            description = "Make each disk write a separate step, so a node can crash before it completes.")
     private Boolean slowDisks;
 
-    @Option(names = "--corruptions", paramLabel = "N", description = "Max crashes that cut off the end of a journal.")
+    @Option(names = "--corruptions", paramLabel = "N", description = "Maximum number of crashes that truncate a node's journal.")
     private String corruptions;
 
-    @Option(names = "--duplicates", paramLabel = "N", description = "Max messages that arrive again; or any.")
+    @Option(names = "--duplicates", paramLabel = "N", description = "Maximum number of duplicated messages, or 'any'.")
     private String duplicates;
 
-    @Option(names = "--retries", paramLabel = "N", description = "Max requests that clients send again; or any.")
+    @Option(names = "--retries", paramLabel = "N", description = "Maximum number of client retries, or 'any'.")
     private String retries;
 
-    @Option(names = "--changes", paramLabel = "N", description = "Max requests to change the members or the leader.")
+    @Option(names = "--changes", paramLabel = "N", description = "Maximum number of membership changes and leadership transfers.")
     private String changes;
 
-    @Option(names = "--spares", paramLabel = "N", description = "Number of nodes that a change can add, up to 3.")
+    @Option(names = "--spares", paramLabel = "N", description = "Number of spare nodes that can join the group, up to 3.")
     private String spares;
 
     @Option(
             names = "--ordered",
             negatable = true,
             description =
-                    "Keep the order of the messages from one node to another. Default: what the protocol assumes.")
+                    "Deliver messages between each pair of nodes in order. The default depends on the protocol.")
     private Boolean ordered;
 
     @Option(
             names = "--lossless",
             negatable = true,
             description =
-                    "Lose messages only when their sender or receiver crashes. Default: what the protocol assumes.")
+                    "Drop messages only when the sender or receiver crashes. The default depends on the protocol.")
     private Boolean lossless;
 
-    @Option(names = "--depth", paramLabel = "N", description = "Stop after all schedules of this number of steps.")
+    @Option(names = "--depth", paramLabel = "N", description = "Limit schedules to this many steps.")
     private String depth;
 
     @Option(
             names = "--fold",
             negatable = true,
-            description = "Count states that differ only in the names of nodes as one, if the nodes act alike. Default:"
-                    + " on, except for two-phase-commit.")
+            description = "Merge states that differ only in node names, if the nodes are symmetric. Default: on,"
+                    + " except for two-phase-commit.")
     private Boolean fold;
 
     @Option(
             names = "--prune",
             negatable = true,
-            description = "Take messages out of states once they can have no effect. Default: on, except for"
-                    + " two-phase-commit.")
+            description = "Discard messages that can no longer have any effect. Default: on, except for two-phase-commit.")
     private Boolean prune;
 
     @Option(
@@ -105,37 +104,37 @@ final class BoundOptions {
     @Option(
             names = "--skip-idle-deliveries",
             negatable = true,
-            description = "Deliver no message that changes nothing. Default: on, unless --no-prune is given.")
+            description = "Skip deliveries that would change nothing. Default: on, unless --no-prune is given.")
     private Boolean skipIdleDeliveries;
 
     @Option(
             names = "--skip-idle-inputs",
             negatable = true,
-            description = "Try no timeout or request that changes nothing. Default: on.")
+            description = "Skip timeouts and requests that would change nothing. Default: on.")
     private Boolean skipIdleInputs;
 
     @Option(
             names = "--skip-losses",
             negatable = true,
-            description = "Take a lost message for one that never arrives. Default: on.")
+            description = "Model message loss as an indefinite delay. Default: on.")
     private Boolean skipLosses;
 
     @Option(
             names = "--skip-downtime",
             negatable = true,
-            description = "Make a crash and its restart one step. Default: on.")
+            description = "Treat a crash and the following restart as one step. Default: on.")
     private Boolean skipDowntime;
 
     @Option(
             names = "--forget-journals",
             negatable = true,
-            description = "Leave journals out of states after the last crash. Default: on.")
+            description = "Omit journals from the state once no more crashes can occur. Default: on.")
     private Boolean forgetJournals;
 
     @Option(
             names = "--clients-in-order",
             negatable = true,
-            description = "Let the client of w1 ask before that of w2. Default: on.")
+            description = "Submit writes in order, w1 before w2. Default: on.")
     private Boolean clientsInOrder;
 
     @Option(
@@ -146,7 +145,8 @@ final class BoundOptions {
     @Option(
             names = "--law-memory",
             negatable = true,
-            description = "Make what invariants remember part of a state; they cannot pass without it. Default: on.")
+            description = "Include the history tracked by invariants in each state. Invariants cannot pass without"
+                    + " it. Default: on.")
     private Boolean lawMemory;
 
     private String given(Bound bound) {

@@ -119,11 +119,12 @@ final class ExhaustiveAnswer {
 
     private String howShort(Exploration.Violation found) {
         if (found.inEnding()) {
-            return "It happened while the search ran on without faults, so it may exceed the bounds, and a shorter way may exist.";
+            return "It happened while the search continued without faults, so it may exceed the bounds, and a"
+                    + " shorter path may exist.";
         }
         return result.isShortest(found)
                 ? "No shorter schedule within these bounds breaks an invariant."
-                : "The search was stopped before it knew the shortest way.";
+                : "The search was stopped before it found the shortest path.";
     }
 
     private Optional<Watch.Reason> reason() {
@@ -199,7 +200,7 @@ final class ExhaustiveAnswer {
     private List<String> script(Exploration.Goal goal) {
         return goal.way()
                 .map(way -> Failure.script(
-                        "The shortest way to " + goal.name(),
+                        "The shortest path to " + goal.name(),
                         subject.name(),
                         subject.options(),
                         result.bounds().get(Bound.MEMBERS),

@@ -44,43 +44,47 @@ import picocli.CommandLine.Spec;
 /** Searches the schedules of a protocol for one that breaks a law. */
 @Command(
         name = "explore",
-        header = "Search every schedule of a small group for a broken invariant.",
+        header = "Search all schedules of a small cluster for invariant violations.",
         description = {
             "",
-            "Tries all orders of deliveries, losses, duplicates, timeouts, crashes, writes and reads within bounds. Invariants"
-                    + " must always hold, goals must be reachable, and from every state a new write must be possible (not checked with --writes 0)."
-                    + " Bounds count the events of one schedule.",
+            "Tries every ordering of message deliveries, losses, duplicates, timeouts, crashes, writes and reads"
+                    + " within the given bounds. Invariants must always hold, goals must be reachable, and a new"
+                    + " write must be possible from every state (not checked with --writes 0). Each bound limits"
+                    + " how often an event can occur in a single schedule.",
             "",
-            "Without bounds, the search chooses them: it begins with a write, a read and a crash, widens until its time is"
-                    + " up, and tries random and stress schedules in between. Any bound but --members and --spares, any"
-                    + " switch of the search but those of channels, and --goal make it search one world, in which the"
-                    + " other bounds have the protocol's defaults.",
+            "If you give no bounds, the search starts with one write, one read and one crash, and widens the bounds"
+                    + " until time runs out. In between, it tries random and stress schedules. Each set of bounds"
+                    + " is called a world. If you give a bound, a search flag or --goal, only one world is"
+                    + " searched, with the protocol's defaults for the remaining bounds. The exceptions are"
+                    + " --members, --spares, --ordered and --lossless, which do not turn widening off.",
             "",
-            "A violation is printed as the shortest script, which drydock play opens. Faults that need many steps are"
-                    + " found sooner with --random, which checks no goals.",
+            "For each violation, the shortest script that reproduces it is printed; you can open it with drydock"
+                    + " play. Bugs that take many steps to trigger are found faster with --random, which does not"
+                    + " check goals.",
             "",
-            "A library or a program needs --random: each schedule is then a small trial with random faults, and a violation is"
-                    + " printed as a scenario file."
+            "External libraries and programs require --random. Each schedule is then a short trial with random"
+                    + " faults, and a violation is printed as a scenario file."
         },
         exitCodeList = {
-            "0:no violation in the worlds that are complete, or in the random schedules tried",
-            "1:an invariant is broken, the protocol throws an exception or gets stuck, or a goal cannot be reached",
-            "3:undecided: the search is not complete, had nothing to check, or broke an invariant while clocks stood still",
-            "130:stopped by Ctrl-C (143: by SIGTERM); what was found is printed"
+            "0:no violation was found in any completed search or random schedule",
+            "1:an invariant was violated, the protocol threw an exception or got stuck, or a goal is unreachable",
+            "3:undecided: the search did not finish, had nothing to check, or found a violation only with frozen"
+                    + " clocks",
+            "130:stopped by Ctrl-C (143 for SIGTERM); results so far are printed"
         },
         footer = {
-            "  # the 288 states of two-phase commit",
+            "  # explore all 288 states of two-phase commit",
             "  drydock explore two-phase-commit",
-            "  # find a seeded mistake, and watch it happen",
+            "  # find a deliberately injected bug and step through it",
             "  drydock explore raft preVote=false mistake=votes-twice --save bug.txt",
             "  drydock play bug.txt",
-            "  # a protocol of your own, in ever larger worlds",
+            "  # check your own protocol with increasing bounds",
             "  drydock explore mine --plugin mine.jar --time 1m",
             "  # search again after each save",
             "  drydock explore mine --plugin Mine.java --watch",
-            "  # one world, with a crash at any moment",
+            "  # use fixed bounds, and allow a crash at any point",
             "  drydock explore mine --plugin mine.jar --crashes 1 --slow-disks",
-            "  # the shortest way to a state",
+            "  # find the shortest path to a state",
             "  drydock explore raft --goal 'n2 leader and n1 has w1'",
             "  # long schedules with every kind of fault",
             "  drydock explore raft --members 5 --random --time 1m",
@@ -94,30 +98,30 @@ public final class ExploreCommand implements Callable<Integer> {
             index = "0",
             paramLabel = "PROTOCOL",
             completionCandidates = Names.Searchable.class,
-            description = "A protocol, also of a plug-in, or the example two-phase-commit.")
+            description = "Name of a built-in or plug-in protocol, or the two-phase-commit example.")
     private String protocol;
 
     @Parameters(
             index = "1..*",
             paramLabel = "OPTION",
-            description = "Options of the protocol as in a script, such as preVote=false, mistake=NAME or laws=raft.")
+            description = "Protocol options in script syntax, such as preVote=false, mistake=NAME or laws=raft.")
     private List<String> options = new ArrayList<>();
 
     @Option(
             names = "--plugin",
             paramLabel = "JAR",
-            description = "Add the protocols of this jar, Java file, or folder of classes or sources; may be repeated.")
+            description = "Load protocols from this jar, Java file, or folder of classes or sources; may be repeated.")
     private List<Path> plugins = new ArrayList<>();
 
     @Option(
             names = ProgramProvider.CONSENT,
-            description = "Let the protocol program start the command of its option run, with your rights.")
+            description = "Allow the 'program' protocol to execute its run= command with your user's permissions.")
     private boolean allowsPrograms;
 
     @Option(
             names = GuestWorld.WORKLOAD,
             paramLabel = "KIND",
-            description = "For a library or a program: the kind of workload, such as broadcast. Default: lin-kv.")
+            description = "Workload to run against a library or program, such as broadcast. Default: lin-kv.")
     private String workload;
 
     @Mixin
@@ -127,7 +131,8 @@ public final class ExploreCommand implements Callable<Integer> {
             names = "--widen",
             negatable = true,
             description =
-                    "Keep the given bounds, and widen the others until the time is up. Default: on unless a bound is given.")
+                    "Keep the given bounds fixed and widen the others until time runs out. Default: on unless a"
+                            + " bound is given.")
     private Boolean widen;
 
     @Option(
@@ -138,24 +143,26 @@ public final class ExploreCommand implements Callable<Integer> {
 
     @Option(
             names = "--random",
-            description = "Try random schedules of any length instead. They have every kind of fault whose bound is not"
-                    + " set to 0.")
+            description = "Try random schedules of any length instead of searching exhaustively. All fault types are"
+                    + " enabled unless you set their bound to 0.")
     private boolean random;
 
     @Option(
             names = "--stress",
             description =
-                    "Try only stress schedules: long random ones, in which several clients keep the group busy during the faults. Takes the options of --random.")
+                    "Try only stress schedules, which are long random schedules with several clients sending"
+                            + " requests during the faults. Accepts the same options as --random.")
     private boolean stress;
 
-    @Option(names = "--seed", paramLabel = "N", description = "The seed of random schedules. Default: 1.")
+    @Option(names = "--seed", paramLabel = "N", description = "Seed for random schedules. Default: 1.")
     private Long seed;
 
     @Option(
             names = "--schedules",
             paramLabel = "N",
             description =
-                    "With --random or --stress: the number of schedules. Default: 20000 (500 for a library, 20 for a program), or as many as fit into --time.")
+                    "Number of schedules to try with --random or --stress. Default: 20000 (500 for a library, 20 for"
+                            + " a program), or as many as fit into --time.")
     private Long schedules;
 
     @Option(
@@ -163,34 +170,36 @@ public final class ExploreCommand implements Callable<Integer> {
             paramLabel = "DURATION",
             converter = DurationConverter.class,
             description =
-                    "Stop after this time, such as 30s or 1h. Default: none, but a search that widens takes about 30s, or 72s with more than three nodes.")
+                    "Time limit, such as 30s or 1h. By default, a search with fixed bounds has no limit, and a"
+                            + " widening search takes about 30s (72s with more than three nodes).")
     private Duration time;
 
     @Option(
             names = "--memory",
             paramLabel = "SIZE",
             converter = MemoryGauge.Size.class,
-            description = "Stop when the search needs this much memory, such as 500m or 4g. Default: the JVM's limit.")
+            description = "Memory limit for the search, such as 500m or 4g. Default: the JVM's limit.")
     private Long memory;
 
     @Option(
             names = "--jobs",
             paramLabel = "N",
             description =
-                    "Number of threads; affects only how far a search gets in its time. Default: one per processor.")
+                    "Number of threads; affects only the speed of the search. Default: one per CPU.")
     private int jobs = Runtime.getRuntime().availableProcessors();
 
     @Option(
             names = "--save",
             paramLabel = "FILE",
             description =
-                    "Write the script of the violation, or of the way to the first --goal, to this .txt file; for a library or a program, .yaml.")
+                    "Save a script that reproduces the violation, or reaches the first --goal, to this .txt file"
+                            + " (.yaml for a library or program).")
     private Path save;
 
     @Option(names = "--json", description = "Print the result as JSON.")
     private boolean json;
 
-    @Option(names = "--quiet", description = "Show no progress.")
+    @Option(names = "--quiet", description = "Do not show progress.")
     private boolean quiet;
 
     @Mixin

@@ -244,6 +244,6 @@ final class GuestAnswer {
                                 : " breaks the check " + verdict.name() + ".")
                         + story().map(found -> " " + found.claim()).orElse(""))
                 .orElseGet(() -> gap().map(why -> why + ". ").orElse("") + "No violation in " + tried()
-                        + (gap().isEmpty() ? ". That is no proof: others may have one." : "."));
+                        + (gap().isEmpty() ? ". This is not a proof: other schedules may fail." : "."));
     }
 }

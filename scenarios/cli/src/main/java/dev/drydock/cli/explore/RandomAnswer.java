@@ -204,6 +204,6 @@ record RandomAnswer(Subject<?, ?, ?> subject, Sampling.Result result, long wante
                 .or(() -> tried().gap(hasClients()).map(found -> words(found, tried())));
         String more = tried().stillFindsStates() ? ", and new states were still turning up." : ".";
         return gap.map(why -> why + ". ").orElse("") + "No violation in " + schedules()
-                + (gap.isEmpty() ? ". That is no proof: others may have one" + more : ".");
+                + (gap.isEmpty() ? ". This is not a proof: other schedules may fail" + more : ".");
     }
 }

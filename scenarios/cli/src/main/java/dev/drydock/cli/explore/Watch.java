@@ -69,7 +69,7 @@ final class Watch {
     /** Says what ended the search, and what would let it go further. */
     String words(Reason why) {
         return switch (why) {
-            case TIME -> "the time is up";
+            case TIME -> "time ran out";
             case INTERRUPTED -> "it was interrupted";
             case MEMORY ->
                 memory.isAllThereIs()

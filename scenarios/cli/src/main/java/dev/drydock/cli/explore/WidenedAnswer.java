@@ -78,7 +78,7 @@ record WidenedAnswer(Subject<?, ?, ?> subject, Widened result, Duration time, Wa
                 .flatMap(failure -> StoryBounds.of(failure, subject.bounds()))
                 .filter(story -> story.get(Bound.RETRIES) > 0)
                 .ifPresent(story -> advice.addAll(List.of(
-                        "In this counterexample a client repeats a request. To search on without that:",
+                        "In this counterexample a client repeats a request. To search without retries:",
                         "  " + commands().group("--widen", "--retries", "0"))));
         int members = subject.bounds().get(Bound.MEMBERS);
         result.failure()
@@ -225,7 +225,7 @@ record WidenedAnswer(Subject<?, ?, ?> subject, Widened result, Duration time, Wa
         if (reason() == Watch.Reason.TIME) {
             advice.add("To go further, give it more time, such as --time " + Math.max(2, 4 * time.toMinutes()) + "m.");
             if (!result.stress().isEmpty()) {
-                advice.add("A bug that needs a larger mixture is found soonest by more stress schedules:");
+                advice.add("More stress schedules are the fastest way to find bugs that need more faults:");
                 advice.add("  "
                         + commands()
                                 .group(

@@ -43,7 +43,8 @@ public record GivenPrograms(GivenScenario given, Protocols protocols, List<Progr
         } else if (!all.isEmpty() && given.run().isPresent()) {
             Console.note(
                     command,
-                    "A run keeps no copy of its program. If you have changed it since, the player shows another trial.");
+                    "Runs do not store a copy of the program. If you have changed it since, the player shows a"
+                            + " different trial.");
         }
     }
 }

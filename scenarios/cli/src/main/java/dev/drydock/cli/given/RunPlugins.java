@@ -62,7 +62,7 @@ public record RunPlugins(GivenRun run) {
                 stored.isEmpty()
                         ? made
                                 + ", of which its folder has no copy; earlier versions kept none. Give it with --plugin JAR"
-                        : made + ". This command loads no code from a folder unasked; if you trust it, add"
+                        : made + ". This command does not load code from a folder automatically; if you trust it, add"
                                 + ScenarioOptions.pluginWords(stored.stream()
                                         .map(run.inputs()::copyOf)
                                         .toList()));

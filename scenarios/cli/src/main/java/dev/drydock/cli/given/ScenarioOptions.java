@@ -34,25 +34,26 @@ public final class ScenarioOptions {
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description = "Override a setting of the scenario, such as nodes.raft.preVote=false; may be repeated.")
+            description = "Override a scenario setting, such as nodes.raft.preVote=false; may be repeated.")
     private List<String> settings = new ArrayList<>();
 
     @Option(
             names = "--plugin",
             paramLabel = "JAR",
             description =
-                    "Add the protocols, policies and other providers of this jar, Java file, or folder of jars, classes or sources; may be repeated.")
+                    "Load protocols, policies and other providers from a jar, a Java file, or a folder of jars,"
+                            + " classes or sources; may be repeated.")
     private List<Path> plugins = new ArrayList<>();
 
     @Option(
             names = "--model",
             paramLabel = "FILE",
-            description = "Apply a model file written by drydock calibrate; overrides the scenario's.")
+            description = "Use a model file written by drydock calibrate instead of the scenario's model.")
     private Path model;
 
     @Option(
             names = ProgramProvider.CONSENT,
-            description = "Let the scenario start the program that it names in nodes.program, with your rights.")
+            description = "Allow the scenario to run the program in nodes.program with your user's permissions.")
     private boolean allowsPrograms;
 
     /** Command-line words that change the scenario. */

@@ -50,33 +50,34 @@ import picocli.CommandLine.Spec;
 /** Gives points to the code of one student, or of each in a folder. */
 @Command(
         name = "grade",
-        header = "Give points to a student's code, and explain each lost one.",
+        header = "Grade a student's code and explain every deduction.",
         description = {
             "",
-            "Builds the submission and runs the checks of a file of points. Checks are bounded by steps, not by seconds,"
-                    + " so every run gives the same points. A lost check shows its rule, a short script, and the command"
-                    + " that plays it.",
+            "Builds the submission and runs the checks in a rubric. Checks are limited by step count rather than"
+                    + " time, so every run gives the same score. For each failed check, the output shows the"
+                    + " rule, a short script that reproduces the failure, and the command to replay it.",
             "",
-            "The code runs in a child JVM, so a loop, a full heap or System.exit costs only that check. It still has your"
-                    + " rights. That is no defence against an attacker; a container is."
+            "The code runs in a child JVM, so an infinite loop, running out of memory or calling System.exit fails"
+                    + " only the current check. The code still runs with your user's permissions. Use a container"
+                    + " to protect against malicious submissions."
         },
         exitCodeList = {
-            "0:all points were earned; optional parts do not count",
-            "1:a point was lost, or the submission does not build",
+            "0:full score on all required parts",
+            "1:points were deducted, or the submission does not build",
             "3:there is no Java compiler, or the results cannot be written",
-            "130:stopped by Ctrl-C (143: by SIGTERM); finished checks are kept"
+            "130:stopped by Ctrl-C (143 for SIGTERM); finished checks are kept"
         },
         footer = {
-            "  # start the Raft lab, and grade it",
+            "  # create the Raft lab and grade it",
             "  drydock new lab raft",
             "  drydock grade raft",
             "  # grade again after each save",
             "  drydock grade raft --watch",
-            "  # one check in full",
+            "  # show the full output of one check",
             "  drydock grade raft --only 1.2",
-            "  # a folder for each student, with your own points and seed",
+            "  # grade a whole class with your own rubric and seed",
             "  drydock grade class --each --points raft/points.yaml --seed 582037164410",
-            "  # the zip for Gradescope",
+            "  # build a Gradescope autograder",
             "  drydock grade raft --autograder autograder.zip --seed 582037164410"
         })
 public final class GradeCommand implements Callable<Integer> {
@@ -84,43 +85,45 @@ public final class GradeCommand implements Callable<Integer> {
             index = "0",
             arity = "0..1",
             paramLabel = "FOLDER",
-            description = "A student's folder; with --each, the folder or zip of all. Default: the current folder.")
+            description = "Folder with the student's submission or, with --each, a folder or zip of all submissions."
+                    + " Default: the current folder.")
     private Path folder = Path.of(".");
 
-    @Option(names = "--points", paramLabel = "FILE", description = "The file of points. Default: FOLDER/points.yaml.")
+    @Option(names = "--points", paramLabel = "FILE", description = "Rubric file. Default: FOLDER/points.yaml.")
     private Path pointsFile;
 
     @Option(
             names = "--only",
             paramLabel = "CHECK",
-            description = "Run only this part or check, such as 2 or 2.3, and what it needs; may be repeated.")
+            description = "Run only this part or check, such as 2 or 2.3, and its prerequisites; may be repeated.")
     private List<String> only = new ArrayList<>();
 
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "The teacher's hidden seed of random schedules and trials.")
+            description = "Seed for random schedules and trials, which instructors can keep secret.")
     private Long seed;
 
     @Option(
             names = "--each",
-            description = "Grade a class: an export of Canvas, Moodle or Blackboard, or a folder, zip or source file"
-                    + " for each student. Needs --points.")
+            description = "Grade a whole class. Accepts a Canvas, Moodle or Blackboard export, or one folder, zip or"
+                    + " source file per student. Requires --points.")
     private boolean each;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Where classes, failing scripts and reports go. Default: FOLDER/build; with --each, graded.")
+            description = "Output folder for compiled classes, failing scripts and reports. Default: FOLDER/build,"
+                    + " or 'graded' with --each.")
     private Path out;
 
-    @Option(names = ProgramProvider.CONSENT, description = "Build and start the students' programs, with your rights.")
+    @Option(names = ProgramProvider.CONSENT, description = "Allow students' programs to be built and run with your user's permissions.")
     private boolean allowsPrograms;
 
-    @Option(names = "--json", description = "Print the points as JSON.")
+    @Option(names = "--json", description = "Print the scores as JSON.")
     private boolean json;
 
-    @Option(names = "--csv", paramLabel = "FILE", description = "Also write the points as CSV, a row for each student.")
+    @Option(names = "--csv", paramLabel = "FILE", description = "Also write the scores as CSV, one row per student.")
     private Path csv;
 
     @Mixin
@@ -129,16 +132,16 @@ public final class GradeCommand implements Callable<Integer> {
     @Option(
             names = "--gradescope",
             paramLabel = "FILE",
-            description = "Also write the points of one student as Gradescope's results.json.")
+            description = "Also write a single student's score in Gradescope's results.json format.")
     private Path gradescope;
 
     @Option(
             names = "--autograder",
             paramLabel = "ZIP",
-            description = "Grade nothing, but write the zip that makes Gradescope grade with this file of points.")
+            description = "Write a Gradescope autograder zip for this rubric instead of grading.")
     private Path autograder;
 
-    @Option(names = "--quiet", description = "Show no progress.")
+    @Option(names = "--quiet", description = "Do not show progress.")
     private boolean quiet;
 
     @Mixin
@@ -162,7 +165,7 @@ public final class GradeCommand implements Callable<Integer> {
         return watch.repeat(pass -> grade(readWatched(file, pass), Optional.of(pass)));
     }
 
-    /** Reads the file of points, and watches it, the files of its checks, and the sources. */
+    /** Reads the rubric, and watches it, the files of its checks, and the sources. */
     private Points readWatched(Path file, Pass pass) {
         pass.reads(file);
         Points points = Review.read(file, named -> pass.reads(named, any -> false));
@@ -186,7 +189,7 @@ public final class GradeCommand implements Callable<Integer> {
     private int grade(Points points, Optional<Pass> pass) {
         if (!points.programs().isEmpty() && !allowsPrograms) {
             throw new InputException(points.file() + " builds and starts the programs that students hand in, with"
-                    + " your rights; to allow that, add " + ProgramProvider.CONSENT);
+                    + " your permissions; to allow that, add " + ProgramProvider.CONSENT);
         } else if (autograder != null) {
             OutputFile.of(OutputKind.AUTOGRADER, autograder, spec.commandLine())
                     .write(Autograder.of(points, Optional.ofNullable(seed), allowsPrograms));
@@ -241,7 +244,7 @@ public final class GradeCommand implements Callable<Integer> {
                             : "there is no folder " + (each ? "or zip " : "") + folder);
         } else if (each && pointsFile == null) {
             throw new InputException(
-                    "--each needs --points with your own file of points, because a student can change a copy");
+                    "--each needs --points with your own rubric, because a student can change a copy");
         } else if (each && gradescope != null) {
             throw new InputException("--gradescope writes the points of one student; with --each, use --csv");
         } else if (gradescope != null && !gradescope.toString().endsWith(".json")) {
@@ -261,7 +264,7 @@ public final class GradeCommand implements Callable<Integer> {
         if (pointsFile == null && !Files.exists(own)) {
             throw new InputException("there is no " + Points.FILE + " in "
                     + (folder.toString().equals(".") ? "this folder" : folder)
-                    + ". Name the folder of a lab, such as drydock new lab raft writes, or add --points FILE");
+                    + ". Give a lab folder (drydock new lab raft creates one), or add --points FILE");
         }
         return pointsFile == null ? own : Files.isDirectory(pointsFile) ? pointsFile.resolve(Points.FILE) : pointsFile;
     }

@@ -32,7 +32,7 @@ public final class JunitOption {
     @Option(
             names = NAME,
             paramLabel = "FILE",
-            description = "Also write the results as JUnit XML, which CI systems show as tests.")
+            description = "Also write the results as JUnit XML for CI systems.")
     private Path file;
 
     @Spec(Spec.Target.MIXEE)

@@ -48,11 +48,12 @@ import picocli.CommandLine.Spec;
         header = "Fit a model to the measurements of a live run.",
         description = {
             "",
-            "Fits distributions to the measured times of disk syncs, node steps, container starts, network"
-                    + " messages and requests, and writes a model file. Scenarios use it through the key model, or through"
-                    + " the option --model.",
+            "Fits distributions to the measured times of disk syncs, node steps, container starts, network messages"
+                    + " and requests, and writes a model file. To use the file, set 'model' in a scenario or pass"
+                    + " --model.",
             "",
-            "From a sweep over two or more loads, it fits what a group's work costs, also for a real etcd or ZooKeeper."
+            "If the run sweeps two or more load levels, the group's processing costs are fitted too. This also works"
+                    + " for a real etcd or ZooKeeper."
         },
         exitCodeList = {Exit.SUCCESS},
         footer = {
@@ -60,7 +61,7 @@ import picocli.CommandLine.Spec;
             "  drydock run raft-leader-kill --model model.yaml"
         })
 public final class CalibrateCommand implements Callable<Integer>, StopsImmediately {
-    @Parameters(paramLabel = "RECORD", description = "Folder of a live run.")
+    @Parameters(paramLabel = "RECORD", description = "Folder containing the live run.")
     private Path record;
 
     @Option(names = "--out", paramLabel = "FILE", description = "Where to write the model. Default: standard output.")

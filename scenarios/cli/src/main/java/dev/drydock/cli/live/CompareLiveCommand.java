@@ -55,22 +55,22 @@ import picocli.CommandLine.Spec;
 /** Compares a live run with its simulation again. */
 @Command(
         name = "compare-live",
-        header = "Compare a finished live run with its simulation again.",
+        header = "Repeat the comparison between a live run and its simulation.",
         description = {
             "",
-            "Repeats the comparison of drydock live from the stored records, for example with other"
-                    + " tolerances, and rewrites comparison.json and the report."
+            "Uses the results stored by drydock live to regenerate comparison.json and the report, for example with"
+                    + " different tolerances."
         },
         exitCodeList = {Exit.SUCCESS, "1:a measure is outside its tolerance, or the runs are not comparable"},
         footer = {
             "  drydock compare-live runs/raft-leader-kill-live",
-            "  # with other tolerances",
+            "  # use a different tolerance",
             "  drydock compare-live runs/my-live --tolerance p99=50%%",
-            "  # with another simulated run",
+            "  # compare against a different simulated run",
             "  drydock compare-live runs/calibrated-live --simulated runs/calibrated"
         })
 public final class CompareLiveCommand implements Callable<Integer>, StopsImmediately {
-    @Parameters(paramLabel = "RECORD", description = "Folder of a live run.")
+    @Parameters(paramLabel = "RECORD", description = "Folder containing the live run.")
     private Path record;
 
     @Option(
@@ -82,7 +82,7 @@ public final class CompareLiveCommand implements Callable<Integer>, StopsImmedia
     @Option(
             names = "--tolerance",
             paramLabel = "NAME=SHARE",
-            description = "Maximum difference for one measure, or for all whose name ends like this, such as"
+            description = "Allowed difference for one measure, or for all measures with this suffix, such as"
                     + " write.p99=20%%, p99=50%% or leaderless=10%%; may be repeated.")
     private Map<String, String> tolerances = new LinkedHashMap<>();
 

@@ -29,7 +29,7 @@ final class FleetOptions {
             names = "--fleet",
             paramLabel = "KIND",
             defaultValue = "docker",
-            description = "Where processes run: ${COMPLETION-CANDIDATES}. With local they run directly on this"
+            description = "Where processes run: ${COMPLETION-CANDIDATES}. With 'local', they run directly on this"
                     + " machine, without resource limits, and cannot be disconnected from the network. Default:"
                     + " ${DEFAULT-VALUE}.")
     private Kind kind;
@@ -37,21 +37,20 @@ final class FleetOptions {
     @Option(
             names = "--base",
             paramLabel = "IMAGE",
-            description = "Base image with Java 21 or newer, which the Docker engine must already have. Default:"
-                    + " built from this machine's Java.")
+            description = "Base image with Java 21 or newer. It must already be available to the Docker engine."
+                    + " Default: an image built from the local Java installation.")
     private String base;
 
     @Option(
             names = "--cpus",
             paramLabel = "N",
-            description = "CPU limit of each container in cores, 0 for no limit; overrides the scenario's.")
+            description = "CPU limit per container in cores, or 0 for no limit; overrides the scenario setting.")
     private Double processors;
 
     @Option(
             names = "--memory",
             paramLabel = "MIB",
-            description = "Memory limit of each container in MiB, half of it for the Java heap; overrides the"
-                    + " scenario's.")
+            description = "Memory limit per container in MiB; overrides the scenario setting. Half goes to the Java heap.")
     private Integer memoryMebibytes;
 
     boolean isDocker() {

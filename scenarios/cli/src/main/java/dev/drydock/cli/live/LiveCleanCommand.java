@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
 /** Removes leftovers of live runs from the Docker engine and from the temporary folder. */
 @Command(
         name = "clean",
-        header = "Remove leftovers of interrupted live runs.",
+        header = "Remove resources left behind by interrupted live runs.",
         description = {
             "",
             "Removes the containers, volumes, networks and temporary folders of runs whose drydock process has"
@@ -27,15 +27,15 @@ import picocli.CommandLine.Spec;
         },
         exitCodeList = {Exit.SUCCESS, "1:a run was skipped because it is in use"},
         footer = {
-            "  # all leftovers of killed runs",
+            "  # clean up after all killed runs",
             "  drydock live clean",
-            "  # one run",
+            "  # clean up one run",
             "  drydock live clean d-3f9c21",
-            "  # images too; the next run rebuilds them",
+            "  # also remove images; the next run rebuilds them",
             "  drydock live clean --all"
         })
 final class LiveCleanCommand implements Callable<Integer> {
-    @Parameters(arity = "0..1", paramLabel = "RUN", description = "Run to remove. Default: all leftovers.")
+    @Parameters(arity = "0..1", paramLabel = "RUN", description = "Run to remove. Default: all interrupted runs.")
     private String run;
 
     @Option(names = "--all", description = "Also remove images; the next run rebuilds them.")

@@ -40,9 +40,9 @@ import picocli.CommandLine.Spec;
         header = "Run a scenario in real containers and compare it with the simulation.",
         description = {
             "",
-            "Runs the same file as drydock run, but with real processes, sockets and disks in Docker"
-                    + " containers, the same load and real kills. Then simulates it and shows for each measure whether"
-                    + " the simulation was close enough."
+            "Runs the same scenario file and load as drydock run, but in Docker containers with real processes,"
+                    + " sockets, disks and crashes. It then simulates the scenario and shows whether each measure"
+                    + " is within tolerance."
         },
         subcommands = LiveCleanCommand.class,
         customSynopsis = {"drydock live [OPTIONS] SCENARIO", "       drydock live clean [OPTIONS] [RUN]"},
@@ -53,7 +53,7 @@ import picocli.CommandLine.Spec;
             "  drydock live my.yaml --trials 5 --no-compare",
             "  # plain processes on this machine, without Docker",
             "  drydock live my.yaml --fleet local",
-            "  # remove leftovers of interrupted runs",
+            "  # clean up after interrupted runs",
             "  drydock live clean"
         })
 public final class LiveCommand implements Callable<Integer> {
@@ -65,10 +65,10 @@ public final class LiveCommand implements Callable<Integer> {
             paramLabel = "SCENARIO",
             completionCandidates = Names.Scenarios.class,
             arity = "0..1",
-            description = "Scenario file, name of a ready-made scenario, or folder of a run.")
+            description = "Scenario file, name of a ready-made scenario, or run folder.")
     private String file;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Random seed; overrides the scenario's.")
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed; overrides the scenario's seed.")
     private Long seed;
 
     @Mixin
@@ -77,8 +77,8 @@ public final class LiveCommand implements Callable<Integer> {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Folder for the record and the report. Default: runs/live-SCENARIO-SEED, plus any"
-                    + " changed settings; runs/latest links to the newest.")
+            description = "Output folder for the results and report. Default: runs/live-SCENARIO-SEED, plus any"
+                    + " changed settings; runs/latest links to the most recent run.")
     private Path out;
 
     @Mixin

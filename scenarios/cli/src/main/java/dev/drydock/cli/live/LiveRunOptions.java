@@ -35,13 +35,13 @@ final class LiveRunOptions {
             negatable = true,
             defaultValue = "true",
             fallbackValue = "true",
-            description = "Also simulate, and compare (default).")
+            description = "Also run the simulation and compare the results (default).")
     boolean compare;
 
     @Option(
             names = "--simulated-trials",
             paramLabel = "N",
-            description = "Number of simulated trials. Default: the scenario's, but from 8 to 20.")
+            description = "Number of simulated trials. Default: the scenario's trial count, clamped to between 8 and 20.")
     Integer simulatedTrials;
 
     @Mixin
@@ -51,20 +51,20 @@ final class LiveRunOptions {
             names = "--system",
             paramLabel = "NAME",
             description = "Run a real system in place of Drydock's own code: etcd or zookeeper for a group, nginx or"
-                    + " haproxy for a service, or one of a plug-in.")
+                    + " haproxy for a service, or a system from a plug-in.")
     private String system;
 
     @Option(
             names = "--image",
             paramLabel = "IMAGE",
-            description = "Image that has the program of --system, which the Docker engine must already have. Default:"
-                    + " made from the program on this machine.")
+            description = "Docker image for --system. It must already be available to the Docker engine. Default: an"
+                    + " image built from the locally installed program.")
     private String image;
 
     @Option(
             names = "--system-option",
             paramLabel = "KEY=VALUE",
-            description = "Option of the real system, such as reads=serializable for etcd; repeatable.")
+            description = "Option to pass to the real system, such as reads=serializable for etcd; may be repeated.")
     private Map<String, String> systemOptions = new TreeMap<>();
 
     @Option(names = "--plain", description = "Turn off authentication between nodes.")

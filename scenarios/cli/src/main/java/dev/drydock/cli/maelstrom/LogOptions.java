@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 
 /** Maelstrom's options that print what happens during a test. */
 final class LogOptions {
-    @Option(names = "--log-stderr", description = "Print what the nodes wrote to standard error, with its time.")
+    @Option(names = "--log-stderr", description = "Print the nodes' standard error output, with timestamps.")
     boolean errors;
 
     @Option(names = "--log-net-send", description = "Print each message as it is sent.")

@@ -14,7 +14,7 @@ import picocli.CommandLine.Unmatched;
 /** Says what takes the place of Maelstrom's web server. */
 @Command(
         name = "serve",
-        header = "Say where the results are; they need no server.",
+        header = "Show where to find the results (no server is needed).",
         exitCodeList = {Statuses.INVALID_HELP},
         footer = {"  drydock maelstrom serve"})
 final class ServeCommand implements Callable<Integer>, OwnStatuses {

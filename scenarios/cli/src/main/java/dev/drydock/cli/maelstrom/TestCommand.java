@@ -25,15 +25,15 @@ import picocli.CommandLine.Spec;
         header = "Run a Maelstrom test in virtual time.",
         description = {
             "",
-            "Takes Maelstrom's options and has its exit statuses. It writes a scenario file, and runs that like"
-                    + " drydock run. The same seed repeats every message. Options of Maelstrom that have no effect"
-                    + " here are accepted, and named."
+            "Accepts the same options and returns the same exit statuses as Maelstrom. The test is saved as a"
+                    + " scenario file and then run as with drydock run. The same seed always produces the same"
+                    + " messages. Maelstrom options that have no effect here are accepted with a notice."
         },
         exitCodeList = {
             "0:the test passed",
-            "1:the test failed, or a node crashed or broke the protocol",
+            "1:the test failed, or a node crashed or violated the protocol",
             "2:undecided: nothing failed, but too little was checked",
-            "130:stopped by Ctrl-C (143: by SIGTERM)",
+            "130:stopped by Ctrl-C (143 for SIGTERM)",
             Statuses.INVALID_HELP,
             Statuses.ERROR_HELP
         },
@@ -59,20 +59,20 @@ final class TestCommand implements Callable<Integer>, OwnStatuses {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Folder for the run; the scenario is written beside it. Default: one in runs.")
+            description = "Output folder; the scenario file is written next to it. Default: a folder under runs/.")
     private Path out;
 
-    @Option(names = "--jobs", paramLabel = "N", description = "Trials in parallel. Default: one per processor.")
+    @Option(names = "--jobs", paramLabel = "N", description = "Number of trials to run in parallel. Default: one per CPU.")
     private Integer jobs;
 
-    @Option(names = "--no-report", description = "Write no report.html and no figures.")
+    @Option(names = "--no-report", description = "Do not generate report.html or figures.")
     private boolean withoutReport;
 
     @Option(
             names = "--story-time",
             paramLabel = "TIME",
             description =
-                    "Time limit for reducing a failure to a counterexample; 0s for no counterexample. Default: 30s.")
+                    "Time limit for reducing a failure to a counterexample; 0s skips this step. Default: 30s.")
     private String storyTime = "30s";
 
     @Spec

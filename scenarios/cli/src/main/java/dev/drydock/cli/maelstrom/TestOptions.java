@@ -51,39 +51,39 @@ final class TestOptions {
             names = {"-w", "--workload"},
             paramLabel = "NAME",
             completionCandidates = Workloads.class,
-            description = "echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, kafka, txn-list-append or"
-                    + " txn-rw-register. Default: lin-kv.")
+            description = "Workload to run: echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv,"
+                    + " kafka, txn-list-append or txn-rw-register. Default: lin-kv.")
     private String workload = WorkloadKind.LIN_KV.word();
 
     @Option(
             names = "--bin",
             paramLabel = "FILE",
-            description = "The program of a node; required. It runs with all your rights.")
+            description = "Executable to run for each node (required). It runs with your user's permissions.")
     Path bin;
 
-    @Parameters(paramLabel = "ARGUMENT", description = "Passed to the program; put -- before any that begin with -.")
+    @Parameters(paramLabel = "ARGUMENT", description = "Arguments for the program. Put -- before them if any start with a dash.")
     List<String> arguments = new ArrayList<>();
 
-    @Option(names = "--node-count", paramLabel = "N", description = "Number of nodes, from n0. Default: n1 to n5.")
+    @Option(names = "--node-count", paramLabel = "N", description = "Number of nodes, numbered from n0. Default: five nodes, n1 to n5.")
     Integer nodeCount;
 
     @Option(
             names = {"--nodes", "--node", "-n"},
             paramLabel = "NAME",
             split = ",",
-            description = "The nodes by name, such as n1,n2,n3.")
+            description = "Node names, such as n1,n2,n3.")
     private List<String> nodes = new ArrayList<>();
 
-    @Option(names = "--time-limit", paramLabel = "SECONDS", description = "Simulated time under load. Default: 60.")
+    @Option(names = "--time-limit", paramLabel = "SECONDS", description = "How long to apply load, in simulated seconds. Default: 60.")
     double timeLimit = 60;
 
-    @Option(names = "--rate", paramLabel = "N", description = "Requests per second, of all clients. Default: 5.")
+    @Option(names = "--rate", paramLabel = "N", description = "Requests per second across all clients. Default: 5.")
     double rate = 5;
 
     @Option(
             names = "--concurrency",
             paramLabel = "N",
-            description = "Number of clients; 2n is two for each node. Default: 1n; 2n for lin-kv.")
+            description = "Number of clients; 2n means two per node. Default: 1n, or 2n for lin-kv.")
     private String concurrency;
 
     @Option(names = "--latency", paramLabel = "MILLIS", description = "Mean latency between nodes. Default: 0.")
@@ -92,7 +92,7 @@ final class TestOptions {
     @Option(
             names = "--latency-dist",
             paramLabel = "NAME",
-            description = "constant, uniform or exponential. Default: constant.")
+            description = "Latency distribution: constant, uniform or exponential. Default: constant.")
     Spread spread = Spread.CONSTANT;
 
     @Option(
@@ -100,25 +100,25 @@ final class TestOptions {
             paramLabel = "FAULT",
             split = "\\s*,\\s*",
             splitSynopsisLabel = ",",
-            description = "Faults: partition, kill or pause. Default: none.")
+            description = "Faults to inject: partition, kill or pause. Default: none.")
     List<Nemesis> nemeses = new ArrayList<>();
 
     @Option(
             names = "--nemesis-interval",
             paramLabel = "SECONDS",
-            description = "Mean length of a fault, and of the time until the next. Default: 10.")
+            description = "Mean duration of each fault and of the gap between faults. Default: 10.")
     double interval = 10;
 
     @Option(
             names = "--topology",
             paramLabel = "NAME",
-            description = "Neighbours for broadcast: grid, line, total, tree2, tree3 or tree4. Default: grid.")
+            description = "Topology for the broadcast workload: grid, line, total, tree2, tree3 or tree4. Default: grid.")
     Topology topology = Topology.GRID;
 
     @Option(
             names = "--availability",
             paramLabel = "SHARE",
-            description = "Share of the requests that must succeed: 0 to 1, or total. Default: any.")
+            description = "Fraction of requests that must succeed: 0 to 1, or 'total'. Default: no minimum.")
     private String availability;
 
     @Option(
@@ -130,13 +130,13 @@ final class TestOptions {
     @Option(
             names = "--max-writes-per-key",
             paramLabel = "N",
-            description = "Writes after which kafka and transactions replace a key. Default: 16.")
+            description = "Number of writes before a key is retired, in kafka and transaction workloads. Default: 16.")
     int writesPerKey = WorkloadSpec.WRITES_PER_KEY;
 
     @Option(
             names = "--max-txn-length",
             paramLabel = "N",
-            description = "The most reads and writes in one transaction. Default: 4.")
+            description = "Maximum number of reads and writes per transaction. Default: 4.")
     int transactionLength = WorkloadSpec.TRANSACTION_LENGTH;
 
     @Option(
@@ -144,27 +144,27 @@ final class TestOptions {
             paramLabel = "LEVEL",
             split = "\\s*,\\s*",
             splitSynopsisLabel = ",",
-            description = "What transactions must keep, such as read-uncommitted, read-committed, snapshot-isolation or"
-                    + " serializable. Default: strict-serializable.")
+            description = "Consistency models that transactions must satisfy, such as read-uncommitted,"
+                    + " read-committed, snapshot-isolation or serializable. Default: strict-serializable.")
     private List<String> models = new ArrayList<>();
 
     @Option(
             names = "--test-count",
             paramLabel = "N",
-            description = "Number of trials, each with other timing and faults. Default: 1.")
+            description = "Number of trials, each with different timing and faults. Default: 1.")
     int testCount = 1;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Random seed; the same one repeats a test. Default: 1.")
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed; reuse it to reproduce a test. Default: 1.")
     long seed = 1;
 
     @Option(
             names = "--run-once",
-            description = "Skip the second run of trial 1, which checks that the seed repeats it.")
+            description = "Skip the determinism check, which runs trial 1 a second time.")
     boolean once;
 
     @Option(
             names = "--real-time",
-            description = "Run by the wall clock, as Maelstrom does. No seed repeats such a test.")
+            description = "Run in real time, as Maelstrom does. Such tests cannot be reproduced from a seed.")
     boolean realTime;
 
     /** @throws InputException if a value is invalid */

@@ -150,7 +150,7 @@ record TestText(TestOptions test, RunRecord run, TextStyle style) {
             case ECHO -> "every text came back unchanged";
             case UNIQUE_IDS -> "no id was a duplicate";
             case BROADCAST, G_SET -> "every acknowledged value reached every node";
-            case G_COUNTER, PN_COUNTER -> "every node ended with a sum that fits";
+            case G_COUNTER, PN_COUNTER -> "every node ended with a valid sum";
             case KAFKA -> "every log kept its messages, in order and without gaps,";
             case TXN_LIST_APPEND, TXN_RW_REGISTER ->
                 "nothing contradicted " + test.consistency().word();

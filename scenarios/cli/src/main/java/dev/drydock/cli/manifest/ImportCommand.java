@@ -30,70 +30,72 @@ import picocli.CommandLine.Spec;
 /** Shows how the files of a user are interpreted, and writes a scenario from them. */
 @Command(
         name = "import",
-        header = "Make a scenario from proxy settings, traces, Compose files or manifests.",
+        header = "Create a scenario from proxy configs, traces, Compose files or manifests.",
         description = {
             "",
-            "Reads configurations of HAProxy, nginx and Envoy, traces (JSON of OTLP or Jaeger), histograms and logs;"
-                    + " or else Compose files, Swarm stacks or Kubernetes manifests. Lists what the simulator uses, guesses"
-                    + " and ignores. Several Compose files are merged, as with 'docker compose -f a -f b'."
+            "Reads HAProxy, nginx and Envoy configurations, traces (OTLP or Jaeger JSON), histograms and logs."
+                    + " Alternatively, reads Compose files, Swarm stacks or Kubernetes manifests. The output"
+                    + " lists which settings were used, guessed or ignored. Multiple Compose files are merged, as"
+                    + " with 'docker compose -f a -f b'."
         },
         exitCodeList = {Exit.SUCCESS},
         footer = {
             "  drydock import haproxy.cfg traces.json --sampling 1%% --scenario shop.yaml",
             "  drydock import nginx.conf latency.prom --rate 200/s --set servers.cores=8",
             "  drydock import docker-compose.yml",
-            "  # merged files, a profile and a variable",
+            "  # merge two files, enable a profile and set a variable",
             "  drydock import compose.yaml prod.yaml --profile metrics --env TAG=1.2",
-            "  # write a scenario that runs the files",
+            "  # create a scenario from Kubernetes manifests",
             "  drydock import k8s/*.yaml --scenario shop.yaml"
         })
 public final class ImportCommand implements Callable<Integer> {
-    @Parameters(arity = "1..*", paramLabel = "FILE", description = "Files that belong together.")
+    @Parameters(arity = "1..*", paramLabel = "FILE", description = "Files to import together.")
     private List<Path> files = new ArrayList<>();
 
     @Mixin
     private ManifestOptions compose;
 
-    @Option(names = "--scenario", paramLabel = "OUT.yaml", description = "Write a scenario that runs at once.")
+    @Option(names = "--scenario", paramLabel = "OUT.yaml", description = "Write a ready-to-run scenario to this file.")
     private Path scenario;
 
     @Option(
             names = "--sampling",
             paramLabel = "SHARE",
-            description = "Share of the requests that were traced, such as 1%%.")
+            description = "Percentage of requests that were traced, such as 1%%.")
     private String sampling;
 
     @Option(
             names = "--rate",
             paramLabel = "[SERVICE=]N/s",
-            description = "Requests from outside while the latency was measured; may be repeated.")
+            description = "Incoming request rate at the time the latency was measured; may be repeated.")
     private List<String> rates = new ArrayList<>();
 
     @Option(
             names = "--unit",
             paramLabel = "UNIT",
             completionCandidates = Units.class,
-            description = "Unit of latencies in files that give none: s, ms, us or ns.")
+            description = "Latency unit for files that do not specify one: s, ms, us or ns.")
     private String unit;
 
     @Option(
             names = "--join",
             paramLabel = "SERVICE=NAME",
             description =
-                    "The traced service, or the file of latencies, that belongs to a service; may be repeated. Default: by similar names.")
+                    "Map a service to its name in the traces, or to its latency file; may be repeated. By default,"
+                            + " similar names are matched.")
     private List<String> joins = new ArrayList<>();
 
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description = "A fact to use instead of a guess, such as api.servers.cores=8; may be repeated.")
+            description = "Override a guessed value, such as api.servers.cores=8; may be repeated.")
     private List<String> settings = new ArrayList<>();
 
     @Option(
             names = "--only",
             paramLabel = "SERVICE",
             split = ",",
-            description = "Keep only these services, and those that calls connect them with.")
+            description = "Import only these services and any connected to them by calls.")
     private List<String> only = new ArrayList<>();
 
     @Option(names = "--json", description = "Print the result as JSON.")

@@ -34,9 +34,9 @@ import picocli.CommandLine.Spec;
         header = "Find deployment problems in Compose files, Swarm stacks or Kubernetes manifests.",
         description = {
             "",
-            "Finds problems in valid files: replicas that do not fit, updates that cannot proceed, quorums in"
-                    + " one zone, autoscalers that flap. If the machines are known, from --machines or from Nodes in"
-                    + " the manifests, it also places the replicas on them."
+            "Finds problems in otherwise valid files, such as replicas that do not fit, updates that cannot proceed,"
+                    + " quorums in a single zone and flapping autoscalers. If you describe the machines with"
+                    + " --machines or with Node objects in the manifests, replica placement is checked too."
         },
         exitCodeList = {"0:no problem found", "1:errors or warnings found, or no workload to check"},
         footer = {
@@ -48,27 +48,28 @@ import picocli.CommandLine.Spec;
             "  drydock lint stack.yml --target swarm",
             "  # in continuous integration",
             "  drydock lint compose.yaml --junit lint.xml",
-            "  # every rule, with its reason and source",
+            "  # list all rules with their rationale and sources",
             "  drydock lint --rules"
         })
 public final class LintCommand implements Callable<Integer> {
-    @Parameters(arity = "0..*", paramLabel = "FILE", description = "Files that belong together.")
+    @Parameters(arity = "0..*", paramLabel = "FILE", description = "Files to check together.")
     private List<Path> files = new ArrayList<>();
 
     @Option(
             names = "--machines",
             paramLabel = "COUNT,CPU,MEMORY[,ZONES]",
             description =
-                    "Machines to run on, such as 3,4,8GiB, or keys, such as 3,cpu=4,labels={disktype=ssd}. Default:"
-                            + " the Nodes in the manifests.")
+                    "Machines to run on, as count, cores and memory (3,4,8GiB) or with named properties, such as"
+                            + " 3,cpu=4,labels={disktype=ssd}. Default: the Nodes in the manifests.")
     private String machines = "";
 
     @Option(
             names = "--target",
             paramLabel = "TARGET",
             description =
-                    "Tool that must accept the files: compose for 'docker compose up', swarm for 'docker"
-                            + " stack deploy', kubernetes for 'kubectl apply'. What it is known to reject is an error; for kubernetes, --live finds more.")
+                    "Tool to check compatibility with: compose for 'docker compose up', swarm for 'docker stack"
+                            + " deploy', kubernetes for 'kubectl apply'. Anything the tool is known to reject is"
+                            + " reported as an error. For Kubernetes, add --live for a more thorough check.")
     private Target target;
 
     @Mixin
@@ -77,10 +78,11 @@ public final class LintCommand implements Callable<Integer> {
     @Option(
             names = "--live",
             description =
-                    "Also apply the manifests to a private, real Kubernetes API server, which checks every built-in kind. Needs kube-apiserver, kubectl and etcd.")
+                    "Also apply the manifests to a private Kubernetes API server, which validates all built-in"
+                            + " resource kinds. Requires kube-apiserver, kubectl and etcd.")
     private boolean live;
 
-    @Option(names = "--rules", description = "List all rules, with advice and source.")
+    @Option(names = "--rules", description = "List all rules with their suggested fixes and sources.")
     private boolean rules;
 
     @Option(names = "--json", description = "Print the problems as JSON.")

@@ -20,7 +20,7 @@ public final class ManifestOptions {
     @Option(
             names = "--env",
             paramLabel = "KEY=VALUE",
-            description = "Variable used in the files; overrides the .env of Compose. May be repeated.")
+            description = "Set a variable used in the files, overriding Compose's .env file; may be repeated.")
     private List<String> variables = new ArrayList<>();
 
     /** Returns the options for reading the files. */

@@ -40,31 +40,34 @@ import picocli.CommandLine.Spec;
         header = "Show where each container would be placed, and why.",
         description = {
             "",
-            "Places the containers of Compose files, Kubernetes manifests or scenarios on empty machines. The"
-                    + " policies swarm and kubernetes follow the rules of those orchestrators; all others come from"
-                    + " research and look at resources only.",
+            "Places the containers from Compose files, Kubernetes manifests or scenarios on empty machines. The"
+                    + " 'swarm' and 'kubernetes' policies follow the rules of those orchestrators. The others"
+                    + " come from research papers and consider only resources.",
             "",
-            "With one policy it lists where each container goes. With several it prints a row for each: machines used,"
-                    + " machines needed to place everything and the lower bound for any policy, the share of resources"
-                    + " requested, free space too small for any container, and how unevenly machines are loaded."
+            "With a single policy, the output lists where each container goes. With several, it has one row per"
+                    + " policy. Each row shows the number of machines used, the number needed to place"
+                    + " everything, and the theoretical minimum. It also shows the percentage of resources"
+                    + " requested, the free space too small for any container, and the load imbalance."
         },
         exitCodeList = {
             "0:everything fits",
-            "1:a container fits nowhere under a chosen policy, or else under the files' own orchestrator; with --blast also: the loss of one machine leaves replicas without room, or a group without its majority; with --live also: Kubernetes does not place every pod, or the model disagrees",
-            "3:--live lacks the programs of Kubernetes; the message says how to install them"
+            "1:a container cannot be placed by a selected policy (by default, the files' own orchestrator); with"
+                    + " --blast, losing one machine leaves replicas unplaced or a group without a quorum; with"
+                    + " --live, Kubernetes leaves a pod unscheduled or disagrees with the model",
+            "3:the Kubernetes binaries needed for --live are missing; the message says how to install them"
         },
         footer = {
-            "  # every policy",
+            "  # compare all policies",
             "  drydock place docker-compose.yml",
-            "  # some policies, on ten machines",
+            "  # compare two policies on ten machines",
             "  drydock place shop.yaml --machines 10,cpu=4 --policy best-fit,swarm",
-            "  # a file that does not state the needs of its containers",
+            "  # supply resource requests for a file that has none",
             "  drydock place docker-compose.yml --each 0.25,256MiB",
-            "  # why each container goes where it goes",
+            "  # explain each placement decision",
             "  drydock place shop.yaml --policy best-fit --explain",
-            "  # what a crash of each machine, rack, zone or region takes down",
+            "  # show the impact of losing each machine, rack, zone or region",
             "  drydock place shop.yaml --policy swarm --blast",
-            "  # what the real scheduler and controllers of Kubernetes do",
+            "  # compare with the real Kubernetes scheduler and controllers",
             "  drydock place k8s.yaml --live",
             "  # all placement policies",
             "  drydock list placements"
@@ -74,15 +77,16 @@ public final class PlaceCommand implements Callable<Integer>, StopsImmediately {
             paramLabel = "FILE",
             completionCandidates = Names.Scenarios.class,
             arity = "1..*",
-            description = "Compose files or Kubernetes manifests, which are placed together, or scenarios.")
+            description = "Compose files, Kubernetes manifests or scenarios. Containers from multiple Compose files"
+                    + " or manifests are placed together.")
     private List<String> files;
 
     @Option(
             names = "--machines",
             paramLabel = "KEYS",
             description =
-                    "Number of machines and their keys, such as 10,cpu=4,memory=8GiB. Default: those in the files, or"
-                            + " else 3 with 4 cores and 16 GiB.")
+                    "Number of machines and their properties, such as 10,cpu=4,memory=8GiB. Default: the machines in"
+                            + " the files, or 3 machines with 4 cores and 16 GiB each.")
     private String machines;
 
     @Option(
@@ -90,51 +94,53 @@ public final class PlaceCommand implements Callable<Integer>, StopsImmediately {
             completionCandidates = Names.Placements.class,
             paramLabel = "LIST",
             description =
-                    "Policies, such as 'best-fit,first-fit{decreasing: true},swarm'. Default: all, or the scenario's"
-                            + " own.")
+                    "Placement policies to use, such as 'best-fit,first-fit{decreasing: true},swarm'. Default: all"
+                            + " policies, or the one set in the scenario.")
     private String policies;
 
     @Option(
             names = "--each",
             paramLabel = "CPU,MEMORY",
-            description = "Assumed needs of containers for which the files state none, such as 0.25,256MiB.")
+            description = "CPU and memory to assume for containers that do not specify any, such as 0.25,256MiB.")
     private String each;
 
     @Option(
             names = "--explain",
-            description = "Print a table for each decision: why machines were rejected, and the scores of the others.")
+            description = "Print a table for each decision, showing why machines were rejected and how the rest scored.")
     private boolean explain;
 
     @Option(
             names = "--blast",
-            description = "Show what the loss of each machine, rack, zone and region takes down, and for how long.")
+            description = "Show what goes down, and for how long, when each machine, rack, zone or region fails.")
     private boolean blast;
 
     @Option(
             names = "--groups",
             paramLabel = "LIST",
             split = ",",
-            description = "Workloads that need a majority of their replicas. Stateful ones with 3, 5, ... replicas"
-                    + " are always included, as are those that lint recognises, such as etcd.")
+            description = "Workloads that need a quorum of replicas. Stateful workloads with 3, 5, ... replicas are"
+                    + " always included, as are systems that drydock lint recognizes, such as etcd.")
     private List<String> groups = new ArrayList<>();
 
     @Option(
             names = "--trials",
             paramLabel = "N",
             description =
-                    "Simulated crashes of each machine, rack, zone and region for --blast; 0 for none. Default: 10. With --live, the real runs. Default: 3.")
+                    "With --blast, the number of simulated crashes per machine, rack, zone and region (default: 10;"
+                            + " 0 to skip). With --live, the number of real runs (default: 3).")
     private Integer givenTrials;
 
     @Option(
             names = "--live",
             description =
-                    "Also apply the manifests to a private Kubernetes control plane with fake nodes, and compare.")
+                    "Also apply the manifests to a private Kubernetes control plane with fake nodes, and compare the"
+                            + " results.")
     private boolean live;
 
     @Option(names = "--seed", paramLabel = "N", defaultValue = "1", description = "Random seed. Default: 1.")
     private long seed;
 
-    @Option(names = "--plugin", paramLabel = "JAR", description = "Add the policies of this jar; may be repeated.")
+    @Option(names = "--plugin", paramLabel = "JAR", description = "Load policies from this jar; may be repeated.")
     private List<Path> plugins = new ArrayList<>();
 
     @Option(names = "--json", description = "Print the result as JSON.")

@@ -108,7 +108,7 @@ final class CourseText {
     /** Returns what a person should know after taking a trial over. */
     String takenOver() {
         StringBuilder notes =
-                new StringBuilder(note("From here on, nothing happens by itself. 'undo' takes commands back."));
+                new StringBuilder(note("From here on, you control every step. 'undo' reverts a command."));
         ((List<?>) player.overview().get("remarks"))
                 .forEach(each -> notes.append(note("  " + screen.style().shown(each.toString()))));
         return notes.toString();
@@ -118,7 +118,7 @@ final class CourseText {
     String dropped(int steps) {
         return steps == 0
                 ? ""
-                : note("The play goes on from here, without the " + (steps == 1 ? "step" : steps + " steps")
+                : note("Continuing from here, without the " + (steps == 1 ? "step" : steps + " steps")
                         + " that followed.");
     }
 

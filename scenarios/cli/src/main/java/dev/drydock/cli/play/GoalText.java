@@ -43,7 +43,7 @@ final class GoalText {
                 + commands("  Also allowed: ", goal.allowed())
                 + (screen.converses()
                         ? screen.faint((goal.hints().isEmpty() ? "" : "'hint' gives a hint; ")
-                                + "'undo' takes a command back; 'save FILE' keeps them.")
+                                + "'undo' reverts a command; 'save FILE' saves your work.")
                         : "");
     }
 

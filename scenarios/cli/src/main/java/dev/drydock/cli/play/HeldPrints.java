@@ -9,7 +9,7 @@ import java.util.function.Consumer;
  * them again, so the lines would come early and many times.
  */
 final class HeldPrints implements AutoCloseable {
-    private static final String NOTE = "What the plug-in prints is not shown, because the player runs each step several"
+    private static final String NOTE = "The plug-in's output is not shown, because the player runs each step several"
             + " times; call explain(\"text\") to show a line at its step.";
 
     private final PrintStream out = System.out;

@@ -187,7 +187,7 @@ final class LessonSession implements Dialogue {
         if (line.size() > 1) {
             List<String> all = new ArrayList<>(scripts);
             all.set(number - 1, chapter.script());
-            out.println("Saved. This opens it again: " + SavedPlay.in(line.word(1), String.join("", all)) + place
+            out.println("Saved. To reopen it: " + SavedPlay.in(line.word(1), String.join("", all)) + place
                     + screen.plugins());
             if (hasLostGoal()) {
                 out.print(screen.wrapped("This chapter was saved without its goal, so it does not count as homework."));
@@ -195,9 +195,9 @@ final class LessonSession implements Dialogue {
         } else if (given.name().isEmpty()
                 || !chapter.script()
                         .equals(Passage.script(given.lesson().chapter(number).passages()))) {
-            throw new InputException("this play needs a file: save FILE");
+            throw new InputException("this session needs a file name: save FILE");
         } else {
-            out.println("This opens it again: drydock play " + CommandLineText.quoted(given.name()) + place + " --step "
+            out.println("To reopen it: drydock play " + CommandLineText.quoted(given.name()) + place + " --step "
                     + ((ServiceSession) chapter).step() + screen.plugins());
         }
     }

@@ -157,7 +157,7 @@ public final class Opening {
         Listing.ofNames(
                 screen,
                 Need.ESSENTIAL,
-                "Name what to play. A protocol, with three nodes:\n" + commands,
+                "Choose what to play. A protocol, with three nodes:\n" + commands,
                 "Protocols, with three nodes",
                 List.copyOf(protocols.names()));
         List<Stories.Entry> stories = Library.stories();
@@ -180,7 +180,7 @@ public final class Opening {
         screen.add(
                 Need.MAIN,
                 "A moment of a simulated trial:\n  drydock play leader-crash-five-regions --trial 3 --at 20s");
-        screen.say(Need.ESSENTIAL, "Name what to play, such as: drydock play election")
+        screen.say(Need.ESSENTIAL, "Choose what to play, such as: drydock play election")
                 .shortOnly()
                 .last();
         return screen.render();

@@ -40,29 +40,30 @@ import picocli.CommandLine.Spec;
         header = "Step through a protocol or a lesson, or check homework.",
         description = {
             "",
-            "Starts a group of three nodes in which nothing happens by itself: you deliver messages, let timers run"
-                    + " out, crash nodes, and see what each node does and why. Stories ask questions and set goals."
-                    + " A moment of a simulated trial can be looked at in the same way, and continued by hand.",
+            "Starts a three-node group in which you control every step: deliver messages, fire timers, crash nodes,"
+                    + " and see what each node does and why. Stories are guided lessons with questions and goals."
+                    + " You can also open a simulated trial at any point and continue it by hand.",
             "",
-            "Commands are read from standard input; 'help' lists them. With --check, the scripts that students have"
-                    + " saved are replayed against the goals of a story, and saved counterexamples run as regression tests."
+            "Commands are read from standard input; type 'help' for a list. With --check, students' saved scripts"
+                    + " are checked against a story's goals, and saved counterexamples run as regression tests."
         },
         exitCodeList = {
             "0:success",
-            "1:with --check: a goal is not reached, a chapter does not play as written, or a regression script does not pass"
+            "1:--check found a missed goal, a chapter that does not run as written, or a regression script that does"
+                    + " not pass"
         },
         footer = {
-            "  # three nodes with Raft",
+            "  # start a three-node Raft group",
             "  drydock play raft",
-            "  # a story",
+            "  # open a story",
             "  drydock play election",
-            "  # a moment of a trial",
+            "  # open a trial at a given time",
             "  drydock play leader-crash-five-regions --trial 3 --at 21.3s",
-            "  # a script",
+            "  # read commands from a pipe",
             "  printf 'timeout n1 election\\ndeliver\\n' | drydock play raft",
             "  # homework",
             "  drydock play lesson.txt --check submissions --csv grades.csv",
-            "  # are the bugs of saved counterexamples gone?",
+            "  # run saved counterexamples as regression tests",
             "  drydock play regressions --check"
         })
 public final class PlayCommand implements Callable<Integer> {
@@ -74,19 +75,19 @@ public final class PlayCommand implements Callable<Integer> {
             paramLabel = "PROTOCOL|STORY|SCENARIO",
             arity = "0..1",
             completionCandidates = Names.Playable.class,
-            description = "Name of a protocol or a story, file of a story or script (.txt, or - for standard input),"
-                    + " scenario file, name of a ready-made scenario, or folder of a run. Default: shows what"
-                    + " there is.")
+            description = "What to open: the name of a protocol, story or ready-made scenario; a story or script"
+                    + " file (.txt, or - for standard input); a scenario file; or a run folder. If omitted, lists"
+                    + " what is available.")
     private String source;
 
     @Parameters(
             index = "1..*",
             paramLabel = "SCRIPTS",
             description =
-                    "With --check: the students' files or further regression scripts, or folders that contain them.")
+                    "Student submissions or additional regression scripts for --check, as files or folders.")
     private List<Path> submissions = new ArrayList<>();
 
-    @Option(names = "--chapter", paramLabel = "N", description = "Open this chapter of a story. Default: all in turn.")
+    @Option(names = "--chapter", paramLabel = "N", description = "Open this chapter of a story. Default: all chapters in order.")
     private Integer chapter;
 
     @Option(names = "--step", paramLabel = "N", description = "Open at this step.")
@@ -95,43 +96,44 @@ public final class PlayCommand implements Callable<Integer> {
     @Option(
             names = "--answer",
             paramLabel = "FILE",
-            description = "Open the story with the commands of this student's script, as --check replays them.")
+            description = "Open the story and replay this student's script, as --check would.")
     private Path answer;
 
     @Mixin
     private CheckOptions check;
 
-    @Option(names = "--trial", paramLabel = "N", defaultValue = "1", description = "Number of the trial. Default: 1.")
+    @Option(names = "--trial", paramLabel = "N", defaultValue = "1", description = "Trial number. Default: 1.")
     private int trial;
 
     @Option(
             names = "--variant",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Number of the variant, for a sweep. Default: 1.")
+            description = "Variant number, if the scenario has a sweep. Default: 1.")
     private int variant;
 
     @Option(
             names = "--at",
             paramLabel = "TIME",
-            description = "Open the trial at this time, such as 21.3s. Default: its start.",
+            description = "Open the trial at this time, such as 21.3s. Default: the start of the trial.",
             converter = Time.class)
     private Long atNanos;
 
     @Option(
             names = "--show-shard",
             paramLabel = "N",
-            description = "Number of the shard, for a group with shards. Default: that of a violation, or else 1.")
+            description = "Shard to show, if the group is sharded. Default: the shard with a violation, or 1.")
     private Integer shard;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Random seed; overrides the scenario's.")
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed; overrides the scenario's seed.")
     private Long seed;
 
     @Option(
             names = "--script",
             paramLabel = "COMMANDS",
             description =
-                    "Begin with these commands, separated by semicolons, such as 'protocol raft; group 3; start'.")
+                    "Start by running these commands, separated by semicolons, such as 'protocol raft; group 3;"
+                            + " start'.")
     private String script;
 
     @Mixin
@@ -271,7 +273,7 @@ public final class PlayCommand implements Callable<Integer> {
         opening.requireKnown(source);
         if (check.isGiven() || chapter != null || answer != null) {
             throw new InputException("--check, --chapter and --answer need a story: a ready-made one, or a file that"
-                    + " ends in .txt or .play; " + source + " is none");
+                    + " ends in .txt or .play; " + source + " is not one");
         }
         GivenPrograms.of(GivenScenario.named(source), scenario, protocols).announce(spec.commandLine());
         Player player = new Player(protocols, name -> name);
@@ -308,7 +310,7 @@ public final class PlayCommand implements Callable<Integer> {
     /** Returns the script that is to be played; empty if it is a scenario. */
     private Optional<Situation.OfScript> found(Opening opening) {
         if (script != null && source != null) {
-            throw new InputException("--script opens a play of its own; leave out " + source);
+            throw new InputException("--script starts its own session; leave out " + source);
         }
         Optional<Situation.OfScript> found =
                 script == null ? opening.script(source) : Optional.of(Opening.commands(script));
@@ -320,7 +322,7 @@ public final class PlayCommand implements Callable<Integer> {
                         || seed != null
                         || scenario.changesScenario())) {
             throw new InputException("--trial, --variant, --at, --show-shard, --seed and --set need a scenario; "
-                    + (script == null ? Opening.named(source) : "--script") + " is none");
+                    + (script == null ? Opening.named(source) : "--script") + " is not one");
         }
         return found;
     }

@@ -22,24 +22,24 @@ final class PlayUse {
 
     /** Commands that look around; all others change what happens. */
     static final List<ScriptCommand> LOOKING = List.of(
-            new ScriptCommand("step", "Goes one step forward; Enter alone also does what is likely next."),
+            new ScriptCommand("step", "Goes forward one step; Enter alone also picks the likely next event."),
             new ScriptCommand("back [NUMBER]", "Goes back one step, or this many."),
             new ScriptCommand("goto PLACE", "Goes to a step such as 214, or to a time such as 21.3s."),
             new ScriptCommand("next EVENT", "Goes to the next event of a kind: " + KINDS + ", or a node such as n2."),
-            new ScriptCommand("previous EVENT", "Goes to the one before."),
+            new ScriptCommand("previous EVENT", "Goes to the previous event of that kind."),
             new ScriptCommand("why", "Explains the last step, with everything that the node did."),
             new ScriptCommand("show [NODE]", "Shows the whole state of a node, or of all."),
             new ScriptCommand("entry NUMBER", "Lists what happened to an entry of the log."),
             new ScriptCommand("tell PLACE PLACE", "Lists the key events between two steps or times."),
-            new ScriptCommand("choices", "Shows all that could happen next; a number chooses."),
+            new ScriptCommand("choices", "Lists the possible next events; type a number to pick one."),
             new ScriptCommand("goal", "Shows the task of the chapter, and what is still missing."),
             new ScriptCommand("hint", "Gives the next hint for the goal."),
             new ScriptCommand("chapter [NUMBER]", "Goes to the next chapter, or to this one."),
-            new ScriptCommand("undo", "Takes the last command back."),
+            new ScriptCommand("undo", "Undoes the last command."),
             new ScriptCommand(
                     "save [FILE]", "Saves all chapters as a script; without a name, shows the command that opens it."),
             new ScriptCommand("help", "Shows this list."),
-            new ScriptCommand("quit", "Ends the play."));
+            new ScriptCommand("quit", "Quits the player."));
 
     private PlayUse() {}
 

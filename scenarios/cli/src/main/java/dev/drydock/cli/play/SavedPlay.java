@@ -20,12 +20,12 @@ final class SavedPlay {
     /** Carries out {@code save} at a position, and returns a sentence that ends with the command that opens it again. */
     static String of(Player player, int position, TypedLine line) {
         if (line.size() < 2) {
-            return "This opens it again: " + player.command(position);
+            return "To reopen it: " + player.command(position);
         }
         if (!player.isByHand()) {
             throw new InputException("a simulated trial needs no file: 'save' alone shows the command that repeats it");
         }
-        return "Saved. This opens it again: " + in(line.word(1), player.script());
+        return "Saved. To reopen it: " + in(line.word(1), player.script());
     }
 
     /** Writes a script into a new file, and returns the command that opens it. */
@@ -34,7 +34,7 @@ final class SavedPlay {
         try {
             NewFiles.file(Path.of(file), script);
         } catch (FileAlreadyExistsException e) {
-            throw new InputException(file + " exists already; choose another name", e);
+            throw new InputException(file + " already exists; choose another name", e);
         } catch (NoSuchFileException e) {
             throw new InputException(file + " cannot be written: there is no such folder", e);
         } catch (IOException | InvalidPathException e) {

@@ -106,7 +106,7 @@ final class ServiceSession implements ChapterDialogue {
 
     private void decide(TypedLine line) {
         if (line.isNumber(0)) {
-            require(story.asks(), "no question is open; Enter goes on with the story");
+            require(story.asks(), "no question is open; Enter continues the story");
             out.print(story.answer(line.number(0)));
         } else {
             play.performAt(frame, line.text());

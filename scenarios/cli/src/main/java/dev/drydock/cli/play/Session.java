@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /** A dialogue about a group of nodes: a simulated trial, a play by hand, or a chapter of a story. */
 final class Session implements ChapterDialogue {
-    static final String STORY_HINT = "Enter goes on; a number answers a question; 'help' lists more, 'quit' ends.";
+    static final String STORY_HINT = "Press Enter to continue, or type a number to answer. See also 'help', 'quit'.";
 
     private static final String END_OF_TEST =
             "The script ends here. 'back' goes a step back; 'choices' lists what can follow.";
@@ -112,15 +112,15 @@ final class Session implements ChapterDialogue {
     /** Returns what a person needs to know first. */
     String hint() {
         if (player.overview().containsKey("guests")) {
-            return "Enter goes one step on; 'why' shows all of it; 'help' lists more.";
+            return "Enter steps forward; 'why' explains the step; 'help' lists more.";
         }
         if (isStepwise()) {
-            return "Enter goes one step on; 'show n1' shows a node; 'help' lists more, 'quit' ends.";
+            return "Enter steps forward; 'show n1' shows a node; 'help' lists more, 'quit' exits.";
         }
         return !player.isByHand()
-                ? "Enter goes one step on; 'next leader' and 'goto 2s' jump; 'help' lists more."
+                ? "Enter steps forward; 'next leader' and 'goto 2s' jump; 'help' lists more."
                 : story.isEmpty()
-                        ? "Enter or a number chooses what happens next; 'help' lists more, 'quit' ends."
+                        ? "Enter or a number chooses what happens next; 'help' lists more, 'quit' exits."
                         : STORY_HINT;
     }
 
@@ -365,7 +365,7 @@ final class Session implements ChapterDialogue {
         } else if (!isReading()) {
             choose(number);
         } else {
-            throw new InputException("no question is open; Enter goes on with the story");
+            throw new InputException("no question is open; Enter continues the story");
         }
     }
 

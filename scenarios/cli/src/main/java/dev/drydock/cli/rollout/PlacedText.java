@@ -81,8 +81,8 @@ final class PlacedText {
                         + " longer here to tell a process to end than the model says, which it was given too.";
         return String.format(
                 Locale.ROOT,
-                "A container takes %s to make, %s to start, %s until its Java machine is up, %s to stop (medians of %d"
-                        + " on this machine); the model has these times, not its own.%s",
+                "A container takes %s to create, %s to start, %s until its JVM is up, %s to stop (medians of %d on"
+                        + " this machine); the model uses these times instead of its defaults.%s",
                 TimeText.seconds(StartCosts.median(costs.create()), 2),
                 TimeText.seconds(StartCosts.median(costs.start()), 2),
                 TimeText.seconds(StartCosts.median(costs.boot()), 2),

@@ -54,13 +54,13 @@ import picocli.CommandLine.Spec;
         header = "Predict how long a rolling update takes and how much capacity is left during it.",
         description = {
             "",
-            "Deploys Compose files or Kubernetes manifests in the simulator, updates one workload, and shows"
-                    + " for each orchestrator how long that takes, the lowest share of replicas that serve meanwhile,"
-                    + " and a timeline. Properties that the files do not contain, such as the start time of a"
-                    + " container, have defaults; override them with --with and --now.",
+            "Deploys Compose files or Kubernetes manifests in the simulator and updates one workload. For each"
+                    + " orchestrator, the output shows how long the update takes, the lowest percentage of"
+                    + " replicas available during it, and a timeline. Defaults are used for anything the files do"
+                    + " not specify, such as container startup time; override them with --with and --now.",
             "",
-            "Given the files before and after a change, shows how deploying the new ones affects each"
-                    + " workload, which settings cause that, and the resulting updates."
+            "If you give an old and a new version of the files, it shows how the change affects each workload, which"
+                    + " settings are responsible, and how the updates proceed."
         },
         customSynopsis = {
             "drydock rollout [OPTIONS] --update=WORKLOAD FILE...",
@@ -69,22 +69,23 @@ import picocli.CommandLine.Spec;
         },
         exitCodeList = {
             "0:the update succeeds under every orchestrator",
-            "1:it is refused, stuck or rolled back, the new version keeps crashing, or the trials end too early to tell; with --live also: the real system behaved differently from the model",
+            "1:the update is rejected, gets stuck or is rolled back, the new version keeps crashing, or the trials"
+                    + " end too early to tell; with --live, the real system behaved differently from the model",
             Exit.STOPPED
         },
         footer = {
             "  drydock rollout docker-compose.yml --update web",
             "  # what does this change restart?",
             "  drydock rollout docker-compose.yml docker-compose.new.yml",
-            "  # under one orchestrator",
+            "  # simulate only one orchestrator",
             "  drydock rollout k8s.yaml --update web --orchestrator kubernetes",
             "  # a new version that crashes",
             "  drydock rollout shop.yaml --update web --with 'exits: { after: 1s }'",
-            "  # save the scenario, to change it",
+            "  # save the scenario for editing",
             "  drydock rollout shop.yaml --update web --scenario rollout.yaml",
             "  # also perform the update on this machine's Docker engine",
             "  drydock rollout stack.yaml --update web --live",
-            "  # can this node be drained? Also ask a real Kubernetes",
+            "  # simulate draining a node, and verify it on real Kubernetes",
             "  drydock rollout k8s.yaml --drain m1 --live"
         })
 public final class RolloutCommand implements Callable<Integer> {
@@ -94,7 +95,7 @@ public final class RolloutCommand implements Callable<Integer> {
     @Option(
             names = "--update",
             paramLabel = "WORKLOAD",
-            description = "Workload to update. Without --update, compares the files before and after a change.")
+            description = "Workload to update. If omitted, the old and new files are compared.")
     private String workload;
 
     @Option(
@@ -106,19 +107,19 @@ public final class RolloutCommand implements Callable<Integer> {
     @Option(
             names = "--from",
             paramLabel = "FILE",
-            description = "Currently deployed file; FILE... then contains the new ones. May be repeated.")
+            description = "File that is currently deployed; may be repeated. The FILE arguments are then the new version.")
     private List<Path> from = new ArrayList<>();
 
     @Option(
             names = "--with",
             paramLabel = "KEY: VALUE",
-            description = "Property of the new version, as a key under nodes.containers; may be repeated.")
+            description = "Set a property of the new version, using any key from nodes.containers; may be repeated.")
     private List<String> with = new ArrayList<>();
 
     @Option(
             names = "--now",
             paramLabel = "KEY: VALUE",
-            description = "Property of the running version, as a key under nodes.containers; may be repeated.")
+            description = "Set a property of the running version, using any key from nodes.containers; may be repeated.")
     private List<String> now = new ArrayList<>();
 
     @Option(
@@ -126,24 +127,27 @@ public final class RolloutCommand implements Callable<Integer> {
             completionCandidates = Names.Orchestrators.class,
             paramLabel = "LIST",
             description =
-                    "Orchestrators to compare. Default: kubernetes for its manifests; for Compose files also swarm and compose,"
-                            + " or with --live only swarm; when comparing files, those that accept them.")
+                    "Orchestrators to compare. The default is kubernetes for manifests, and kubernetes, swarm and"
+                            + " compose for Compose files (only swarm with --live). When comparing old and new"
+                            + " files, it is every orchestrator that accepts them.")
     private String orchestrators;
 
     @Option(
             names = "--live",
             description =
-                    "Also make the change for real, and compare. Kubernetes manifests go to a private control plane with"
-                            + " simulated pods. Of Compose files, only the workload runs on this machine's Docker engine, with a test"
-                            + " process of Drydock instead of its image.")
+                    "Also apply the change to a real system and compare the results. Kubernetes manifests are"
+                            + " applied to a private control plane with simulated pods. For Compose files, only"
+                            + " the updated workload runs on the local Docker engine, with a Drydock test process"
+                            + " in place of its image.")
     private boolean live;
 
     @Option(
             names = "--machines",
             paramLabel = "KEYS",
             description =
-                    "Number of machines, optionally with keys, such as 5,cpu=8,labels={disktype=ssd}. Default:"
-                            + " the Nodes in the files, or else 3 with 4 cores and 16 GiB; for Compose files with --live, the machine of the Docker engine.")
+                    "Number of machines, optionally with properties, such as 5,cpu=8,labels={disktype=ssd}. Default:"
+                            + " the Nodes in the files, or 3 machines with 4 cores and 16 GiB each. For Compose"
+                            + " files, --live uses the Docker host.")
     private String machines;
 
     @Option(names = "--trials", paramLabel = "N", defaultValue = "20", description = "Number of trials. Default: 20.")
@@ -156,13 +160,15 @@ public final class RolloutCommand implements Callable<Integer> {
             names = "--for",
             paramLabel = "TIME",
             description =
-                    "Simulated time; the update starts after 2 minutes. Default: 30m, or longer if the update is still under way then, or the new version has yet to fail. With --live under Kubernetes, it bounds the real wait.")
+                    "How long to simulate; the update starts after 2 minutes. Default: 30m, extended if the update"
+                            + " is still in progress or the new version is due to fail later. With --live on"
+                            + " Kubernetes, this also limits the real waiting time.")
     private String duration;
 
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description = "Override a setting of the scenario, as cures do; may be repeated.")
+            description = "Override a scenario setting, for example to apply a suggested fix; may be repeated.")
     private List<String> settings = new ArrayList<>();
 
     @Option(names = "--scenario", paramLabel = "OUT", description = "Write the scenario to OUT instead of running it.")

@@ -29,29 +29,31 @@ import picocli.CommandLine.Spec;
 /** Runs a scenario with several policies or protocols and ranks them, or compares two stored runs. */
 @Command(
         name = "compare",
-        header = "Rank balancing policies on identical requests, or compare two runs.",
+        header = "Rank policies, protocols or the values of any setting, or compare two runs.",
         description = {
             "",
-            "Every policy gets the same requests in each trial. The ranking shows which differences are"
-                    + " statistically significant, and how many more trials would separate the rest. The policies"
-                    + " random and clairvoyant are added as references: the gap between them shows how much a"
-                    + " good policy can gain. Policies for the leaders of shards are ranked together with none."
-                    + " The policy of an imported service is compared with the others that its proxy offers.",
+            "Every variant gets the same requests in each trial. The ranking shows which differences are"
+                    + " statistically significant, and how many more trials are needed to resolve the rest. For"
+                    + " balancing policies, 'random' and 'clairvoyant' are added as references; the gap between"
+                    + " them shows how much a good policy can gain. For shard leader policies, the reference is"
+                    + " 'none'. For an imported service, the current policy is compared with the others that its"
+                    + " proxy supports.",
             "",
-            "Given the folders of two runs, it simulates nothing: it pairs their trials by seed, and says in which"
-                    + " checks and measures the second is better or worse."
+            "If you give two run folders, nothing is simulated. Their trials are paired by seed, and the output"
+                    + " shows which checks and measures got better or worse in the second run."
         },
         exitCodeList = {
-            "0:every expectation was met; of two runs, the second is not shown to be worse",
-            "1:an expectation or a check failed; of two runs, the second is worse or nothing could be compared",
+            "0:all expectations were met; when comparing two runs, no regression was found",
+            "1:an expectation or a check failed; when comparing two runs, the second is worse or nothing could be"
+                    + " compared",
             Exit.STOPPED
         },
         footer = {
             "  # which policy is best, and is the difference significant?",
             "  drydock compare power-of-two-choices",
-            "  # chosen policies",
+            "  # compare specific policies",
             "  drydock compare my.yaml --policies 'random,two-choices,power-of-d{d: 3}'",
-            "  # ranked by another measure, with differences from one policy",
+            "  # rank by mean latency, with round-robin as the baseline",
             "  drydock compare my.yaml --measure latency.mean --baseline round-robin",
             "  # before and after a change to a plug-in",
             "  drydock compare runs/before runs/after --measure latency.p99",
@@ -69,7 +71,7 @@ public final class CompareCommand implements Callable<Integer> {
             index = "1",
             arity = "0..1",
             paramLabel = "RUN",
-            description = "Folder of a second run, to compare with the run that is named first.")
+            description = "Second run folder, to compare with the first.")
     private Path second;
 
     @Option(
@@ -77,41 +79,44 @@ public final class CompareCommand implements Callable<Integer> {
             paramLabel = "SHARE",
             converter = Margin.class,
             description =
-                    "For two runs: a difference within this share of the first's mean counts as none. Default: 5%%.")
+                    "When comparing two runs, ignore differences within this percentage of the first run's mean."
+                            + " Default: 5%%.")
     private Double margin;
 
     @Option(
             names = "--policies",
             completionCandidates = Names.Policies.class,
             paramLabel = "LIST",
-            description = "Policies to compare, such as 'random,power-of-d{d: 3}'; overrides the scenario's.")
+            description = "Policies to compare, such as 'random,power-of-d{d: 3}'; overrides the scenario setting.")
     private String policies;
 
     @Option(
             names = "--measure",
             completionCandidates = Names.Ranked.class,
             paramLabel = "NAME",
-            description = "Measure to rank by. Default: latency.p99 of the compared service, all.p99 for groups with"
-                    + " clients. For two runs: the measures to compare, with commas between them; default: all.")
+            description = "Measure to rank by. Default: latency.p99 of the compared service, or all.p99 for groups"
+                    + " with clients. When comparing two runs, give a comma-separated list of measures (default:"
+                    + " all).")
     private String measure;
 
     @Option(
             names = "--baseline",
             completionCandidates = Names.Policies.class,
             paramLabel = "NAME",
-            description = "Also compare every policy with this one, in addition to the best.")
+            description = "Compare every policy with this baseline as well as with the best policy.")
     private String baseline;
 
     @Option(
             names = "--by",
             paramLabel = "KEY",
             description =
-                    "Setting whose values are compared, or the service whose policy is. Default: the policy, otherwise the protocol.")
+                    "Setting to compare by, or the name of a service to compare its policies. Default: the policy if"
+                            + " it varies, otherwise the protocol.")
     private String key;
 
     @Option(
             names = "--no-references",
-            description = "Leave out the reference policies: random and clairvoyant, or none for leaders.")
+            description = "Omit the reference policies ('random' and 'clairvoyant', or 'none' for shard leaders).")
     private boolean withoutReferences;
 
     @Mixin

@@ -97,7 +97,7 @@ public final class EmbeddedRun {
         }
         printer.finish("the trace of drydock replay");
         if (!again.map(TrialRecord::traceHash).equals(first.map(TrialRecord::traceHash))) {
-            Console.note(outer, "These messages are of a second run of the trial, which differed from the first.");
+            Console.note(outer, "These messages are from a second run of the trial, which differed from the first.");
         }
         outer.getErr().flush();
     }

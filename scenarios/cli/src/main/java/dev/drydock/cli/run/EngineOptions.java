@@ -25,14 +25,14 @@ final class EngineOptions {
     @Option(
             names = "--engine",
             paramLabel = "NAME",
-            description = "Where to simulate: local, or spark for Apache Spark from SPARK_HOME; does not affect the"
-                    + " results. Default: local.")
+            description = "Simulation engine: 'local', or 'spark' to use the Apache Spark installation in"
+                    + " SPARK_HOME. The results are the same. Default: local.")
     private Engine engine;
 
     @Option(
             names = "--master",
             paramLabel = "URL",
-            description = "Spark's master, such as spark://HOST:7077 or local[*]. Default: Spark's own setting.")
+            description = "Spark master URL, such as spark://HOST:7077 or local[*]. Default: Spark's own setting.")
     private String master;
 
     /**

@@ -38,15 +38,15 @@ import picocli.CommandLine.Spec;
         header = "Run one trial again and save every event.",
         description = {
             "",
-            "The same version, scenario and seed give exactly the same trial; replay checks that the events"
-                    + " match the recorded run. It writes them to trace.jsonl, one per line (trace.jsonl.gz above 16"
-                    + " MiB), and prints the turning points, or every event in the time range you choose."
+            "The same version, scenario and seed give exactly the same trial; replay checks that the events match"
+                    + " the recorded run. It writes the events to trace.jsonl, one per line (trace.jsonl.gz above"
+                    + " 16 MiB), and prints the key events, or every event in the time range you choose."
         },
-        exitCodeList = {Exit.SUCCESS, "1:an invariant or a check failed, or the events differ from the record"},
+        exitCodeList = {Exit.SUCCESS, "1:an invariant or a check failed, or the events differ from the recorded run"},
         footer = {
             "  # the third trial of a run",
             "  drydock replay runs/leader-crash-five-regions-42 --trial 3",
-            "  # two seconds of it, as one node saw them",
+            "  # show two seconds of events on one node",
             "  drydock replay runs/my-42 --trial 3 --from 20s --until 22s --node n1",
             "  # a scenario that was never run",
             "  drydock replay my.yaml --seed 42 --trial 3"
@@ -55,39 +55,40 @@ public final class ReplayCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "RECORD|SCENARIO",
             completionCandidates = Names.Scenarios.class,
-            description = "Folder of a run, scenario file, or name of a ready-made scenario.")
+            description = "Run folder, scenario file, or name of a ready-made scenario.")
     private String source;
 
-    @Option(names = "--trial", paramLabel = "N", defaultValue = "1", description = "Number of the trial. Default: 1.")
+    @Option(names = "--trial", paramLabel = "N", defaultValue = "1", description = "Trial number. Default: 1.")
     private int trial;
 
     @Option(
             names = "--variant",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Number of the variant, for a sweep. Default: 1.")
+            description = "Variant number, if the scenario has a sweep. Default: 1.")
     private int variant;
 
     @Option(
             names = "--show-shard",
             paramLabel = "N",
             description =
-                    "With nodes.group.shards: the shard whose nodes are traced. Default: the one that failed in the run, or 1.")
+                    "Shard to trace, if the scenario sets nodes.group.shards. Default: the shard that failed in the"
+                            + " run, or 1.")
     private Integer shard;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Random seed, for scenarios; overrides the scenario's.")
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed when replaying a scenario; overrides the scenario's seed.")
     private Long seed;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Where to write trace.jsonl. Default: the folder of the run.")
+            description = "Where to write trace.jsonl. Default: the run folder.")
     private Path out;
 
     @Option(
             names = "--history",
             paramLabel = "FILE",
-            description = "Also write all operations of the trial's clients, for drydock check.")
+            description = "Also write the trial's client history, for use with drydock check.")
     private Path history;
 
     @ArgGroup(exclusive = false, heading = "%nPrint every event:%n")

@@ -35,46 +35,47 @@ import picocli.CommandLine.Spec;
 /** Renders the report of a run again. */
 @Command(
         name = "report",
-        header = "Render the report of a run again from its record.",
-        description = {"", "Useful after an update of Drydock, or for a run with --no-report."},
+        header = "Regenerate a run's report from its stored results.",
+        description = {"", "Useful after upgrading Drydock, or if the run used --no-report."},
         exitCodeList = {
-            "0:the report is written, and the run passed; with --quiet, whatever its outcome",
-            "1:the report is written, and the run failed or was interrupted"
+            "0:the report was written, and the run passed or --quiet was given",
+            "1:the report was written, but the run failed or was interrupted"
         },
         footer = {
             "  drydock report runs/leader-crash-five-regions-42",
             "  drydock report runs/leader-crash-five-regions-42 --out /tmp/page",
-            "  # with figures across two columns of a paper",
+            "  # size the figures to span two columns of a paper",
             "  drydock report runs/latest --set figures.width=17cm",
             "  # for Prometheus and Grafana, with a sample every 15 s",
             "  drydock report runs/latest --monitor --set monitor.scrape_interval=15s",
-            "  # to publish it beside the folder dist/lab",
+            "  # publish the report next to a copy of dist/lab",
             "  drydock report runs/latest --out site/crash --lab ../lab/index.html"
         })
 public final class ReportCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "RECORD", description = "Folder of a run.")
+    @Parameters(paramLabel = "RECORD", description = "Folder containing the run.")
     private Path record;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Where to write the report and its figures. Default: the folder of the run.")
+            description = "Where to write the report and its figures. Default: the run folder.")
     private Path out;
 
     @Option(
             names = "--lab",
             paramLabel = "ADDRESS",
-            description = "Address of a published lab page, in which the report's buttons open the player, such as"
-                    + " ../lab/index.html.")
+            description = "URL of a published lab page, such as ../lab/index.html. The report's buttons open the"
+                    + " player there.")
     private String lab;
 
-    @Option(names = "--monitor", description = "Also write the run for Prometheus and Grafana.")
+    @Option(names = "--monitor", description = "Also export the run's metrics for Prometheus and Grafana.")
     private boolean monitor;
 
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description = "Change a setting under figures, or under monitor, which implies --monitor; may be repeated.")
+            description = "Override a 'figures' or 'monitor' setting; may be repeated. A 'monitor' setting implies"
+                    + " --monitor.")
     private List<String> settings = new ArrayList<>();
 
     @Option(names = "--json", description = "Print the results as JSON instead of a table.")
@@ -82,7 +83,7 @@ public final class ReportCommand implements Callable<Integer> {
 
     @Option(
             names = "--quiet",
-            description = "Write the report, print nothing, and end with status 0 even if the run failed.")
+            description = "Write the report, print nothing, and exit with status 0 even if the run failed.")
     private boolean quiet;
 
     @Spec

@@ -9,10 +9,10 @@ public final class ResultOptions {
     @Option(names = "--json", description = "Print the results as JSON instead of a table.")
     private boolean json;
 
-    @Option(names = "--quiet", description = "Print no progress and no table.")
+    @Option(names = "--quiet", description = "Do not print progress or the results table.")
     private boolean quiet;
 
-    @Option(names = "--no-report", description = "Write the record, but no report.html and no figures.")
+    @Option(names = "--no-report", description = "Save the results, but do not generate report.html or figures.")
     private boolean withoutReport;
 
     @Mixin

@@ -14,24 +14,24 @@ import picocli.CommandLine.Spec;
         header = "Run a scenario in the simulator and report the results.",
         description = {
             "",
-            "Runs every trial with its own seed, checks the client history of each, and writes a folder with the"
-                    + " record and report.html."
+            "Runs each trial with its own seed, checks its client history, and saves the results and report.html to"
+                    + " a folder."
         },
         exitCodeList = {
-            "0:success; every expectation held, or --find found each boundary",
+            "0:success; all expectations were met, or --find found every boundary",
             "1:an expectation, an invariant or a check failed, or --find found no boundary",
             Exit.STOPPED
         },
         footer = {
             "  # a ready-made scenario, by name",
             "  drydock run leader-crash-five-regions",
-            "  # your own, with more trials and another seed",
+            "  # run your own scenario with more trials and a different seed",
             "  drydock run my.yaml --trials 100 --seed 7",
-            "  # again whenever you save it",
+            "  # rerun whenever the file changes",
             "  drydock run my.yaml --watch",
-            "  # with some settings changed",
+            "  # override some settings",
             "  drydock run my.yaml --set nodes.raft.preVote=false --set faults=[]",
-            "  # the highest load that meets a bound, with an interval",
+            "  # find the highest load that meets a target, with a confidence interval",
             "  drydock run my.yaml --find 'p99(write) < 1s' --over workload.arrivals.poisson",
             "  # in a script",
             "  drydock run my.yaml --quiet && echo as expected",

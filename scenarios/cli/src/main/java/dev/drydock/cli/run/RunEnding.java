@@ -52,7 +52,7 @@ record RunEnding(
         store.dropUnfinished();
         String folder = CommandLineText.quoted(home.path().toString());
         results.print("Shard " + shard + " is complete: " + CountText.grouped(runner.done(), "trial") + " in " + file
-                + "\nThe results and verdicts come when all shards are merged:\n  "
+                + "\nTo get the results, merge the shards once they have all finished:\n  "
                 + command + " --merge " + folder + (options.out == null ? "" : " --out " + folder) + "\n");
         return Exit.OK;
     }
@@ -209,7 +209,7 @@ record RunEnding(
             logs.mention(kept);
             results.speed(record, runner, reused.map(Reuse::trials).orElse(0L));
             if (record.interrupted() && store.keepsTrials()) {
-                results.note("The same command" + options.store.toResume() + " goes on from here.");
+                results.note("The same command" + options.store.toResume() + " resumes the run.");
             }
             if (withoutFigures && options.results.withReport()) {
                 results.withoutFigures(kept);

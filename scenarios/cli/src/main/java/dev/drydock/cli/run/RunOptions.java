@@ -18,27 +18,26 @@ final class RunOptions {
     @Parameters(
             paramLabel = "SCENARIO",
             completionCandidates = Names.Scenarios.class,
-            description = "Scenario file, name of a ready-made scenario, or folder of a run to repeat.")
+            description = "Scenario file, name of a ready-made scenario, or run folder to repeat.")
     String file;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Random seed; overrides the scenario's.")
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed; overrides the scenario's seed.")
     Long seed;
 
-    @Option(names = "--trials", paramLabel = "N", description = "Number of trials; overrides the scenario's.")
+    @Option(names = "--trials", paramLabel = "N", description = "Number of trials; overrides the scenario setting.")
     Integer trials;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Folder for the record and the report. Default: runs/SCENARIO-SEED, plus any changed"
-                    + " settings; runs/latest links to the newest.")
+            description = "Output folder for the results and report. Default: runs/SCENARIO-SEED, plus any changed"
+                    + " settings; runs/latest links to the most recent run.")
     Path out;
 
     @Option(
             names = "--jobs",
             paramLabel = "N",
-            description = "Number of trials to run in parallel; does not affect the results. Default: one per"
-                    + " processor.")
+            description = "Number of trials to run in parallel; does not affect the results. Default: one per CPU.")
     private Integer jobs;
 
     @Option(
@@ -51,12 +50,12 @@ final class RunOptions {
             names = "--variant",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Number of the variant for --trial, in a sweep. Default: 1.")
+            description = "Sweep variant to use with --trial. Default: 1.")
     int variant;
 
     @Option(
             names = "--monitor",
-            description = "Also write the run for Prometheus and Grafana, as the key monitor does.")
+            description = "Also export the run's metrics for Prometheus and Grafana, like the 'monitor' setting.")
     boolean monitor;
 
     @Option(
@@ -65,12 +64,12 @@ final class RunOptions {
             defaultValue = "3m",
             converter = DurationConverter.class,
             description =
-                    "Time limit for reducing a failed trial to a counterexample; 0s for no counterexample. Default: 3m.")
+                    "Time limit for reducing a failed trial to a counterexample; 0s skips this step. Default: 3m.")
     Duration storyTime;
 
     @Option(
             names = "--log-stderr",
-            description = "Print what programs wrote to standard error in the first trial and the first failed one.")
+            description = "Print the programs' standard error output for the first trial and the first failed trial.")
     boolean logStderr;
 
     @Mixin

@@ -84,8 +84,8 @@ final class RunOrigin {
     RunPlace complete(RunRecord record, RunFolder files, RunPlace place) {
         for (Entry file : inputs.keepIn(files)) {
             results.warn(file.name()
-                    + " is named with its hash but not copied, so keep it to repeat this run. A copy needs a file"
-                    + " of at most " + (RunInputs.LARGEST_KEPT >> 20) + " MiB that does not change during the run.");
+                    + " was not copied (only its hash was saved), so keep it to repeat this run. Drydock only copies"
+                            + " a file of at most " + (RunInputs.LARGEST_KEPT >> 20) + " MiB that does not change during the run.");
         }
         repetition = original.map(stored -> Repetition.of(stored, record, files));
         RunFolder home = place.home();

@@ -203,7 +203,7 @@ final class RunStore implements AutoCloseable {
         public void begins(Set<Long> series) {
             if (restart.isPresent() && restart.get().begin(series) && !hasRestarted) {
                 hasRestarted = true;
-                results.note("--restart has deleted the earlier trials in "
+                results.note("--restart deleted the earlier trials in "
                         + home.folder().path() + ".");
             }
         }
@@ -216,7 +216,7 @@ final class RunStore implements AutoCloseable {
             files.forEach((file, trial) -> {
                 if (staleFolders.add(TrialFiles.folderOf(file))) {
                     results.warn("trials in " + TrialFiles.folderOf(file) + " are out of date and are not used: "
-                            + trial + " now comes out differently. " + StoredRun.WHY_STALE);
+                            + trial + " now gives a different result. " + StoredRun.WHY_STALE);
                 }
             });
         }
@@ -239,12 +239,10 @@ final class RunStore implements AutoCloseable {
                     .toList();
             String some = Quantities.count(stored) + " of " + (grows ? "the first " : "") + Quantities.count(planned);
             String how = planned == 1
-                    ? "The trial is"
-                    : stored == planned && !grows
-                            ? "All " + Quantities.count(planned) + " trials are"
-                            : some + (stored == 1 ? " trials is" : " trials are");
-            results.note(how + " already stored in " + folders.getFirst() + (folders.size() > 1 ? " and beside it" : "")
-                    + (stored < planned || grows ? "; going on from there" : "") + ". --restart begins anew.");
+                    ? "the trial"
+                    : (stored == planned && !grows ? "all " + Quantities.count(planned) : some) + " trials";
+            results.note("Reusing " + how + " from " + folders.getFirst()
+                    + (folders.size() > 1 ? " and its sibling folders" : "") + ". Use --restart to start over.");
         }
         hasSaid = true;
     }
@@ -252,10 +250,10 @@ final class RunStore implements AutoCloseable {
     /** Returns what becomes of the finished trials of a run that cannot go on, as the end of a sentence. */
     String goesOn() {
         if (!keepsTrials) {
-            return "the same command begins anew";
+            return "the same command starts over";
         }
-        return "the finished trials stay stored, and the same command" + options.store.toResume()
-                + " goes on from there";
+        return "the finished trials are saved, and the same command" + options.store.toResume()
+                + " resumes the run";
     }
 
     /** Returns true if a later command can go on from the trials that have finished. */
@@ -303,7 +301,7 @@ final class RunStore implements AutoCloseable {
                 && watched.isEmpty()) {
             results.note(
                     home.folder().file(TrialFiles.UNFINISHED)
-                            + " keeps trials that are not part of this run, for a later one. Delete it if you do not need them.");
+                            + " contains extra trials that a later run can reuse. Delete it if you do not need them.");
         }
     }
 
@@ -320,9 +318,9 @@ final class RunStore implements AutoCloseable {
     private void deleteOutdated(Path file) {
         try {
             TrialFiles.delete(List.of(file));
-            results.note("--restart has deleted " + file + ", whose trials now come out differently.");
+            results.note("--restart deleted " + file + ", whose trials now give different results.");
         } catch (RecordFileException e) {
-            results.warn(e.getMessage() + "; delete it, because its trials now come out differently.");
+            results.warn(e.getMessage() + "; delete it, because its trials now give different results.");
         }
     }
 }

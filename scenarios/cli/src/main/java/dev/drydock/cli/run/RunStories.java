@@ -60,7 +60,7 @@ record RunStories(ScenarioRun run, RunResults results, Duration limit, Interrupt
             return guests.until(() -> true);
         }
         results.note("Reducing the failure to a counterexample, for at most " + StoryWatch.words(limit)
-                + (interruption.hearsSignals() ? ". Ctrl-C skips that." : ". A save ends that."));
+                + (interruption.hearsSignals() ? ". Ctrl-C skips that." : ". Saving a file skips that."));
         StoryWatch watch = new StoryWatch(limit, results::note, System::nanoTime);
         interruption.stopping("Stopping the search for a counterexample ...", watch::interrupt);
         Optional<ShortStory> story = watch.run(search);

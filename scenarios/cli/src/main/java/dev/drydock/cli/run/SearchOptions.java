@@ -18,15 +18,16 @@ final class SearchOptions {
             names = "--find",
             paramLabel = "CONDITION",
             description =
-                    "Search for the value of a setting at which this stops holding, such as 'p99(write) < 100ms'; may"
-                            + " be repeated.")
+                    "Find the value of a setting at which a condition, such as 'p99(write) < 100ms', stops being"
+                            + " true; may be repeated.")
     private List<String> conditions = new ArrayList<>();
 
     @Option(
             names = "--over",
             paramLabel = "KEY[=FROM..TO]",
             description =
-                    "The setting for --find. Default range: the setting's sweep, or else up to a factor of 32 around its value.")
+                    "Setting to vary for --find. The default range is that of its sweep, if any, or from 1/32 to 32"
+                            + " times its current value.")
     private String over;
 
     /** Returns the search that the options ask for, or else the one whose folder is repeated; empty for a plain run. */

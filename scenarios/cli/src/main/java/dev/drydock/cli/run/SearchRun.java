@@ -79,8 +79,8 @@ record SearchRun(Goal goal, GivenScenario given) {
 
         private void found(int stored, int planned, Set<Path> files) {
             if (!begun && stored > 0) {
-                results.note("Going on with the trials that are stored in "
-                        + TrialFiles.folderOf(files.iterator().next()) + ". --restart begins anew.");
+                results.note("Reusing trials from "
+                        + TrialFiles.folderOf(files.iterator().next()) + ". Use --restart to start over.");
             }
             begun = true;
         }

@@ -15,21 +15,21 @@ import picocli.CommandLine.Option;
 final class StoreOptions {
     private static final Pattern SHARD = Pattern.compile("(\\d{1,9})/(\\d{1,9})");
 
-    @Option(names = "--restart", description = "Simulate every trial again instead of using those that are stored.")
+    @Option(names = "--restart", description = "Rerun all trials instead of reusing stored results.")
     boolean restart;
 
     @Option(
             names = "--shard",
             paramLabel = "I/N",
             description =
-                    "Simulate and store only part I of N, as one job of a batch scheduler; 0/N is the same as N/N.")
+                    "Run and store only shard I of N, for use in batch jobs; 0/N is the same as N/N.")
     private String shard;
 
     @Option(
             names = "--merge",
             paramLabel = "DIR",
             description =
-                    "Take all trials from the shards in this folder or file, and write the results; may be repeated.")
+                    "Merge the shards in this folder or file and write the combined results; may be repeated.")
     List<Path> merge = new ArrayList<>();
 
     /** Returns the part to simulate; empty for the whole run. */

@@ -56,7 +56,7 @@ final class StoryWatch {
             return found;
         }
         return Optional.of(found.filter(ShortStory::isTold)
-                .map(story -> story.withRemark("It may be longer than it need be, because " + whyStopped() + "."))
+                .map(story -> story.withRemark("It may not be minimal, because " + whyStopped() + "."))
                 .orElseGet(() -> ShortStory.none(whyStopped())));
     }
 

@@ -23,13 +23,13 @@ final class TraceFilter implements Predicate<TraceEvent> {
     @Option(names = "--until", paramLabel = "TIME", description = "Stop at this time.", converter = Time.class)
     private Long untilNanos;
 
-    @Option(names = "--node", paramLabel = "NAME", description = "Only events of this node or client; may be repeated.")
+    @Option(names = "--node", paramLabel = "NAME", description = "Show only events for this node or client; may be repeated.")
     private List<String> nodes = new ArrayList<>();
 
     @Option(names = "--all", description = "Print all events.")
     private boolean all;
 
-    @Option(names = "--log-stderr", description = "Only what programs write to standard error.")
+    @Option(names = "--log-stderr", description = "Show only the programs' standard error output.")
     private boolean onlyLogs;
 
     private final SortedSet<String> seen = new TreeSet<>();

@@ -37,13 +37,13 @@ import picocli.CommandLine.Spec;
         header = "Check scenario files without running them.",
         description = {
             "",
-            "Reports every error at once, with its line and column, and warns of settings that can have no effect."
+            "Reports every error at once, with its line and column, and warns about settings that have no effect."
         },
         exitCodeList = {"0:every file is valid"},
         footer = {
             "  drydock validate my.yaml",
             "  drydock validate scenarios/library/raft/*.yaml",
-            "  # the scenario with every default filled in",
+            "  # print the scenario with all defaults filled in",
             "  drydock validate --print my.yaml"
         })
 public final class ValidateCommand implements Callable<Integer> {

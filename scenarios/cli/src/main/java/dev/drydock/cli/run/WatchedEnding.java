@@ -128,6 +128,6 @@ record WatchedEnding(RunEnding usual, Pass pass, SinceLast answers, WatchedTrial
         return simulated == all
                 ? "Simulated " + CountText.grouped(all, "trial") + " in " + time + "."
                 : "Simulated " + Quantities.count(simulated) + " of " + CountText.grouped(all, "trial") + " in " + time
-                        + "; the others were stored.";
+                        + "; the others were reused.";
     }
 }

@@ -67,7 +67,7 @@ final class WatchedRun implements AutoCloseable {
             return status;
         } catch (RuntimeException | Error problem) {
             if (!pass.isCancelled()) {
-                report.say("The last save has no results; see the terminal. This is the report from before.");
+                report.say("The last save produced no results; see the terminal. This is the previous report.");
             }
             throw problem;
         }

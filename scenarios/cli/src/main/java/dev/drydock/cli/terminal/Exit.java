@@ -24,7 +24,7 @@ public final class Exit {
     /** Exit status 0 in help pages, for commands whose only outcomes are success and an error. */
     public static final String SUCCESS = "0:success";
 
-    public static final String STOPPED = "130:stopped by Ctrl-C (143: by SIGTERM); finished trials are kept";
+    public static final String STOPPED = "130:stopped by Ctrl-C (143 for SIGTERM); finished trials are kept";
 
     /** Descriptions in help pages, unless a command defines its own. */
     public static final Map<String, String> USUAL = Map.of(

@@ -107,7 +107,7 @@ public final class ProgressLine implements RunProgress, AutoCloseable {
             lastLine = now;
             err.print((bar == null ? "" : "\r\u001b[K")
                     + Console.wrapped(
-                            "Trial " + trial + " now runs a second time, to check that the seed repeats it."
+                            "Trial " + trial + " is running a second time, to check that it is deterministic."
                                     + (skipping.isEmpty() ? "" : " To skip that, add " + skipping + "."),
                             ""));
             err.flush();

@@ -28,17 +28,17 @@ import picocli.CommandLine.Spec;
         header = "Step through a run in your browser.",
         description = {
             "",
-            "Serves the lab page on 127.0.0.1, to this machine only, and prints its link. The player in it shows every"
-                    + " message and the state of each node, also for protocols from --plugin, and what live runs have"
-                    + " recorded. Ctrl-C ends it."
+            "Serves the lab page locally on 127.0.0.1 and prints its URL. The player shows every message and the"
+                    + " state of each node. It also supports protocols loaded with --plugin and recordings of"
+                    + " live runs. Press Ctrl-C to stop the server."
         },
-        exitCodeList = {"130:stopped by Ctrl-C, the usual end (143: by SIGTERM)"},
+        exitCodeList = {"130:stopped normally by Ctrl-C (143 for SIGTERM)"},
         footer = {
-            "  # the whole lab",
+            "  # open the lab page",
             "  drydock view",
-            "  # a moment of a trial",
+            "  # open a trial at a given time",
             "  drydock view leader-crash-five-regions --trial 3 --at 21.3s",
-            "  # a stored run: its report, or what a live run recorded",
+            "  # open a stored run's report or a live run's recording",
             "  drydock view runs/latest",
             "  # with a protocol of your own",
             "  drydock view my.yaml --plugin my.jar"
@@ -51,46 +51,48 @@ public final class ViewCommand implements Callable<Integer> {
             arity = "0..1",
             completionCandidates = Names.Scenarios.class,
             description =
-                    "Scenario file, name of a ready-made scenario, folder of a run, name or file of a story, or name"
-                            + " of a protocol. Default: none is opened.")
+                    "What to open (optional): a scenario file, a story file, a run folder, or the name of a"
+                            + " ready-made scenario, story or protocol.")
     private String source;
 
     @Option(
             names = "--trial",
             paramLabel = "N",
-            description = "Number of the trial. Default: 1, or the report of a stored run, which opens any trial.")
+            description = "Trial number. Default: 1. For a stored run, the default is to show its report, from which"
+                    + " you can open any trial.")
     private Integer trial;
 
-    @Option(names = "--variant", paramLabel = "N", description = "Number of the variant, for a sweep. Default: 1.")
+    @Option(names = "--variant", paramLabel = "N", description = "Variant number, if the scenario has a sweep. Default: 1.")
     private Integer variant;
 
     @Option(
             names = "--at",
             paramLabel = "TIME",
-            description = "Open the trial at this time, such as 21.3s. Default: its start.",
+            description = "Open the trial at this time, such as 21.3s. Default: the start of the trial.",
             converter = Time.class)
     private Long atNanos;
 
     @Option(
             names = "--message",
             paramLabel = "[QUEUE/]N",
-            description = "Show the way of this message of a queue, such as orders/17. Default queue: the first.")
+            description = "Trace this message through its queue, such as orders/17. If you omit the queue name, the"
+                    + " first queue is used.")
     private String message;
 
     @Option(
             names = "--show-shard",
             paramLabel = "N",
-            description = "Number of the shard, for a group with shards. Default: that of a violation, or else 1.")
+            description = "Shard to show, if the group is sharded. Default: the shard with a violation, or 1.")
     private Integer shard;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Random seed; overrides the scenario's.")
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed; overrides the scenario's seed.")
     private Long seed;
 
     @Option(
             names = "--port",
             paramLabel = "N",
             defaultValue = "0",
-            description = "Port on 127.0.0.1. Default: any free one.")
+            description = "Port to listen on at 127.0.0.1. Default: any free port.")
     private int port;
 
     @Mixin
@@ -122,7 +124,7 @@ public final class ViewCommand implements Callable<Integer> {
         if (script.isPresent() && !isWhole()) {
             throw new InputException(
                     "--trial, --variant, --at, --message, --show-shard, --seed and --set need a scenario; " + source
-                            + " is none");
+                            + " is not one");
         }
         Optional<GivenScenario> given =
                 Optional.ofNullable(source).filter(word -> script.isEmpty()).map(GivenScenario::named);

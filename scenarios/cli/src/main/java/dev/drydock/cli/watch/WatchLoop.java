@@ -49,7 +49,7 @@ final class WatchLoop {
     int run() {
         return Interruption.during(spec, STOPPED, signals -> {
             signals.stopping(STOPPED, () -> isStopped = true);
-            signals.within(Duration.ofSeconds(5), "The last run had not ended.");
+            signals.within(Duration.ofSeconds(5), "The last run had not finished.");
             try (KeptCode code = KeptCode.open()) {
                 return repeat(code);
             } finally {

@@ -12,7 +12,7 @@ public final class WatchOption {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
-    @Option(names = "--watch", description = "Run again whenever a file that was read is saved, until Ctrl-C.")
+    @Option(names = "--watch", description = "Rerun whenever an input file changes. Press Ctrl-C to stop.")
     private boolean watches;
 
     /** The work of a command, which is done once for each save. */

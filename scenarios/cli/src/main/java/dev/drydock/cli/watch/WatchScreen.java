@@ -56,7 +56,7 @@ final class WatchScreen {
                     command,
                     Console.wrapped(
                                     "[" + time + "] " + named(saved) + whatHappened(saved)
-                                            + (hasCancelled ? "; the run before was cancelled." : "."),
+                                            + (hasCancelled ? "; the previous run was cancelled." : "."),
                                     "  ")
                             .stripTrailing());
         }

@@ -240,7 +240,7 @@ class BenchTextTest {
                         A.a  no difference (within 3 %)                  12 pairs, 57 s
                             the first 6 pairs seemed slower by 5 % (4 to 7 %); further ones did not
                             confirm it
-                            by processor time: slower by 5 % (4 to 7 %)
+                            by CPU time: slower by 5 % (4 to 7 %)
                             allocates 21 % more: 216 bytes before, 262 now
                             the reason
                         """);

@@ -79,12 +79,12 @@ class ExploreCommandTest {
             value = {
                 "raft --timeouts 0 | Not checked: no write is acknowledged within these bounds",
                 "raft --timeouts 0 --writes 0 | Not checked: no invariant has anything to check",
-                "raft --time 0ms | Stopped at depth 0, not complete: the time is up",
+                "raft --time 0ms | Stopped at depth 0, not complete: time ran out",
                 "raft --depth 3 | Stopped at depth 3, not complete: that is the limit of --depth",
                 "raft --depth 2 | : the search was not complete",
-                "raft --timeouts any --time 1ms | not complete: the time is up",
+                "raft --timeouts any --time 1ms | not complete: time ran out",
                 "raft --timeouts any --memory 1m | not complete: it needs more than --memory allows",
-                "raft --random --schedules 1000000000 --time 1ms | Stopped early: the time is up",
+                "raft --random --schedules 1000000000 --time 1ms | Stopped early: time ran out",
                 "raft --random --memory 1m | Stopped early: it needs more"
             })
     void withoutEvidenceNothingPasses(String words, String headline) {
@@ -147,7 +147,7 @@ class ExploreCommandTest {
         Done done = explore("raft --random --schedules 64 --crashes 0");
         assertThat(done.status()).isEqualTo(Exit.OK);
         assertThat(words(done.out()))
-                .startsWith("No violation in 64 random schedules. That is no proof")
+                .startsWith("No violation in 64 random schedules. This is not a proof")
                 .contains("new states were still turning up")
                 .containsPattern("left out .*crash");
     }

@@ -113,7 +113,7 @@ final class ChecksTest {
                 .getLast();
         assertThat(row.get(1)).isEqualTo("unfinished");
         assertThat(row.get(8))
-                .startsWith("1.2: The file of points does not fit")
+                .startsWith("1.2: The rubric does not fit")
                 .contains("no invariant 'Absent'");
     }
 

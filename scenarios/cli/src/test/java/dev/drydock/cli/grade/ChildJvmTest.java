@@ -76,7 +76,7 @@ final class ChildJvmTest {
     void aCheckThatIsSlowInEveryStepEndsAtItsProcessorTime() throws IOException {
         Labs.points(folder, "processorTime: 1s", "name: Slow, random: { schedules: 100000000 }");
         Labs.student(folder, "", "");
-        assertThat(Done.drydock("grade", folder).out()).contains("Not checked. It was given up after 1 s of processor");
+        assertThat(Done.drydock("grade", folder).out()).contains("Not checked. The check was stopped after 1 s of CPU");
     }
 
     @Test

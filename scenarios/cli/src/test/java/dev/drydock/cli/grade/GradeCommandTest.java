@@ -183,7 +183,7 @@ final class GradeCommandTest {
                 .content()
                 .contains(
                         "0 of 25 points in 1 check.",
-                        "run only because your choice needs it: 1.1.",
+                        "run only because your selection needs it: 1.1.",
                         "n0: ZeroDivisionError",
                         "File \"node.py\"",
                         "Reduced from trial 1",

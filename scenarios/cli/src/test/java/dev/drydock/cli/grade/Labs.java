@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Writes files of points and submissions for {@link HookedRaft}. */
+/** Writes rubrics and submissions for {@link HookedRaft}. */
 public final class Labs {
     /** The line of {@code Student.java} on which the body of a step begins. */
     static final int STEP_LINE = 4;

@@ -105,6 +105,6 @@ final class WatchedGradingTest {
         List<Grade> next = List.of(grade("kim", "a"), grade("lee", "A"));
         assertThat(all.next(next, true))
                 .containsExactly("Since the last grading:", "lee: was 0 of 2 points, now 2 of 2.", "  gained: 1.1 a");
-        assertThat(all.next(next, true)).containsExactly("Since the last grading: no check was gained or lost.");
+        assertThat(all.next(next, true)).containsExactly("Since the last grading: no check changed its result.");
     }
 }

@@ -113,7 +113,7 @@ class PlayCommandTest {
 
         assertThat(saved.out()).contains("drydock play " + file + ".txt");
         assertThat(again.out()).contains("n2 reaches its election timeout").contains("Step 4 of 4");
-        assertThat(play("save " + file + ".txt", "raft").err()).contains("exists already; choose another name");
+        assertThat(play("save " + file + ".txt", "raft").err()).contains("already exists; choose another name");
     }
 
     @Test
@@ -126,7 +126,7 @@ class PlayCommandTest {
                 .findFirst()
                 .orElseThrow();
         assertThat(command)
-                .startsWith("This opens it again: drydock play elections-wan ")
+                .startsWith("To reopen it: drydock play elections-wan ")
                 .contains("--trial 2 --at ");
         String again = play("", (Object[])
                         command.substring(command.indexOf("elections")).split(" ", -1))
@@ -315,8 +315,8 @@ class PlayCommandTest {
             paxos | there is no protocol, story, scenario or file 'paxos'; did you mean 'synod' (basic Paxos), 'multi-paxos', 'fast-paxos' or 'epaxos'?
             missing.txt | missing.txt: no such file
             missing.yaml | no such file
-            raft --trial 2 | --trial, --variant, --at, --show-shard, --seed and --set need a scenario; raft is none
-            --script start --trial 2 | need a scenario; --script is none
+            raft --trial 2 | --trial, --variant, --at, --show-shard, --seed and --set need a scenario; raft is not one
+            --script start --trial 2 | need a scenario; --script is not one
             elections-wan --set foo | --set foo: expected key=value
             raft --chapter 2 | the chapter must be 1, not 2
             raft --step 4 | --step must be between 0 and 3, not 4
@@ -326,7 +326,7 @@ class PlayCommandTest {
             --check | need a story or a file
             elections-wan --check | need a story: a ready-made one, or a file
             raft --check . | homework needs a lesson with a goal
-            raft --script start | --script opens a play of its own; leave out raft
+            raft --script start | --script starts its own session; leave out raft
             leader-crash-five-regions --trial 0 | the trial must be at least 1, not 0
             """)
     void wrongArgumentsAreRefused(String arguments, String message) {

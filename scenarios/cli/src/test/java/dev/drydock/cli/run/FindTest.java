@@ -116,7 +116,7 @@ class FindTest {
         Done again = Done.drydock("run", out, "--no-report", "--out", folder.resolve("again"));
 
         assertThat(first.status()).as(first.err()).isZero();
-        assertThat(first.err()).doesNotContain("stored");
+        assertThat(first.err()).doesNotContain("Reusing", "stored");
         assertThat(second.err()).contains(" 0 new and " + (table.lines().count() - 1) + " stored trials");
         assertThat(second.out()).isEqualTo(first.out());
         assertThat(again.status()).as(again.out()).isZero();

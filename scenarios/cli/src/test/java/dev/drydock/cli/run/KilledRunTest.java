@@ -68,7 +68,7 @@ class KilledRunTest {
             process.destroyForcibly().waitFor();
         }
 
-        assertThat(run("study").err()).contains("already stored");
+        assertThat(run("study").err()).contains("Reusing");
         RunFiles.assertSame(folder.resolve("study"), folder.resolve("whole"));
     }
 
@@ -79,8 +79,8 @@ class KilledRunTest {
         String err = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(process.waitFor()).isEqualTo(3);
-        assertThat(err).contains("cannot write", "the same command goes on from there");
-        assertThat(run("study").err()).contains("of 200 trials are already stored");
+        assertThat(err).contains("cannot write", "the same command resumes the run");
+        assertThat(run("study").err()).contains("Reusing", "of 200 trials from");
         RunFiles.assertSame(folder.resolve("study"), folder.resolve("whole"));
     }
 }

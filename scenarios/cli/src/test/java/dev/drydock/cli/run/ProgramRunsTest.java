@@ -131,15 +131,15 @@ class ProgramRunsTest {
             measure: { trials: 1 }
             """);
         run(scenario);
-        assertThat(run(scenario).err()).contains("already stored");
+        assertThat(run(scenario).err()).contains("Reusing");
 
         assertThat(run(out).out()).contains("The same: the one trial");
 
         Files.writeString(listed, "2");
-        assertThat(run(scenario).err()).doesNotContain("already stored");
+        assertThat(run(scenario).err()).doesNotContain("Reusing");
 
         Files.writeString(script, "exit 4");
-        assertThat(run(scenario).err()).contains("status 4").doesNotContain("already stored");
+        assertThat(run(scenario).err()).contains("status 4").doesNotContain("Reusing");
 
         Files.writeString(script, EMPTY_STORE);
         byte[] stored = Files.readAllBytes(out.resolve(RunFolder.STORED_TRIALS));

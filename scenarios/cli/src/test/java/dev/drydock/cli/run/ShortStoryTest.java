@@ -277,7 +277,7 @@ class ShortStoryTest {
         Path out = folder.resolve("watched");
         try (Saves saves =
                 new Saves(file, "run", file, "--out", out, "--plugin", PlugIns.folder(folder, Wrong.class))) {
-            assertThat(saves.answer()).contains("A save ends that.", "failure.txt");
+            assertThat(saves.answer()).contains("Saving a file skips that.", "failure.txt");
         }
         assertThat(ShortStory.of(new RunFolder(out).read()).orElseThrow().script())
                 .isEqualTo(Files.readString(out.resolve("failure.txt")));

@@ -82,7 +82,7 @@ class StaleTrialsTest {
 
         for (List<Path> jars :
                 List.of(List.of(titled), List.of(other), List.of(other, study.jar(0)), List.of(study.jar(0), other))) {
-            assertThat(study.run("a", jars).err()).as("%s", jars).doesNotContain("stored", "out of date");
+            assertThat(study.run("a", jars).err()).as("%s", jars).doesNotContain("Reusing", "stored", "out of date");
         }
         study.run("b", List.of(other, study.jar(0)));
         assertThat(changes("a", "b")).containsExactly("order of plug-ins");
@@ -94,7 +94,7 @@ class StaleTrialsTest {
         run("a");
         run("b");
 
-        assertThat(study.run("b", packed).err()).contains("All 8 trials are already stored");
+        assertThat(study.run("b", packed).err()).contains("Reusing all 8 trials");
         assertThat(changes("a", "b")).isEmpty();
         assertThat(RunHead.of(new RunFolder(folder.resolve("b"))).map(RunHead::fingerprint))
                 .isEqualTo(RunHead.of(new RunFolder(folder.resolve("a"))).map(RunHead::fingerprint));
@@ -106,10 +106,10 @@ class StaleTrialsTest {
         study.hide(TunedStudy.PLAIN, 3);
 
         assertThat(run("a").err())
-                .contains("out of date", "trial 1 of variant 2 now comes out differently")
-                .doesNotContain("already stored");
+                .contains("out of date", "trial 1 of variant 2 now gives a different result")
+                .doesNotContain("Reusing");
         assertFresh("a");
-        assertThat(run("a").err()).contains("All 8 trials are already stored").doesNotContain("out of date");
+        assertThat(run("a").err()).contains("Reusing all 8 trials").doesNotContain("out of date");
     }
 
     @Test
@@ -135,9 +135,9 @@ class StaleTrialsTest {
         run("a", "--trials", 8, "--merge", folder.resolve("a"));
         study.hide(TunedStudy.SUBTLE, 3);
 
-        assertThat(run("a", "--restart", "--trials", 1).err()).contains("--restart has deleted the earlier trials");
+        assertThat(run("a", "--restart", "--trials", 1).err()).contains("--restart deleted the earlier trials");
 
-        assertThat(run("a", "--trials", 8).err()).contains("2 of 16 trials are already stored");
+        assertThat(run("a", "--trials", 8).err()).contains("Reusing 2 of 16 trials");
         assertFresh("a", "--trials", 8);
     }
 
@@ -163,7 +163,7 @@ class StaleTrialsTest {
         Done restarted = OwnProcess.run(folder, OwnProcess.UNLIMITED, study.command(plugin, "--restart"));
         OwnProcess.run(folder, OwnProcess.UNLIMITED, study.command(plugin, "--trials", 8));
 
-        assertThat(restarted.err()).contains("--restart has deleted runs/x-1-trials=8/trials.bin");
+        assertThat(restarted.err()).contains("--restart deleted runs/x-1-trials=8/trials.bin");
         run("fresh", "--trials", 8);
         assertThat(older.resolve(RunFolder.TRIALS)).hasSameBinaryContentAs(folder.resolve("fresh/trials.csv"));
         assertThat(reuse("runs/x-1-trials=8").from()).containsExactly(new Reuse.Source("runs/x-1", 8));

@@ -236,7 +236,7 @@ class StoredSequencesTest {
                     study.command(jars(), "--trials", random.nextBoolean() ? 20 : 80, "--out", folder.resolve(out)));
             assertThat(done.status()).as(done.err()).isIn(Exit.OK, Exit.ENVIRONMENT);
             if (done.status() == Exit.ENVIRONMENT) {
-                assertThat(done.err()).contains("the finished trials stay stored");
+                assertThat(done.err()).contains("the finished trials are saved");
                 stopped++;
             }
         }

@@ -68,11 +68,11 @@ class StoredTrialsTest {
     @Test
     @Tag("simulation")
     void moreTrialsGoOnFromTheStoredOnesAndEndInTheSameFiles() throws IOException {
-        assertThat(run("a").err()).doesNotContain("stored");
-        assertThat(run("a").err()).contains("All 8 trials are already stored");
-        assertThat(run("a", "--restart").err()).doesNotContain("stored");
+        assertThat(run("a").err()).doesNotContain("Reusing", "stored");
+        assertThat(run("a").err()).contains("Reusing all 8 trials");
+        assertThat(run("a", "--restart").err()).doesNotContain("Reusing", "stored");
 
-        assertThat(run("a", "--trials", 6).err()).contains("8 of 12 trials are already stored", "4 new and 8 stored");
+        assertThat(run("a", "--trials", 6).err()).contains("Reusing 8 of 12 trials", "4 new and 8 stored");
 
         run("b", "--trials", 6);
         RunFiles.assertSame(folder.resolve("a"), folder.resolve("b"));
@@ -83,13 +83,13 @@ class StoredTrialsTest {
     void aChangedPlugInIsNeverMixedWithStoredTrials() throws IOException {
         Path plugin = PlugIns.folder(folder, PlugIns.Idle.class);
         run("a", "--plugin", plugin);
-        assertThat(run("a", "--plugin", plugin).err()).contains("already stored");
+        assertThat(run("a", "--plugin", plugin).err()).contains("Reusing");
 
         for (String changed : List.of("Helper.class", "settings.txt")) {
             Files.writeString(plugin.resolve(changed), "changed");
             assertThat(run("a", "--plugin", plugin).err())
-                    .contains("keeps trials")
-                    .doesNotContain("stored", "out of date");
+                    .contains("contains extra trials")
+                    .doesNotContain("Reusing", "stored", "out of date");
         }
     }
 
@@ -97,10 +97,10 @@ class StoredTrialsTest {
     @Tag("simulation")
     void aSmallerRunKeepsTheTrialsOfTheLargerOneForLater() throws IOException {
         run("a");
-        assertThat(run("a", "--trials", 1).err()).contains("keeps trials that are not part of this run");
-        assertThat(run("a", "--seed", 2).err()).contains("keeps trials");
+        assertThat(run("a", "--trials", 1).err()).contains("contains extra trials that a later run can reuse");
+        assertThat(run("a", "--seed", 2).err()).contains("contains extra trials");
 
-        assertThat(run("a").err()).contains("All 8 trials are already stored");
+        assertThat(run("a").err()).contains("Reusing all 8 trials");
         assertThat(folder.resolve("a/unfinished").toFile().list())
                 .as("the trials of seed 2")
                 .hasSize(1);
@@ -114,11 +114,11 @@ class StoredTrialsTest {
     void theTrialsOfAnotherRunAreKeptAlsoIfItHasNoVariantInCommon() {
         run("a");
         assertThat(run("a", "--trials", 1, "--set", "duration=2s").err())
-                .contains("keeps trials")
+                .contains("contains extra trials")
                 .doesNotContain("deleted");
 
-        assertThat(run("a").err()).contains("All 8 trials are already stored", "keeps trials");
-        assertThat(run("a", "--trials", 1, "--set", "duration=2s").err()).contains("All 2 trials are already stored");
+        assertThat(run("a").err()).contains("Reusing all 8 trials", "contains extra trials");
+        assertThat(run("a", "--trials", 1, "--set", "duration=2s").err()).contains("Reusing all 2 trials");
     }
 
     @Test
@@ -129,15 +129,15 @@ class StoredTrialsTest {
 
         merge();
 
-        assertThat(run("study", "--trials", 6).err()).contains("All 12 trials are already stored");
+        assertThat(run("study", "--trials", 6).err()).contains("Reusing all 12 trials");
     }
 
     @Test
     void aShardKeepsTheTrialsOfAnotherRunThatItReplaces() {
         shards(2, 1);
-        assertThat(run("study", "--shard", "1/2", "--seed", 2).err()).contains("keeps trials");
+        assertThat(run("study", "--shard", "1/2", "--seed", 2).err()).contains("contains extra trials");
 
-        assertThat(run("study", "--shard", "1/2").err()).contains("All 4 trials are already stored");
+        assertThat(run("study", "--shard", "1/2").err()).contains("Reusing all 4 trials");
     }
 
     @Test
@@ -196,7 +196,7 @@ class StoredTrialsTest {
         Files.write(second, Arrays.copyOf(Files.readAllBytes(second), (int) Files.size(second) - 1));
 
         assertThat(merge().err()).contains("shard 2 of 2 is cut off or damaged");
-        assertThat(run("study", "--shard", "2/2").err()).contains("3 of 4 trials are already stored");
+        assertThat(run("study", "--shard", "2/2").err()).contains("Reusing 3 of 4 trials");
         assertThat(merge().err()).contains("0 new and 8 stored");
     }
 

@@ -147,7 +147,7 @@ class StoryLimitsTest {
                 Duration.ofSeconds(20), notes::add, () -> Math.min(2, clock.getAndIncrement()) * 10_000_000_000L);
 
         assertThat(watch.run(untilStopped(TOLD)).orElseThrow().summary())
-                .startsWith("It fails. It may be longer than it need be")
+                .startsWith("It fails. It may not be minimal")
                 .endsWith("--story-time 80s in place of 20s.");
         assertThat(notes).containsExactly("Still reducing, after 10 s.");
     }

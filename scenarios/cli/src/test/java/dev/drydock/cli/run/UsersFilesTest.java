@@ -168,7 +168,7 @@ class UsersFilesTest {
         watch();
 
         assertThat(drydock("run @service.yaml --out @out --no-report").err())
-                .contains("All 2 trials are already stored");
+                .contains("Reusing all 2 trials");
     }
 
     private void watch() throws IOException {

@@ -71,7 +71,7 @@ class RepetitionTest {
 
         assertThat(again.err())
                 .startsWith("Loading code from " + run + ": the plug-in mine.")
-                .doesNotContain("already stored");
+                .doesNotContain("Reusing");
         assertThat(flat(again.out())).startsWith("The same: all 4 trials came out as recorded");
         assertThat(again.status()).isZero();
         assertThat(drydock("replay", run, "--variant", 2, "--trial", 2).out()).contains("as recorded");
@@ -113,7 +113,7 @@ class RepetitionTest {
         Path run = lab.run("run", Even.class, "--trials", 1);
         Path jar = copyIn(run);
 
-        assertThat(flat(drydock("play", run).err())).contains("loads no code from a folder unasked", "--plugin " + jar);
+        assertThat(flat(drydock("play", run).err())).contains("does not load code from a folder automatically", "--plugin " + jar);
         Files.writeString(jar, "not the jar");
 
         Done again = repeat(run);

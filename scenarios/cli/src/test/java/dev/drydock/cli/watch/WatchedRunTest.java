@@ -265,7 +265,7 @@ class WatchedRunTest {
         try (Saves saves = new Saves(file, "run", file, "--out", out, "--jobs", 1)) {
             HangGuard.await("a stored trial", () -> hasFiles(out.resolve("unfinished")));
             assertThat(after(saves, SERVICE + "sweep: { duration: [2s, 4s] }"))
-                    .contains("the run before was cancelled", "Passed")
+                    .contains("the previous run was cancelled", "Passed")
                     .doesNotContain("Since", "interrupted");
             after(saves, last);
             assertThat(out.resolve("report.html")).content().contains("watching.js");

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * One check of a file of points. It earns all of its points or none.
+ * One check of a rubric. It earns all of its points or none.
  *
  * @param number such as {@code 2.3}
  * @param rule what must be true, in words for the student
@@ -39,7 +39,7 @@ public record Check(
         AFTER_PUBLISHED,
         HIDDEN;
 
-        /** Returns Gradescope's word for it, which the file of points uses too. */
+        /** Returns Gradescope's word for it, which the rubric uses too. */
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
@@ -57,7 +57,7 @@ public record Check(
         return number + " " + name;
     }
 
-    /** Returns the scenario or script that it reads, as the file of points names it. */
+    /** Returns the scenario or script that it reads, as the rubric names it. */
     public Optional<String> file() {
         return switch (method) {
             case Method.Scenario scenario -> Optional.of(scenario.file());

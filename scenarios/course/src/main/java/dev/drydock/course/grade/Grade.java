@@ -25,7 +25,7 @@ public record Grade(
     /**
      * Whose work it is, and which of their files count.
      *
-     * @param graded the files that the file of points asks for, as the student knows them; empty if one is missing
+     * @param graded the files that the rubric asks for, as the student knows them; empty if one is missing
      * @param ignored other copies of them, and archives that were not opened, each with the reason
      */
     public record Origin(Author author, List<String> graded, List<String> ignored) {}

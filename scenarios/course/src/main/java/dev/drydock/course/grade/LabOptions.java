@@ -3,7 +3,7 @@ package dev.drydock.course.grade;
 import java.util.Optional;
 
 /**
- * What the provider of a lab can say about its options without a student's classes. With it, a wrong file of points is refused
+ * What the provider of a lab can say about its options without a student's classes. With it, a wrong rubric is refused
  * before any submission is graded.
  *
  * @param <O> the options

@@ -7,10 +7,10 @@ import java.util.function.UnaryOperator;
 
 /** How a check tests a submission. Each is bounded by steps and never by seconds, so every machine gives the same points. */
 public sealed interface Method {
-    /** A scenario with expectations, in a file beside the file of points. */
+    /** A scenario with expectations, in a file beside the rubric. */
     record Scenario(String file) implements Method {}
 
-    /** A regression script, in a file beside the file of points. */
+    /** A regression script, in a file beside the rubric. */
     record Script(String file) implements Method {}
 
     /** One check of {@link dev.drydock.check.schedule.contract.ProtocolContract}. */

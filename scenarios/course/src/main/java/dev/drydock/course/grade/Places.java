@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds values in the text of a file of points, so that an error can name their line. The file need not be valid. */
+/** Finds values in the text of a rubric, so that an error can name their line. The file need not be valid. */
 public record Places(Document document) {
     /** Returns the values of a key that has one or a list; none if the key is missing. */
     static List<YamlValue> under(YamlValue map, String key) {

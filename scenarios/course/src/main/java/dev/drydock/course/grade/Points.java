@@ -12,7 +12,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * A file of points: what students hand in, and the checks that earn points.
+ * A rubric: what students hand in, and the checks that earn points.
  *
  * @param file as the user named it
  * @param protocol the name of the provider that is searched; empty if all checks are scenarios and scripts
@@ -51,7 +51,7 @@ public record Points(
     public record Budget(long processorNanos, long heapBytes) {}
 
     /**
-     * Reads a file of points.
+     * Reads a rubric.
      *
      * @throws Mistakes with every error in it
      */

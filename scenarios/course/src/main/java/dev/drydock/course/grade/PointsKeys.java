@@ -29,7 +29,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Reads a file of points. */
+/** Reads a rubric. */
 final class PointsKeys {
     /** With the rest of both JVMs, this fits into 768 MB. */
     private static final long HEAP = 384L << 20;
@@ -70,7 +70,7 @@ final class PointsKeys {
         List<Document> documents = ScenarioText.read(file).documents();
         if (documents.size() != 1) {
             throw Mistakes.ofFile(
-                    file.toString(), "a file of points must be one YAML document, with the keys title and parts");
+                    file.toString(), "a rubric must be one YAML document, with the keys title and parts");
         }
         Document document = documents.getFirst();
         Optional<Points> points = new PointsKeys(file, named).form().read(document.root());

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The keys of {@code search}, {@code random} and {@code stress} in a file of points. */
+/** The keys of {@code search}, {@code random} and {@code stress} in a rubric. */
 final class SearchKeys {
     private static final int STATES = 1_000_000;
 

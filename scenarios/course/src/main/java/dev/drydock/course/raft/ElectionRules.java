@@ -135,7 +135,7 @@ final class ElectionRules {
                     "and refused its vote. It must grant it: the logs are equally up-to-date, and it has "
                             + (step.hasHigherTerm() || before.votedFor() == null
                                     ? "not voted in term " + request.term()
-                                    : "voted for this very candidate, whose first reply may be lost"));
+                                    : "voted for this same candidate, and the first reply may have been lost"));
         } else if (step.grantsVote() && !after.hasVotedFor(step.from())) {
             broke(
                     rule,
@@ -258,8 +258,8 @@ final class ElectionRules {
             if (step.echoes()) {
                 broke(
                         Rule.NEEDLESS_REQUESTS,
-                        "and sent the same heartbeat again. Its reply would cause another, without"
-                                + " end. After a success, send only if the follower lacks something");
+                        "and sent the same heartbeat again. Its reply would trigger another, in an endless loop."
+                                + " After a success, send only if the follower is missing entries");
             }
         }
     }
@@ -280,8 +280,8 @@ final class ElectionRules {
             if (!resets) {
                 broke(
                         rule,
-                        "and did not call resetElectionTimer(). Every AppendEntries of the current leader must reset"
-                                + " the timer, even one that fails the consistency check");
+                        "and did not call resetElectionTimer(). Every AppendEntries from the current leader must"
+                                + " reset the timer, even one that fails the consistency check");
             }
         } else if (step.grantsVote() && !resets) {
             broke(rule, "and granted its vote without resetElectionTimer(). It must give the candidate time to win");
@@ -289,8 +289,8 @@ final class ElectionRules {
             broke(
                     rule,
                     (refuses ? "refused its vote, " : "") + "and reset its election timer. Only three things reset"
-                            + " it: starting an election, granting a vote, and an AppendEntries of the current leader. Otherwise a"
-                            + " server that cannot win keeps the others from trying");
+                            + " it: starting an election, granting a vote, and an AppendEntries from the current"
+                            + " leader. Otherwise a server that cannot win keeps the others from trying");
         }
     }
 }

@@ -72,7 +72,7 @@ final class HiddenState {
                             + ". The lab runs the timers: act whenever onTimeout is"
                             + " called, and count its calls to measure time");
                 });
-        warnings.add("The clock that is read at " + some(lines) + " stands still in the lab.");
+        warnings.add("The clock that is read at " + some(lines) + " is frozen in the lab.");
     }
 
     private void tryRandom(List<String> lines) {

@@ -49,7 +49,7 @@ public class LabRaftProvider
             @About("Whether requests are served, only reach the log, or are refused.")
             Clients clients,
 
-            @About("Adds heartbeats that a leader with other habits might send. Their replies are dropped.")
+            @About("Adds heartbeats that a different correct leader might send. Their replies are dropped.")
             boolean extraHeartbeats,
 
             @About("Only what the student's code saves survives a crash.")

@@ -79,8 +79,7 @@ final class LeaderRules {
         if (now < was) {
             broke(
                     rule,
-                    "and lowered matchIndex[" + peer + "] from " + was + " to " + now + ". Within a term it must never"
-                            + " decrease, although replies come late or twice");
+                    "and lowered matchIndex[" + peer + "] from " + was + " to " + now + ". Within a term it must never decrease, even if replies arrive late or twice");
         } else if (now > was && confirmed < 0) {
             broke(
                     rule,
@@ -105,9 +104,8 @@ final class LeaderRules {
         if (now != was && (now < 1 || now > after.lastIndex() + 1)) {
             broke(
                     rule,
-                    "and changed nextIndex[" + peer + "] from " + was + " to " + now + ". It must stay from 1 to the"
-                            + " last log index + 1, which is " + (after.lastIndex() + 1)
-                            + ", although replies come late or twice");
+                    "and changed nextIndex[" + peer + "] from " + was + " to " + now + ". It must stay between 1 and the last log index + 1, which is " + (after.lastIndex() + 1)
+                            + ", even if replies arrive late or twice");
         } else if (mustCount(peer, reply) && now <= Step.lastNew(reply.request())) {
             broke(
                     rule,
@@ -122,7 +120,7 @@ final class LeaderRules {
             broke(
                     rule,
                     "and has nextIndex[" + peer + "] = " + now + " afterwards. The logs differ at index " + (was - 1)
-                            + ", so it must decrement nextIndex, or the same request fails for ever");
+                            + ", so it must decrement nextIndex, or the same request fails forever");
         }
     }
 
@@ -200,7 +198,7 @@ final class LeaderRules {
                         rule,
                         "and still has commitIndex " + now + ", although " + copies(before) + ". With the leader, a"
                                 + " majority has entry " + due
-                                + ", which is of currentTerm, so it must be committed by now");
+                                + ", which is from currentTerm, so it must be committed by now");
             }
         }
     }

@@ -38,8 +38,7 @@ final class LogRules {
         if (!after.leads() && after.commitIndex() != before.commitIndex()) {
             broke(
                     Rule.FOLLOWER_COMMIT,
-                    changedCommit() + ". Unless it leads, only an AppendEntries that it accepts may"
-                            + " change commitIndex");
+                    changedCommit() + ". Unless it is the leader, only an AppendEntries that it accepts may change commitIndex");
         }
     }
 
@@ -94,7 +93,7 @@ final class LogRules {
                                     ? "its entry " + prev + " has term " + before.termAt(prev)
                                     : "its log " + Step.end(before))
                             + ". It must reply false unless it has an entry at prevLogIndex with prevLogTerm"
-                            + (request.entries().isEmpty() ? ", also for a heartbeat" : ""));
+                            + (request.entries().isEmpty() ? ", even for a heartbeat" : ""));
         } else if (!step.acceptsEntries() && matches) {
             broke(
                     rule,
@@ -106,12 +105,11 @@ final class LogRules {
             commits(request);
         } else if (!step.keepsLog() && !(kept == prev - 1 && after.lastIndex() == kept)) {
             // An entry at prevLogIndex with another term does conflict with the leader's, so it may go at once.
-            broke(rule, "and replied false, but changed its log. After a failed check it must not go on");
+            broke(rule, "and replied false, but changed its log. After a failed check it must return immediately");
         } else if (after.commitIndex() != before.commitIndex()) {
             broke(
                     rule,
-                    "replied false, " + changedCommit() + ". After a failed check it must not go on: its entries"
-                            + " may not be the leader's");
+                    "replied false, " + changedCommit() + ". After a failed check it must return immediately: its entries may not be the leader's");
         }
     }
 
@@ -134,7 +132,8 @@ final class LogRules {
                     "and " + (kept < after.lastIndex() ? "replaced" : "deleted") + " its entry "
                             + (kept + 1)
                             + ", which conflicts with no new entry. Delete only from an entry with the same index"
-                            + " and another term: this request may be an old one, and the leader may count on the entry");
+                                    + " and a different term: this request may be an old one, and the leader may"
+                                    + " rely on the entry");
             return;
         }
         List<Entry> added = request.entries().subList(Math.min(keep, lastNew) - prev, lastNew - prev);
@@ -145,8 +144,8 @@ final class LogRules {
                     "and replied true. " + Step.difference("Its log", keep + 1, stored, added) + ". "
                             + (conflicts
                                     ? "Its entry " + (keep + 1)
-                                            + " had another term than the new one, so it must delete that"
-                                            + " and all that follow, and then append"
+                                            + " had a different term from the new one, so it must delete that and"
+                                                    + " all that follow, and then append"
                                     : "It must append exactly those entries that it does not have yet"));
         }
     }

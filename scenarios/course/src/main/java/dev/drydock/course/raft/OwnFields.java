@@ -67,8 +67,8 @@ final class OwnFields {
             for (Field field : type.getDeclaredFields()) {
                 if (given.contains(field.getName())) {
                     throw new InputException("the field " + field.getName() + " of " + type.getSimpleName()
-                            + " hides that of RaftNode, which the lab saves and checks. Delete yours, and use the"
-                            + " inherited one; if yours is something else, such as a logger, rename it");
+                            + " hides the one in RaftNode, which the lab saves and checks. Delete yours, and use the"
+                                    + " inherited one; if yours is something else, such as a logger, rename it");
                 }
             }
         }

@@ -41,7 +41,7 @@ record Bug(String name, String check, String says, List<String> edits) {
             of(
                     "heartbeats skip the check",
                     "Check the previous entry",
-                    "also for a heartbeat",
+                    "even for a heartbeat",
                     CHECK,
                     "if (request.entries().isEmpty()) { return new AppendEntriesReply(request, currentTerm, true); }"
                             + CHECK),
@@ -66,14 +66,14 @@ record Bug(String name, String check, String says, List<String> edits) {
                     "boolean free = votedFor == null || votedFor == request.candidateId(); observe(request.term());"),
             of(
                     "it goes on after an old term",
-                    "Refuse requests of old terms",
+                    "Reject requests from old terms",
                     "must reply false at once",
                     TOO_OLD,
                     "role = Role.FOLLOWER;" + TOO_OLD),
             of(
                     "it goes on after a failed check",
                     "Check the previous entry",
-                    "must not go on",
+                    "must return immediately",
                     NO_MATCH,
                     "commit(Math.min(request.leaderCommit(), log.lastIndex()));" + NO_MATCH),
             of(
@@ -159,19 +159,19 @@ record Bug(String name, String check, String says, List<String> edits) {
                     "Arrays.fill(matchIndex, log.lastIndex());"),
             of(
                     "old votes count",
-                    "Ignore votes of old terms",
+                    "Ignore votes from old terms",
                     "and became a leader",
                     OLD_REPLY,
                     "if (reply.term() < currentTerm && reply instanceof AppendEntriesReply) {"),
             of(
                     "old replies count",
-                    "Ignore replies of old terms",
+                    "Ignore replies from old terms",
                     "must be ignored",
                     OLD_REPLY,
                     "if (reply.term() < currentTerm && reply instanceof RequestVoteReply) {"),
             of(
                     "old successes count",
-                    "Ignore replies of old terms",
+                    "Ignore replies from old terms",
                     "changed matchIndex",
                     OLD_REPLY,
                     "if (reply.term() < currentTerm && !(reply instanceof AppendEntriesReply r && r.success() && !r.request().entries().isEmpty())) {"),
@@ -203,7 +203,7 @@ record Bug(String name, String check, String says, List<String> edits) {
                     "votedFor = id;",
                     "votedFor = null;"),
             of("it votes twice", "Grant one vote", "only if votedFor is null or candidateId", UP_TO_DATE, "upToDate"),
-            of("it votes twice, and two lead", "One leader in a term", "voted for", UP_TO_DATE, "upToDate"),
+            of("it votes twice, and two lead", "One leader per term", "voted for", UP_TO_DATE, "upToDate"),
             of(
                     "the vote is not recorded",
                     "Grant one vote",
@@ -248,7 +248,7 @@ record Bug(String name, String check, String says, List<String> edits) {
                     ""),
             of(
                     "every reply gets a request",
-                    "Send no needless requests",
+                    "Avoid redundant requests",
                     "sent the same heartbeat again",
                     "advanceCommit();\n        } else",
                     "advanceCommit(); replicate(); } else"),
@@ -266,14 +266,14 @@ record Bug(String name, String check, String says, List<String> edits) {
                     "if (role != Role.LEADER) { log.append(new Entry(currentTerm, command)); } else {"),
             of(
                     "prevLogTerm is the last term",
-                    "Send a part of the log",
+                    "Send the right entries",
                     "prevLogTerm must be log.termAt(prevLogIndex)",
                     "log.termAt(prev), log.from",
                     "log.lastTerm(), log.from"),
             of(
                     "conflicts stay",
                     "Store new entries",
-                    "had another term than the new one",
+                    "had a different term from the new one",
                     "log.deleteFrom(index);",
                     ""),
             of(
@@ -324,7 +324,7 @@ record Bug(String name, String check, String says, List<String> edits) {
             of(
                     "nextIndex goes below 1",
                     "Update nextIndex",
-                    "It must stay from 1",
+                    "It must stay between 1",
                     FAILURE,
                     "{",
                     "nextIndex[from]--;\n            replicateTo(from);",
@@ -355,7 +355,7 @@ record Bug(String name, String check, String says, List<String> edits) {
                     "must never decrease",
                     FOLLOWER_COMMIT,
                     "if (request.leaderCommit() > commitIndex) { commitIndex = Math.min(request.leaderCommit(), index); } commit(0);"),
-            of("any log gets the vote", "The laws of Figure 3", "Leader Completeness", UP_TO_DATE, "free"),
+            of("any log gets the vote", "The invariants of Figure 3", "Leader Completeness", UP_TO_DATE, "free"),
             of(
                     "the vote is in a field of its own",
                     "Elections across restarts",

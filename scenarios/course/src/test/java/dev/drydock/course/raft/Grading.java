@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** One source of the class {@code Raft}, compiled, and checked in this JVM with the lab's file of points. */
+/** One source of the class {@code Raft}, compiled, and checked in this JVM with the lab's rubric. */
 final class Grading {
     static final Path LAB = Path.of("src/main/resources/dev/drydock/course/labs/raft");
     static final Points POINTS = Points.read(LAB.resolve(Points.FILE));

@@ -223,7 +223,7 @@ class StudentClassTest {
             delimiter = '|',
             quoteCharacter = '"',
             value = {
-                "int commitIndex; | | hides that of RaftNode",
+                "int commitIndex; | | hides the one in RaftNode",
                 "Raft() { log.append(new Entry(0, Command.NONE)); } | | needs no dummy entry",
                 "Raft() { resetElectionTimer(); } | | must be called in a handler",
                 "Raft(int id) {} | | a constructor without arguments",

@@ -36,8 +36,9 @@ public final class CheckOptions {
     @Option(
             names = "--check",
             description =
-                    "Replay the students' scripts against the goals of the story. Without scripts, check that"
-                            + " every chapter plays and every 'expect' holds. Of regression scripts, check that their bugs are gone.")
+                    "Check students' scripts against the story's goals. If no scripts are given, check that every"
+                            + " chapter runs and every 'expect' holds. For regression scripts, check that the"
+                            + " bugs no longer occur.")
     private boolean check;
 
     @Option(names = "--json", description = "Print the results of --check as JSON instead of a table.")

@@ -95,7 +95,7 @@ final class Bench {
         private static final long serialVersionUID = 1;
 
         Misfit(String what) {
-            super("The file of points does not fit this submission: " + what);
+            super("The rubric does not fit this submission: " + what);
         }
     }
 
@@ -120,7 +120,7 @@ final class Bench {
                 : Optional.of(provider.name() + " has no invariant '" + law + "'" + Nearest.hint(law, known));
     }
 
-    /** Returns the protocol of the file of points, with the options and laws of the check, for groups of these sizes. */
+    /** Returns the protocol of the rubric, with the options and laws of the check, for groups of these sizes. */
     ProtocolSpec<?, ?, ?> spec(List<Integer> sizes) {
         try {
             return spec(named(job.points().protocol(), providers), sizes);

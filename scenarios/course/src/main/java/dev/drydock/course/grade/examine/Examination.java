@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** The work on one submission: first its build, and then its checks. */
 public interface Examination extends AutoCloseable {
-    /** A submission, its file of points, and the folder that Java sources are compiled into. */
+    /** A submission, its rubric, and the folder that Java sources are compiled into. */
     record Job(Points points, Submission submission, Path classes) {}
 
     /**

@@ -105,7 +105,7 @@ final class Guard {
         }
         return newThread
                 .map(place -> Outcome.failed("A step must not use threads, but one does at " + place
-                        + ". Do all work within the step, and set a timer of the protocol for later work."))
+                        + ". Do all work within the step, and set a protocol timer for later work."))
                 .orElse(outcome);
     }
 
@@ -168,8 +168,8 @@ final class Guard {
                             + " There is no script, because the step was stopped from outside.");
         } else if (causes.stream().anyMatch(OutOfMemoryError.class::isInstance)) {
             damage = true;
-            return Outcome.failed("The memory was full" + at
-                    + ". Look for a list or a map that grows without end, also in a static field.");
+            return Outcome.failed("Your code ran out of memory" + at
+                    + ". Look for a list or a map that grows without bound, including in static fields.");
         } else if (place.isPresent()) {
             return Outcome.failed(first.getClass().getSimpleName()
                     + (first.getMessage() == null ? "" : ": " + first.getMessage()) + at + ".");
@@ -193,7 +193,7 @@ final class Guard {
         private static final long serialVersionUID = 1;
 
         Waiting(String place) {
-            super("a step must not sleep or wait, but one does at " + place + "; set a timer of the protocol instead");
+            super("a step must not sleep or wait, but one does at " + place + "; set a protocol timer instead");
         }
     }
 }

@@ -37,7 +37,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Finds the mistakes in a file of points that would cost every student points. It needs no submission, so it cannot know the
+ * Finds the mistakes in a rubric that would cost every student points. It needs no submission, so it cannot know the
  * laws and options of a provider that the students write.
  */
 public final class Review {
@@ -53,9 +53,9 @@ public final class Review {
     }
 
     /**
-     * Reads a file of points, and the scenarios and scripts that it names.
+     * Reads a rubric, and the scenarios and scripts that it names.
      *
-     * @throws Mistakes with every error, at its line in the file of points
+     * @throws Mistakes with every error, at its line in the rubric
      */
     public static Points read(Path file) {
         return read(file, any -> {});

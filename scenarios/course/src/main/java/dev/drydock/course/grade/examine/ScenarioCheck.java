@@ -45,7 +45,7 @@ final class ScenarioCheck {
     /** How often the search for a story may ask whether it goes on. A count, unlike a time, gives the same story each time. */
     private static final long STORY_WORK = 200_000;
 
-    private static final String REAL_TIME = "The program ran by the wall clock, so another run can differ.";
+    private static final String REAL_TIME = "The program ran in real time, so results can vary between runs.";
     private static final int MOST_REASONS = 3;
     private static final int COLUMNS = 72;
 

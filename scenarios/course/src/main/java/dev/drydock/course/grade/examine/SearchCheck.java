@@ -104,8 +104,8 @@ final class SearchCheck {
         // The moment at which a search notices its limit depends on the machine, so nothing beyond it may count.
         if (result.progress().states() > search.states()) {
             return Optional.of(Outcome.notChecked("A group of " + members + " has more than "
-                    + CountText.grouped(search.states(), "state") + " within the bounds of this search, so it was not"
-                    + " finished. Look for messages that are sent without need, and for fields that count events."));
+                    + CountText.grouped(search.states(), "state") + " within the bounds of this search, so it was"
+                            + " not finished. Look for unnecessary messages, and for fields that count events."));
         } else if (result.end() == Exploration.End.MEMORY) {
             throw new OutOfMemoryError("in a complete search");
         } else if (!result.violations().isEmpty()) {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 
-/** Writes the zip that Gradescope takes: its two scripts, this Drydock's jars, and the file of points with what it names. */
+/** Writes the zip that Gradescope takes: its two scripts, this Drydock's jars, and the rubric with what it names. */
 public final class Autograder {
     private static final int EXECUTABLE = 0b1000_000_111_101_101;
     private static final int READABLE = 0b1000_000_110_100_100;

@@ -46,12 +46,12 @@ public final class GradeChange {
             lines.addAll(checks);
         }
         if (isClass && hasCompared) {
-            lines.addFirst("Since the last grading:" + (lines.isEmpty() ? " no check was gained or lost." : ""));
+            lines.addFirst("Since the last grading:" + (lines.isEmpty() ? " no check changed its result." : ""));
         }
         return lines;
     }
 
-    /** Checks are matched by their names, because an edit of the file of points can shift their numbers. */
+    /** Checks are matched by their names, because an edit of the rubric can shift their numbers. */
     private static List<String> checks(Grade before, Grade now) {
         List<String> lines = new ArrayList<>();
         add(lines, "gained", now, mark -> mark.outcome().isPassed() && has(before, mark) && !passes(before, mark));

@@ -12,7 +12,7 @@ import java.util.Optional;
 /** JSON output of {@code drydock grade}. */
 @Json(name = "grades", value = "The points of one submission, or of each in a folder.")
 public record GradeJson(
-        @Json("The title of the file of points.") String title,
+        @Json("The title of the rubric.") String title,
 
         @Json("Whether every submission was graded, and has all points outside the optional parts.")
         boolean passed,

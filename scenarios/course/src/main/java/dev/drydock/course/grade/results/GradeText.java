@@ -71,7 +71,7 @@ public record GradeText(Feedback feedback) {
         int shown = grade().isFull() ? 0 : Math.min(distinct.size(), style().isShort() ? 1 : TOLD);
         Screen screen = screen(distinct.subList(0, shown)::contains);
         if (shown > 0) {
-            screen.hint("For all of this failure, add --only "
+            screen.hint("For details of this failure, add --only "
                     + distinct.getFirst().check().number() + "; for everything, --full.");
         }
         if (shown < distinct.size()) {
@@ -137,7 +137,7 @@ public record GradeText(Feedback feedback) {
                 ", ", marks.stream().map(mark -> mark.check().number()).toList());
     }
 
-    /** Returns the lost checks, the most telling first: one that was not checked often only follows from a failure. */
+    /** Returns the failed checks, the most telling first: one that was not checked often only follows from a failure. */
     private List<Mark> lost() {
         return grade().marks().stream()
                 .filter(GradeText::isLost)
@@ -191,7 +191,7 @@ public record GradeText(Feedback feedback) {
         if (!needed.isEmpty()) {
             screen.add(
                     Need.MAIN,
-                    feedback.words("Not counted, and run only because your choice needs "
+                    feedback.words("Not counted, and run only because your selection needs "
                             + (needed.size() == 1 ? "it: " : "them: ") + numbers(needed) + "."));
         }
     }

@@ -17,7 +17,7 @@ import java.util.concurrent.CancellationException;
  * it. That guards against accidents, and is no defence against an attacker: the child has the user's rights.
  */
 public final class ChildExaminer implements Examination {
-    /** A build gets at least this processor time, because the file of points sets its limit for checks. */
+    /** A build gets at least this processor time, because the rubric sets its limit for checks. */
     private static final Duration BUILD = Duration.ofMinutes(1);
 
     private final Job job;
@@ -81,16 +81,16 @@ public final class ChildExaminer implements Examination {
     private static Outcome unanswered(ChildJvm child, Duration budget) {
         return switch (child.silence()) {
             case OVER_BUDGET ->
-                Outcome.notChecked("It was given up after " + TimeText.seconds(budget.toNanos())
-                        + " of processor time. Look for needless work that every step does.");
-            case IDLE -> Outcome.notChecked("It was given up after it had done nothing for a minute.");
+                Outcome.notChecked("The check was stopped after " + TimeText.seconds(budget.toNanos())
+                        + " of CPU time. Look for unnecessary work in each step.");
+            case IDLE -> Outcome.notChecked("The check was stopped after a minute without activity.");
             case NOT_BEGUN ->
                 throw new EnvironmentException("the JVM for the submission has ended with status " + child.status()
-                        + " before any of its code ran; check the free memory, and 'memory' in the file of points");
+                        + " before any of its code ran; check the free memory, and 'memory' in the rubric");
             case ENDED ->
                 Outcome.failed(
                         child.status() == Worker.MEMORY_FULL
-                                ? "The memory was full. Look for a list or a map that grows without end."
+                                ? "Your code ran out of memory. Look for a list or a map that grows without bound."
                                 : "The JVM ended with status " + child.status()
                                         + ", twice. A step must not end it, for example with Runtime.halt.");
         };

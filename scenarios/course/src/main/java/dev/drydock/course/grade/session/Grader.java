@@ -131,7 +131,7 @@ public record Grader(
         private Grade.Origin origin;
         private Optional<Path> plugin = Optional.empty();
         private Optional<Path> program = Optional.empty();
-        private Outcome built = Outcome.notRun("Grading has ended before the submission was built.");
+        private Outcome built = Outcome.notRun("Grading ended before the submission was built.");
         private List<Mark> marks = new ArrayList<>(all(Outcome.waiting()));
 
         Progress(HandIn handIn, Consumer<Grade> soFar) {

@@ -49,7 +49,7 @@ public final class Worker {
     /**
      * Serves the parent, and never returns.
      *
-     * @param arguments of the process: its own folder, the file of points, the list of the submission's files, and the
+     * @param arguments of the process: its own folder, the rubric, the list of the submission's files, and the
      *     folder of classes
      */
     public static void serve(List<String> arguments, Examiner.Host host) {
@@ -131,7 +131,7 @@ public final class Worker {
                 .flatMap(frames -> StudentClasses.place(frames).stream())
                 .findFirst()
                 .ifPresent(place -> lastAnswer(Outcome.failed("A step must not call System.exit, but one does at "
-                        + place + ". Throw an exception instead, and you get the steps that lead there.")));
+                        + place + ". Throw an exception instead to see the steps that lead there.")));
     }
 
     private void lastAnswer(Outcome outcome) {

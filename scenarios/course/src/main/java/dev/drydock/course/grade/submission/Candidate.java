@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A student's file that may be the one that the file of points asks for.
+ * A student's file that may be the one that the rubric asks for.
  *
- * @param wanted the name in the file of points
+ * @param wanted the name in the rubric
  * @param text empty if it cannot be read
  */
 record Candidate(StudentFile file, String wanted, Fit fit, String text, boolean isSkeleton) {
@@ -74,7 +74,7 @@ record Candidate(StudentFile file, String wanted, Fit fit, String text, boolean 
     /**
      * Returns the one that the student most likely means. Points never decide, or several tries would earn more than one.
      *
-     * @param names the alternatives in the file of points, in its order
+     * @param names the alternatives in the rubric, in its order
      * @throws InputException if two different files are equally likely, or the best is no ordinary file
      */
     static Candidate best(List<Candidate> all, List<String> names) {

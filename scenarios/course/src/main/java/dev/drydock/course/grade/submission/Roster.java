@@ -23,7 +23,7 @@ public final class Roster implements AutoCloseable {
      * Lists a folder or a zip.
      *
      * @param out the folder of the results, which may be in it
-     * @throws InputException if it has no submission, or the file of points is in one
+     * @throws InputException if it has no submission, or the rubric is in one
      */
     public Roster(Path all, Points points, Path out) {
         try {

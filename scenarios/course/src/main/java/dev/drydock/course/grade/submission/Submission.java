@@ -17,7 +17,7 @@ import java.util.Optional;
 /**
  * The files of one student that are built.
  *
- * @param files by the names that the file of points gives them
+ * @param files by the names that the rubric gives them
  * @param helpers the other Java files that they may use, by the names that the compiler looks for
  * @param program empty for Java sources
  */
@@ -77,7 +77,7 @@ public record Submission(
         return all;
     }
 
-    /** Returns those that can be read, in one package and with the classes that the file of points names. */
+    /** Returns those that can be read, in one package and with the classes that the rubric names. */
     Map<String, String> javaTexts(String packageName) {
         Map<String, String> texts = new LinkedHashMap<>();
         all().forEach((name, file) -> file.text().ifPresent(text -> texts.put(name, text)));

@@ -1,4 +1,4 @@
-# The points of the broadcast lab. `drydock grade --allow-programs` reads this file, and a teacher may edit it.
+# The rubric for the broadcast lab. `drydock grade --allow-programs` reads this file, and a teacher may edit it.
 title: Broadcast
 # The first of these files that a submission has is built and run. The skeleton's language comes last.
 programs:
@@ -24,7 +24,7 @@ parts:
     checks:
       - name: Lost messages
         points: 20
-        rule: Every value reaches every node, although a fifth of the messages are lost.
+        rule: Every value reaches every node, even though a fifth of the messages are lost.
         needs: [Five nodes]
         scenario: checks/lost-messages.yaml
       - name: A partition
@@ -37,7 +37,7 @@ parts:
       - name: Few messages
         points: 20
         rule: >-
-          Nine nodes exchange fewer than 8 messages for each operation, and half of the values are everywhere within
+          Nine nodes exchange fewer than 8 messages per operation, and half of the values reach all nodes within
           a second.
         needs: [Lost messages, A partition]
         scenario: checks/few-messages.yaml
