@@ -179,7 +179,7 @@ public final class TextReport {
                 .last(run.warnings().isEmpty() ? ANSWER : WARNINGS)
                 .shortly(0, all.size(), count -> {
                     String rest = count == 0
-                            ? "No room for " + CountText.grouped(all.size(), "warning") + ": add --full."
+                            ? CountText.grouped(all.size(), "warning is", "warnings are") + " hidden; add --full."
                             : "… and " + CountText.grouped(all.size() - count, "more warning");
                     return String.join("", all.subList(0, count))
                             + (count < all.size() ? style.of(Verdict.Status.UNDECIDED, wrapped(rest)) : "");

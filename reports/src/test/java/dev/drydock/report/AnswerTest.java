@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class AnswerTest {
     private static final String ANSWERS = """
-        compared: jsq has the lowest p99 latency: 49.4 ms (95 % interval 47.1 to 51.7 \
+        compared: jsq has the lowest p99 latency: 49.4 ms (95 % CI 47.1 to 51.7 \
         ms).
         elections: On average, the time until the first leader was 272 ms with electionTimeout = 150ms..300ms, 291 ms with \
         150ms..450ms and 373 ms with 150ms..155ms.
@@ -26,7 +26,7 @@ class AnswerTest {
         leader-crash: The p99 write latency was 245 ms on average (expected: less than 200 ms).
         nothing-done: none
         one-trial: The p99 write latency was 248 ms (expected: less than 200 ms).
-        services: The p99 latency was 89.4 ms on average (95 % interval 85.6 to 93.4 ms).
+        services: The p99 latency was 89.4 ms on average (95 % CI 85.6 to 93.4 ms).
         swept: With heartbeat = 50ms, preVote = false, the history is not linearizable in 1 of 20 trials.
         two-leaders: The history is not linearizable in 1 of 20 trials.
         """;
@@ -56,7 +56,7 @@ class AnswerTest {
         for (String kind : List.of("services", "leader-crash", "elections", "compared")) {
             RunRecord run = SamplePages.all().get(kind).modelled(limits, new TreeMap<>());
 
-            assertThat(Answer.to(run, Optional.empty()).notices()).as(kind).containsExactly("Model limit: Grave.");
+            assertThat(Answer.to(run, Optional.empty()).notices()).as(kind).containsExactly("Caveat: Grave.");
             assertThat(TextReport.render(run, new TextStyle(false, true, 80)))
                     .containsSubsequence("Grave.", "Why", "Slight.");
             // containsSubsequence takes quadratic time, which is seconds for a page.

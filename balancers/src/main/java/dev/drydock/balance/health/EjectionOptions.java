@@ -78,7 +78,7 @@ public record EjectionOptions(
                     example = "{ factor: 1.9 }")
             Optional<SuccessRate> successRate,
 
-            @About(value = "Ejects servers with a fixed share of errors. Default: off.", example = "{ threshold: 85% }")
+            @About(value = "Ejects servers with a fixed error rate. Default: off.", example = "{ threshold: 85% }")
             Optional<FailurePercentage> failurePercentage) {
         public static final Rules DEFAULTS = new Rules(5, Optional.empty(), Optional.empty());
 

@@ -7,7 +7,7 @@ import dev.drydock.protocol.Range;
 import java.util.Arrays;
 
 /**
- * A server is an outlier if its share of errors reaches a fixed threshold, independently of the other servers (Envoy,
+ * A server is an outlier if its error rate reaches a fixed threshold, independently of the other servers (Envoy,
  * "Outlier detection", failure percentage). Only servers with enough requests in the interval are checked, and only if
  * there are enough of them.
  */

@@ -77,7 +77,7 @@ public final class ProxySettings {
         refuseIf(
                 outliers.rules().successRate().isPresent()
                         || outliers.rules().failurePercentage().isPresent(),
-                "eject servers by their share of errors",
+                "eject servers by their error rate",
                 "keep only consecutiveErrors of the rules in balancer.health.outliers");
         refuseIf(
                 outliers.maxEjectionShare() < 1,

@@ -78,7 +78,7 @@ final class BottleneckAnswer {
                         + busiest().map(text -> "; " + text).orElse("");
             case OTHER -> "no node was saturated throughout" + (time.isEmpty() ? "" : "; operations lost time " + time);
             default ->
-                "the bottleneck " + (variants.size() > tops.size() ? "under high load " : "") + "was "
+                "the bottleneck " + (variants.size() > tops.size() ? "at peak load " : "") + "was "
                         + resource(withKey) + resends(withKey);
         };
     }
@@ -89,13 +89,13 @@ final class BottleneckAnswer {
         return least <= 0.5
                 ? ""
                 : ", but " + (tops.size() > 1 ? "at least " : "") + (int) (100 * least)
-                        + " % of the requests were resends" + (withKey ? " (workload.resend)" : "");
+                        + " % of the requests were resends" + (withKey ? " (`workload.resend`)" : "");
     }
 
     private String resource(boolean withKey) {
         boolean window = limit.kind() == Bottleneck.Kind.WINDOW;
-        String state = window ? " of the time" : lacksCpu() ? " busy or short of CPU time" : " busy";
-        return BottleneckWords.name(limit) + (window ? ", full " : ", ")
+        String state = window ? " of the time" : lacksCpu() ? " utilisation including waits for a core" : " utilisation";
+        return BottleneckWords.name(limit) + (window ? ", which was full " : ", at ")
                 + (percent.getMin() < percent.getMax() ? percent.getMin() + " to " : "") + percent.getMax() + " %"
                 + state + (limit.key().equals("faults") ? " and slowed by a fault" : "")
                 + (withKey && !limit.key().isEmpty() ? " (" + keys() + ")" : "");
@@ -108,11 +108,11 @@ final class BottleneckAnswer {
                 .map(Cause::term)
                 .ifPresent(
                         term -> term.argumentsOf(GroupKind.SMALL_BATCHES).forEach(option -> keys.add(option.text())));
-        return String.join(", ", keys);
+        return String.join(", ", keys.stream().map(Words::code).toList());
     }
 
     private String reason(Cause cause) {
-        return withKeys ? cause.reason() : cause.clause();
+        return cause.marked(withKeys);
     }
 
     private boolean lacksCpu() {
@@ -137,7 +137,7 @@ final class BottleneckAnswer {
         return tops.stream()
                 .flatMap(top -> Bottleneck.busiest(top).stream())
                 .max(Comparator.comparingDouble(Bottleneck::utilisation))
-                .map(most -> "closest to a limit was " + BottleneckWords.label(most)
+                .map(most -> "the busiest resource was " + BottleneckWords.label(most)
                         + (variants.size() > 1 ? " busy at most" : " busy"));
     }
 }

@@ -1,5 +1,7 @@
 package dev.drydock.report.answer;
 
+import dev.drydock.report.comparison.RankingAnswer;
+import dev.drydock.record.VariantNames;
 import dev.drydock.record.Cause;
 import dev.drydock.record.CauseSummary;
 import dev.drydock.record.Fate;
@@ -27,9 +29,10 @@ import java.util.stream.Stream;
  *
  * @param where names its variants
  * @param after the result that it follows, and whose value it explains; empty if it must make sense alone
+ * @param continues true if the sentence before it ends with its variants
  * @param withKeys false to leave out the keys of causes
  */
-record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Finding> after, boolean withKeys) {
+record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Finding> after, boolean continues, boolean withKeys) {
     /** A cause with at least this part is the only one worth a word. */
     private static final double NEARLY_ALL = 0.95;
 
@@ -43,11 +46,11 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
                 .toList();
     }
 
-    /** Returns true if the result states just these losses, so that the cause is the end of that sentence. */
+    /** Returns true if the result ends with just these losses or this time, so that the cause is the end of that sentence. */
     boolean endsTheResult() {
-        return followsItsVariants()
-                && finding.explanation().orElseThrow() instanceof Blame blame
-                && blame.losses().isPresent();
+        return finding.explanation().orElseThrow() instanceof Blame blame
+                ? followsItsVariants() && blame.losses().isPresent()
+                : after.isPresent() && continues && finding.found(Delay.class).share() > 0.5;
     }
 
     private boolean followsItsVariants() {
@@ -65,12 +68,15 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
                                 ? (endsTheResult() ? ", because " : " because ")
                                 : blame.partOfLosses() > 0.5 ? ", mostly because " : ", most often because ");
         Optional<String> held = HeldAutoscaler.beside(cause, blame.variant()).map(this::obstacle);
-        Optional<String> relief = blame.relief()
-                .map(other -> against(blame.variant(), other.variant()) + CauseWords.title(cause) + " fall from "
+        Optional<String> winner = blame.relief()
+                .filter(other -> leads(other.variant()))
+                .map(other -> cut(other.variant(), "those from " + amount(cause.amount(), cause), amount(other.amount(), cause)));
+        Optional<String> relief = blame.relief().filter(any -> winner.isEmpty())
+                .map(other -> against(blame.variant(), other.variant()) + CauseWords.title(cause) + " fell from "
                         + amount(cause.amount(), cause) + " to " + amount(other.amount(), cause));
         // Too few replicas are only a symptom if something kept the autoscaler from adding more.
         return Stream.of(
-                        Stream.of((followsItsVariants() ? "" : where) + opening + held.orElse(reason(cause.cause()))),
+                        Stream.of((followsItsVariants() ? "" : where) + opening + held.orElse(reason(cause.cause())) + winner.orElse("")),
                         held
                                 .map(any -> "with too few replicas, "
                                         + (cause.fate() == Fate.HAPPENED ? "" : what(cause) + " because ")
@@ -92,7 +98,7 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
     }
 
     private String what(CauseSummary cause) {
-        return new CauseWords(run).things(cause.of()) + " " + CauseWords.verb(cause);
+        return new CauseWords(run).markedThings(cause.of()) + " " + CauseWords.verb(cause);
     }
 
     /** A ranking states the losses of its variants itself. */
@@ -106,7 +112,7 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
         long workloads = Variants.measures(run).stream()
                 .filter(measure -> measure.plainName().equals(Measures.REPLICAS))
                 .count();
-        return (workloads > 1 ? "for " + held.of().owner() + ", " : "") + reason(held.cause());
+        return (workloads > 1 ? "for " + Words.code(held.of().owner()) + ", " : "") + reason(held.cause());
     }
 
     /** Names a variant that has as much of the cause, but for another reason. */
@@ -121,8 +127,9 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
                 .limit(1);
     }
 
+    /** A swept key is in the name of the variant already. */
     private String reason(Cause cause) {
-        return withKeys ? cause.reason() : cause.clause();
+        return cause.marked(withKeys && VariantNames.keys(run).stream().noneMatch(key -> ("." + key).endsWith("." + cause.key())));
     }
 
     private static String amount(double amount, CauseSummary like) {
@@ -132,42 +139,53 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
     private Stream<String> clauses(Delay delay) {
         Cause cause = delay.part().cause();
         String share = delay.share() > 0.5 ? "most" : Math.round(100 * delay.share()) + " %";
+        Optional<Delay.Relief> winner = delay.relief().filter(other -> leads(other.variant()));
         String spent = after.isPresent()
                 ? share + " of it was spent "
                 : delay.time().ofOutage()
-                        ? share + " of the " + delay.outage().measure().phrase() + " was spent "
-                        : who(delay) + " spent " + share + " of their time ";
+                        ? (winner.isPresent() ? Quantities.time(delay.nanos()) : share) + " of the " + delay.outage().measure().phrase() + " was spent "
+                        : who(delay) + " spent " + (winner.isPresent() ? Quantities.time(delay.nanos()) : share + " of their time") + " ";
         return Stream.concat(
-                Stream.of((followsItsVariants() ? "" : where)
-                        + spent
+                Stream.of((endsTheResult() ? ", mostly spent " : (followsItsVariants() ? "" : where) + spent)
                         + reason(cause)
                         + delay.aftermath()
                                 .map(rest -> ", and " + Math.round(100 * rest.share()) + " % "
                                         + reason(rest.part().cause()))
                                 .orElse("")
                         + HeldAutoscaler.beside(cause, delay.variant())
-                                .map(held -> ", and " + obstacle(held))
-                                .orElse("")),
-                delay.relief().stream()
-                        .map(other -> against(delay.variant(), other.variant()) + "the time for " + cause.title()
-                                + " falls from " + Quantities.time(delay.nanos()) + " to "
-                                + (other.nanos() == 0 ? "0" : Quantities.time(other.nanos()))));
+                                .map(held -> ", and " + obstacle(held)).orElse("")
++ winner.map(other -> cut(other.variant(), "that", time(other.nanos()))).orElse("")), delay.relief().filter(any -> winner.isEmpty()).stream()
+                        .map(other -> against(delay.variant(), other.variant()) + "the time attributed to " + Words.quoted(cause.title()) + " fell from " + Quantities.time(delay.nanos()) + " to "
+                                + time(other.nanos())));
+    }
+
+    /** Returns true if a variant ranks first, so that having less of the cause is why it wins. */
+    private boolean leads(VariantRecord variant) {
+        return run.comparing() != null && RankingAnswer.leads(run, variant);
+    }
+
+    private String cut(VariantRecord winner, String what, String to) {
+        return "; " + new SettingWords(run).subject(List.of(winner)) + " cut " + what + " to " + to;
+    }
+
+    private static String time(double nanos) {
+        return nanos == 0 ? "0" : Quantities.time(nanos);
     }
 
     private Stream<String> outageParts(Delay delay) {
         List<String> parts = delay.time().parts().stream()
-                .map(part -> part.cause().title() + " " + Quantities.time(part.slowestNanos()))
+                .map(part -> part.cause().title() + " (" + Quantities.time(part.slowestNanos()) + ")")
                 .toList();
         return delay.time().ofOutage() && parts.size() > 1
                 ? Stream.of((run.variants().size() == 1 ? "" : new SettingWords(run).with(List.of(delay.variant())))
-                        + (delay.variant().trialsDone() > 1 ? "on average, " : "") + "the parts of the "
-                        + (Variants.isBehindService(run, delay.time().of()) ? "group's " : "") + "outage were: "
+                        + (delay.variant().trialsDone() > 1 ? "on average, " : "") + "the "
+                        + (Variants.isBehindService(run, delay.time().of()) ? "group's " : "") + "outage had these parts: "
                         + String.join(", ", parts))
                 : Stream.empty();
     }
 
     private String who(Delay delay) {
-        String things = new CauseWords(run).things(delay.time().of())
+        String things = new CauseWords(run).markedThings(delay.time().of())
                 + delay.time().place().map(place -> " from " + place).orElse("");
         return switch (delay.band()) {
             case ALL -> things;

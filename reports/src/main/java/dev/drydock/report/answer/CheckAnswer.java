@@ -1,5 +1,6 @@
 package dev.drydock.report.answer;
 
+import dev.drydock.report.wording.Words;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Checks;
@@ -22,15 +23,15 @@ final class CheckAnswer {
             Checks.LINEARIZABLE,
             "every history was linearizable",
             Checks.ECHOED,
-            "every text came back unchanged",
+            "every echo matched its request",
             Checks.UNIQUE,
             "every id was unique",
             Checks.CONVERGED,
-            "every node ended with what clients added",
+            "all nodes converged on the values that clients added",
             Checks.LOGGED,
             "every log kept its messages, in order and without gaps",
             Checks.CONSISTENT,
-            "no history contradicted the level of consistency",
+            "no history violated the consistency level",
             Checks.SERVED,
             "each kind of request succeeded",
             Checks.INVARIANTS,
@@ -38,7 +39,7 @@ final class CheckAnswer {
             Checks.PROGRESS,
             "clients made progress after the faults",
             Checks.COMPLETE,
-            "everything that was planned happened");
+            "all planned events happened");
 
     private CheckAnswer() {}
 
@@ -59,9 +60,9 @@ final class CheckAnswer {
                             || meant(variant, check).anyMatch(verdict -> verdict.status() != Verdict.Status.HELD))
                     .toList();
             if (!failed.isEmpty()) {
-                others.add("the check " + check + " failed" + with.apply(failed) + ", as the scenario allows");
+                others.add("the " + Words.code(check) + " check failed" + with.apply(failed) + ", as the scenario allows");
             } else if (!open.isEmpty()) {
-                others.add("the check " + check + " could not be decided" + with.apply(open));
+                others.add("the " + Words.code(check) + " check was inconclusive" + with.apply(open));
             } else {
                 held.add(HELD.get(check));
             }

@@ -1,5 +1,6 @@
 package dev.drydock.report.answer;
 
+import dev.drydock.report.wording.Words;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.Traits;
@@ -77,12 +78,10 @@ final class CurveAnswer {
         List<String> details = new ArrayList<>();
         if (many) {
             details.add(
-                    "of " + curves.size() + " curves, the answer has the highest and lowest at " + axis.name() + " = "
-                            + axis.written(described
+                    "the answer shows the highest and lowest of " + curves.size() + " curves at " + Words.setting(axis.name(), axis.written(described
                                     .getFirst()
                                     .at(common.orElseThrow())
-                                    .orElseThrow()
-                                    .variant()));
+                                    .orElseThrow().variant())));
         }
         crossing().ifPresent((many ? details : clauses)::add);
         new AxisLabels(axis).together(run).ifPresent(clauses::add);
@@ -95,7 +94,7 @@ final class CurveAnswer {
                 && last.plateau().isEmpty()
                 && (curves.size() > 1 || last.steepest().isEmpty());
         return Optional.of(new Statement(
-                (single ? "in single trials, " : "") + String.join("; ", clauses),
+                (single ? "with one trial each, " : "") + String.join("; ", clauses),
                 details,
                 endsAtAPoint ? List.of(last.points().getLast().variant()) : List.of()));
     }
@@ -120,7 +119,7 @@ final class CurveAnswer {
             return Optional.empty();
         }
         Move move = moves.getFirst();
-        return Optional.of("from " + axis.name() + " = " + move.from() + " to " + move.to() + ", "
+        return Optional.of("as " + Words.code(axis.name()) + " went from " + move.from() + " to " + move.to() + ", "
                 + MeasureWords.subject(run, measure) + (move.rises() ? " rose " : " fell ")
                 + String.join(", and ", ranges));
     }
@@ -149,13 +148,13 @@ final class CurveAnswer {
         return words.of(curve.variants());
     }
 
-    /** Such as {@code fell from 9 ms at count = 1 to 2 ms at 4, then rose to 5 ms at 16}. */
+    /** Such as {@code fell from 9 ms at `count: 1` to 2 ms at `4`, then rose to 5 ms at `16`}. */
     private String course(Curve curve, boolean withKey) {
-        String key = withKey ? axis.name() + " = " : "";
+        String key = withKey ? axis.name() : "";
         List<Curve.Point> stops = curve.stops(curves.size());
         List<Curve.Point> all = curve.points();
         if (curve.isConstant()) {
-            return "stayed at " + MeasureWords.value(all.getFirst().summary()) + " from " + key + place(all.getFirst())
+            return "stayed at " + MeasureWords.value(all.getFirst().summary()) + " from " + place(all.getFirst(), key)
                     + " to " + place(all.getLast());
         }
 
@@ -172,8 +171,8 @@ final class CurveAnswer {
                 Contrast ends = to.against(from);
                 text.append(
                         ends.isWithinMargin()
-                                ? ", which is hardly a change"
-                                : ", but the trials are too few to tell whether it changes (try "
+                                ? ", a negligible change"
+                                : ", but there are too few trials to confirm a change (try "
                                         + MoreTrialsWords.option(ends.trialsToDecide(curves.size())) + ")");
             } else if (level.isPresent()) {
                 text.append(", then levelled off");
@@ -187,7 +186,7 @@ final class CurveAnswer {
     }
 
     private String stated(Curve.Point point, String key) {
-        return MeasureWords.value(point.summary()) + " at " + key + place(point) + partial(point);
+        return MeasureWords.value(point.summary()) + " at " + place(point, key) + partial(point);
     }
 
     private static String partial(Curve.Point point) {
@@ -197,7 +196,11 @@ final class CurveAnswer {
     }
 
     private String place(Curve.Point point) {
-        return axis.written(point.variant());
+        return place(point, "");
+    }
+
+    private String place(Curve.Point point, String key) {
+        return Words.setting(key, axis.written(point.variant()));
     }
 
     private Optional<String> crossing() {
@@ -219,7 +222,7 @@ final class CurveAnswer {
     }
 
     /**
-     * Says from or until which value of the key variants have no steady state, such as {@code from load = 90% on, }; empty
+     * Says from or until which value of the key variants have no steady state, such as {@code at `load: 90%` and above, }; empty
      * unless that is the same for all curves that have such variants.
      */
     static Optional<String> overloadedEnds(RunRecord run, List<VariantRecord> overloaded) {
@@ -234,9 +237,9 @@ final class CurveAnswer {
                 List<VariantRecord> upper = all.subList(all.size() - count, all.size());
                 String end;
                 if (upper.stream().allMatch(overloaded::contains)) {
-                    end = "from " + axis.name() + " = " + axis.written(upper.getFirst()) + " on";
+                    end = "at " + Words.setting(axis.name(), axis.written(upper.getFirst())) + " and above";
                 } else if (all.subList(0, count).stream().allMatch(overloaded::contains)) {
-                    end = "below " + axis.name() + " = " + axis.written(all.get(count));
+                    end = "below " + Words.setting(axis.name(), axis.written(all.get(count)));
                 } else {
                     return Optional.empty();
                 }

@@ -1,5 +1,6 @@
 package dev.drydock.report.answer;
 
+import dev.drydock.report.wording.SettingWords;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.Checks;
 import dev.drydock.record.Ending;
@@ -40,14 +41,14 @@ public final class FailureAnswer {
                 .map(each -> run.variants().get(each.variant()))
                 .toList();
         List<String> others =
-                failures.stream().map(Failure::what).distinct().skip(1).toList();
+                failures.stream().map(each -> Words.code(each.what())).distinct().skip(1).toList();
         String clause = leads || first.isOfCheck()
                 ? clause(run, first, false)
                         + reason(run, first)
                         + (alike.size() == 1
                                 ? ""
-                                : ", and likewise in " + CountText.of(alike.size() - 1, "other variant"))
-                : "the expectation " + first.what() + " was not met in " + alike.size() + " of "
+                                : "; " + CountText.of(alike.size() - 1, "other variant") + " failed too")
+                : "the expectation " + Words.code(first.what()) + " was not met in " + alike.size() + " of "
                         + run.variants().size() + " variants";
         String sentence = EndingWords.capital(clause, run) + ".";
         return others.isEmpty() ? List.of(sentence) : List.of(sentence, "Also failed: " + Words.few(others) + ".");
@@ -60,7 +61,7 @@ public final class FailureAnswer {
 
     /** Within an answer, it leaves the interval to the tables, and losses and backlogs to their own findings. */
     private static String clause(RunRecord run, Failure failure, boolean alone) {
-        String label = failure.label().isEmpty() ? "" : "with " + failure.label() + ", ";
+        String label = new SettingWords(run).with(List.of(run.variants().get(failure.variant())));
         Optional<Ending> ending = ending(run, failure);
         if (ending.isPresent()) {
             return label + EndingWords.counted(ending.get(), run.variants().get(failure.variant()));
@@ -95,18 +96,18 @@ public final class FailureAnswer {
     private static String check(Failure failure) {
         return switch (failure.what()) {
             case Checks.LINEARIZABLE -> "the history is not linearizable";
-            case Checks.LINEARIZABLE_WRITES -> "the history has a fault that stale reads do not explain";
-            case Checks.ECHOED -> "a text did not come back unchanged";
+            case Checks.LINEARIZABLE_WRITES -> "the history has an anomaly that stale reads do not explain";
+            case Checks.ECHOED -> "an echo did not match its request";
             case Checks.UNIQUE -> "ids were not unique";
-            case Checks.CONVERGED -> "the check of convergence failed";
-            case Checks.LOGGED -> "the check of the logs failed";
-            case Checks.CONSISTENT -> "the transactions broke their level of consistency";
+            case Checks.CONVERGED -> "the convergence check failed";
+            case Checks.LOGGED -> "the log check failed";
+            case Checks.CONSISTENT -> "the transactions violated their consistency level";
 
             case ClientProgress.NAME -> "clients made no progress";
             case Checks.CATCHES_UP -> "a node did not catch up (" + Checks.CATCHES_UP + ")";
             case Checks.CAPACITY -> "a node did more than its resources allow";
             case Checks.ACCOUNTED -> "not all requests are accounted for";
-            case Completeness.NAME -> "not everything happened that was planned";
+            case Completeness.NAME -> "not all planned events happened";
             default -> failure.what() + " was violated";
         };
     }
@@ -123,13 +124,13 @@ public final class FailureAnswer {
                             ? " instead of " + expected
                             : " (expected: " + expected + ")");
         }
-        return "the expectation " + failure.what() + " was not met"
+        return "the expectation " + Words.code(failure.what()) + " was not met"
                 + variant.expectations().stream()
                         .filter(each -> !alone && each.text().equals(failure.what()) && each.grounds() != null)
                         .map(Expectation::grounds)
                         .findFirst()
                         .map(grounds -> switch (grounds.cause()) {
-                            case LOST, UNANSWERED -> ": losses count against it";
+                            case LOST, UNANSWERED -> ", counting losses";
                             case BACKLOG -> "";
                             case LATE ->
                                 ": " + Quantities.format(grounds.mean().value(), Measure.Unit.SHARE)

@@ -2,7 +2,6 @@ package dev.drydock.report.answer;
 
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.ListText;
-import dev.drydock.record.Expectation;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
 import dev.drydock.record.Measures;
@@ -38,9 +37,6 @@ import java.util.Optional;
 
 /** Puts each kind of finding into words. */
 record FindingWords(Question question, Selection chosen) {
-    /** The words and signs in a name such as {@code with protocol = raft}. */
-    private static final int SHORT_NAME = 4;
-
     /** Returns what the answer says of a finding, followed by any sentences that only add details. */
     List<String> of(Finding finding) {
         RunRecord run = question.run();
@@ -72,15 +68,15 @@ record FindingWords(Question question, Selection chosen) {
                 said(
                         finding,
                         diskLoss(finding.found(Explanation.LostWrites.class))
-                                + " before the failure, which is therefore no evidence of a bug in the protocol");
+                                + " before the failure, so this is not evidence of a protocol bug");
             case NO_STEADY_STATE ->
                 List.of(
                         continues(finding) && !where(finding).isEmpty()
-                                ? (finding.variants().size() == 1 ? "That case has" : "Those cases have")
-                                        + " no steady state."
+                                ? (finding.variants().size() == 1 ? "That variant" : "Those variants")
+                                        + " never reached a steady state."
                                 : Words.sentence(CurveAnswer.overloadedEnds(run, finding.variants())
                                                 .orElseGet(() -> where(finding))
-                                        + "there is no steady state"));
+                                        + "the system never reached a steady state"));
             case LEFT_OUT, OTHER_LOSSES -> losses(finding);
             case WAIT_IN_BALANCER -> {
                 double nanos = finding.found(Explanation.Time.class).nanos();
@@ -92,13 +88,13 @@ record FindingWords(Question question, Selection chosen) {
                         + Words.few(finding.variants().stream()
                                 .flatMap(variant -> variant.expectations().stream())
                                 .filter(each -> each.status() == Verdict.Status.UNDECIDED)
-                                .map(Expectation::text)
+                                .map(each -> Words.code(each.text()))
                                 .distinct()
                                 .toList())
                         + ".");
             case SHORT_TRIALS -> {
                 long seconds = Math.round(finding.found(Explanation.Time.class).nanos() / 1e9);
-                yield said(finding, "the trials are too short to tell: add --set duration=" + seconds + "s");
+                yield said(finding, "the trials are too short to tell: add `--set duration=" + seconds + "s`");
             }
             case WEAK_PASS ->
                 List.of((run.variants().size() == 1
@@ -110,18 +106,18 @@ record FindingWords(Question question, Selection chosen) {
                 boolean brief =
                         finding.variants().size() > 1 || question.measures().contains(stale.measure());
                 yield stale.max() == 0
-                        ? said(finding, "reads need not be linearizable, although none was stale")
+                        ? said(finding, "reads are not guaranteed to be linearizable, although none was stale")
                         : said(finding, "reads are not linearizable" + (brief ? "" : ": " + measured(finding)));
             }
             case NOT_REPEATABLE ->
-                said(finding, "a trial that ran twice had different events, so a seed may not repeat this result");
+                said(finding, "two runs of one trial differed, so the seed may not reproduce this result");
             case REPEATABLE -> List.of(Words.sentence(verdict(finding).detail()));
-            case FAULTS_OVER_IN_WARMUP -> said(finding, "all faults were over within " + warmup());
-            case FAULT_BEGAN_IN_WARMUP -> said(finding, "a fault began in " + warmup());
+            case FAULTS_OVER_IN_WARMUP -> said(finding, "all faults ended during " + warmup());
+            case FAULT_BEGAN_IN_WARMUP -> said(finding, "a fault started during " + warmup());
             case BIASED_BOUND, BIASED_PERCENTILE -> said(finding, percentile(finding));
             case REORDERING ->
                 List.of(Words.sentence("resending messages that arrived out of order can explain the gap: set "
-                        + subject + " to true"));
+                        + Words.setting(subject, "true")));
             case UNLIKE_MEASURED ->
                 run.measured().stream()
                         .filter(check -> check.service().equals(subject))
@@ -145,14 +141,14 @@ record FindingWords(Question question, Selection chosen) {
                 yield said(finding, "no lying disk lost a write" + in + "; to test one, crash its node while it lies");
             }
             case OTHER_BACKLOG ->
-                said(finding, "the backlog of " + (subject.isEmpty() ? "the group" : subject) + " kept growing");
+                said(finding, "the backlog of " + (subject.isEmpty() ? "the group" : Words.code(subject)) + " kept growing");
             case LEADER_ELSEWHERE, SIDE_EFFECT -> said(finding, measured(finding));
             case HARMLESS_FAULTS ->
                 said(
                         finding,
                         subject.isEmpty()
                                 ? "faults did no noticeable harm: no " + Variants.noun(run) + " was lost or much slower"
-                                : "the faults caused no outage: operations took about as long before them");
+                                : "the faults caused no outage: operations took about as long as before");
         };
     }
 
@@ -186,7 +182,7 @@ record FindingWords(Question question, Selection chosen) {
                 question.run(),
                 cause,
                 where(cause),
-                explained().filter(any -> chosen.cause().equals(Optional.of(cause))),
+                explained().filter(any -> chosen.cause().equals(Optional.of(cause))), continues(cause),
                 namesKeys());
     }
 
@@ -240,17 +236,14 @@ record FindingWords(Question question, Selection chosen) {
             return "";
         }
 
-        String named = new SettingWords(run).with(finding.variants());
+        SettingWords words = new SettingWords(run);
         if (!continues(finding)) {
-            return named;
+            return words.with(finding.variants());
         } else if (told().get(told().indexOf(finding) - 1).kind() != Finding.Kind.VALUE) {
             return "in that case, ";
         }
         // A result lists several cases. A name is clearest, if it is short.
-        if (named.strip().split(" ", -1).length <= SHORT_NAME) {
-            return named;
-        }
-        return run.variants().size() == 2 ? "with the latter, " : "in the last case, ";
+        return words.isShort(finding.variants()) ? words.with(finding.variants()) : "in the latter case, ";
     }
 
     private List<String> said(Finding finding, String clause) {
@@ -274,7 +267,7 @@ record FindingWords(Question question, Selection chosen) {
     private List<String> value(Finding finding) {
         Explanation.Value value = finding.found(Explanation.Value.class);
         Statement values = statement(finding);
-        String first = Words.sentence((value.successesOnly() ? "counting successes only, " : "") + values.clause());
+        String first = Words.sentence((value.successesOnly() ? "excluding failures, " : "") + values.clause());
         return values.details().isEmpty()
                 ? List.of(first)
                 : List.of(first, value.measure().title() + ": " + String.join("; ", values.details()) + ".");
@@ -282,7 +275,7 @@ record FindingWords(Question question, Selection chosen) {
 
     private List<String> bottleneck(Finding finding) {
         String recorded = finding.found(Explanation.TierLoad.class).clause();
-        String load = recorded.isEmpty() ? finding.subject() + " cannot keep up" : recorded;
+        String load = recorded.isEmpty() ? Words.code(finding.subject()) + " cannot keep up" : recorded;
         return said(finding, (where(finding).isEmpty() ? "overloaded: " : "") + load);
     }
 
@@ -291,9 +284,7 @@ record FindingWords(Question question, Selection chosen) {
                 .flatMap(variant -> Variants.summary(variant, finding.subject()).stream())
                 .filter(lost -> lost.max() > 0)
                 .count();
-        return List.of(Words.sentence((losing > finding.variants().size() && !continues(finding) ? "at worst, " : "")
-                + where(finding)
-                + LeftOutWords.clause(new LeftOut(finding.summary()))));
+        return List.of(Words.sentence(where(finding) + LeftOutWords.clause(new LeftOut(finding.summary())) + (losing > finding.variants().size() && !continues(finding) ? ", the most of any variant" : "")));
     }
 
     private static String measured(Finding finding) {
@@ -305,7 +296,7 @@ record FindingWords(Question question, Selection chosen) {
     }
 
     private String warmup() {
-        return "the warm-up of " + Quantities.plainTime(question.run().warmupNanos()) + ", which is not measured";
+        return "the " + Quantities.plainTime(question.run().warmupNanos()) + " warm-up, which is not measured";
     }
 
     private static String diskLoss(Explanation.LostWrites lost) {
@@ -333,7 +324,7 @@ record FindingWords(Question question, Selection chosen) {
             cause = "a trial measures about " + CountText.grouped(each, measure.noun()) + ", too few for ";
         }
         return cause
-                + Measures.suggested(measure.name())
+                + Words.code(Measures.suggested(measure.name()))
                 + (trials == 1 ? "" : ", which is " + Means.pooled(pooled))
                 + (disturbed ? "" : ": run longer trials, not more");
     }

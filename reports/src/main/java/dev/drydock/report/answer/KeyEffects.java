@@ -1,5 +1,6 @@
 package dev.drydock.report.answer;
 
+import dev.drydock.report.wording.Words;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
@@ -40,14 +41,14 @@ final class KeyEffects {
                 advice = MoreTrialsWords.option(most) + pair;
                 ofPair = !pair.isEmpty();
             }
-            keys.computeIfAbsent(effect.kind(), some -> new ArrayList<>()).add(VariantNames.shortKey(run, key));
+            keys.computeIfAbsent(effect.kind(), some -> new ArrayList<>()).add(Words.code(VariantNames.shortKey(run, key)));
             Losses losses = new Losses(measure);
             if (!Losses.areCountedBy(measure, "")
                     && groups.stream().anyMatch(group -> {
                         VariantRecord least = losses.least(group);
                         return group.stream().anyMatch(variant -> losses.isMore(variant, least));
                     })) {
-                changingLosses.add(VariantNames.shortKey(run, key));
+                changingLosses.add(Words.code(VariantNames.shortKey(run, key)));
             }
         }
         List<String> clauses = new ArrayList<>();
@@ -56,12 +57,12 @@ final class KeyEffects {
             String which = ListText.of(names, "and");
             boolean one = names.size() == 1;
             String losses = names.stream().anyMatch(changingLosses::contains)
-                    ? (one ? ", but changes" : ", but change") + " the losses"
+                    ? ", but changed the loss rate"
                     : "";
             switch (entry.getKey()) {
-                case NONE -> clauses.add(which + (one ? " does" : " do") + " not change it");
+                case NONE -> clauses.add(which + " made no difference");
                 case WITHIN_MARGIN ->
-                    clauses.add(which + (one ? " has" : " have") + " no significant effect on it"
+                    clauses.add(which + " had no significant effect"
                             + (losses.isEmpty() ? " (within " + Quantities.percent(Margin.SHARE) + ")" : losses));
                 case UNDECIDED -> {
                     // The sentence has just listed the values of the only key.
@@ -71,9 +72,8 @@ final class KeyEffects {
                     List<String> losing =
                             names.stream().filter(changingLosses::contains).toList();
                     String open = losing.isEmpty()
-                            ? "the trials are too few to " + question
-                            : ListText.of(losing, "and") + (losing.size() == 1 ? " changes" : " change")
-                                    + " the losses, but " + (one ? "its effect" : "the effect of " + which)
+                            ? "there are too few trials to " + question
+                            : ListText.of(losing, "and") + " changed the loss rate, but " + (one ? "its effect" : "the effect of " + which)
                                     + " on this measure needs more trials";
                     clauses.add(open + " (try " + advice + ")");
                 }
@@ -101,7 +101,7 @@ final class KeyEffects {
                 .toList();
         return groups.stream().allMatch(group -> group.size() == 2) || values.contains("")
                 ? ""
-                : " to tell " + values.getFirst() + " from " + values.getLast();
+                : " to tell " + Words.setting("", values.getFirst()) + " from " + Words.setting("", values.getLast());
     }
 
     /** Returns the sets of variants that differ in this key alone. */

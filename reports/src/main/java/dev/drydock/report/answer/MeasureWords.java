@@ -31,7 +31,7 @@ final class MeasureWords {
     private MeasureWords() {}
 
     /**
-     * Returns words such as {@code the longest outage was 2.0 s (95 % interval 1.8 to 2.3 s)}.
+     * Returns words such as {@code the longest outage was 2.0 s (95 % CI 1.8–2.3 s)}.
      *
      * @param first false to leave out the interval
      */
@@ -80,7 +80,7 @@ final class MeasureWords {
 
     /** Names a measure whose values in several variants follow. */
     static String subject(RunRecord run, Measure measure) {
-        return (Means.needsSaying(run, measure) ? "on average, the " : "the ") + measure.phrase();
+        return (Means.needsSaying(run, measure) ? "on average, the " : "the ") + Words.phrase(measure);
     }
 
     /** States the mean as a number, even if it is 0. */
@@ -139,14 +139,14 @@ final class MeasureWords {
                         ? Quantities.plainTime(Math.round(summary.min()))
                         : Quantities.format(summary.min(), measure.unit());
         return measure.traits().ifUnended().isEmpty()
-                ? "the " + measure.phrase() + " was " + least + " or more, and the trial ended too early to tell"
+                ? "the " + Words.phrase(measure) + " was " + least + " or more, and the trial ended too early to tell"
                 : Words.owned(measure, measure.traits().ifUnended().replace("%s", least));
     }
 
     private static String stated(Measure measure, String value) {
         String clause = measure.traits().clause();
         return clause.isEmpty()
-                ? "the " + measure.phrase() + " was " + value
+                ? "the " + Words.phrase(measure) + " was " + value
                 : Words.owned(measure, clause.replace("%s", value));
     }
 }

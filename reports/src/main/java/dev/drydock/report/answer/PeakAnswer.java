@@ -1,5 +1,6 @@
 package dev.drydock.report.answer;
 
+import dev.drydock.report.wording.Quantities;
 import dev.drydock.record.Measures;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
@@ -14,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Says which variant of a group carries most, and what limits it. Only a curve that has levelled off has a capacity. */
+/** Says which variant of a group has the highest throughput, and what limits it. Only a curve that has levelled off has a capacity. */
 record PeakAnswer(RunRecord run, LoadCurves curves) {
     String of(Finding finding) {
         List<Peak> best = finding.variants().stream().map(curves::peak).toList();
@@ -35,21 +36,27 @@ record PeakAnswer(RunRecord run, LoadCurves curves) {
     }
 
     private String result(Peak best, boolean alike) {
-        String rate = MeasureWords.value(best.throughput());
+        String rate = Quantities.count(best.throughput().mean().value()) + " " + unit(best.limited());
         boolean level = best.shape() == Peak.Shape.LEVEL;
         if (curves.peaks().size() == 1) {
-            return (level ? "the group can carry " : "the throughput reached ") + rate;
+            return (level ? "the throughput levelled off at " : "the throughput reached ") + rate;
         }
         return alike
                 ? "the throughput reached " + rate + " on every curve"
-                : (level ? "the group carried most with " : "the throughput was highest with ") + name(best) + ": "
-                        + rate;
+                : new SettingWords(run).subject(best.curve()) + " had the highest throughput, " + rate;
     }
 
-    /** Says why the best curve, or another one, may carry more than it showed. */
+    private static String unit(VariantRecord variant) {
+        List<String> kinds = Measures.OPERATION_KINDS.stream()
+                .filter(kind -> Variants.summary(variant, kind + ".mean").isPresent())
+                .toList();
+        return List.of(List.of("read"), List.of("write")).contains(kinds) ? kinds.getFirst() + "s/s" : "ops/s";
+    }
+
+    /** Says why the best curve, or another one, may reach more than it showed. */
     private Optional<String> doubt(Peak first) {
         VariantRecord last = first.curve().getLast();
-        String end = " at " + curves.axis().name() + " = " + curves.axis().written(last);
+        String end = " at " + Words.setting(curves.axis().name(), curves.axis().written(last));
         List<Peak> open = curves.peaks().stream()
                 .filter(peak -> peak.shape() == Peak.Shape.OPEN)
                 .toList();
@@ -59,7 +66,7 @@ record PeakAnswer(RunRecord run, LoadCurves curves) {
                 Optional.of("the throughput fell to "
                         + MeasureWords.value(
                                 Variants.summary(last, Measures.THROUGHPUT).orElseThrow()) + end);
-            case OVERLOADED -> Optional.of("a closed loop may reach more");
+            case OVERLOADED -> Optional.of("a closed-loop workload may reach more");
             case LEVEL -> open.isEmpty() ? Optional.empty() : Optional.of(others(open) + " had not levelled off");
         };
     }
@@ -68,14 +75,11 @@ record PeakAnswer(RunRecord run, LoadCurves curves) {
         return best.size() == 1
                 ? Optional.empty()
                 : Optional.of(others(best.subList(1, best.size())) + (best.size() == 2 ? " was" : " were")
-                        + " not clearly lower");
+                        + " not significantly lower");
     }
 
     private String others(List<Peak> some) {
-        return some.size() == 1 ? "the curve with " + name(some.getFirst()) : some.size() + " other curves";
+        return some.size() == 1 ? new SettingWords(run).subject(some.getFirst().curve()) : some.size() + " other curves";
     }
 
-    private String name(Peak peak) {
-        return new SettingWords(run).of(peak.curve());
     }
-}

@@ -1,5 +1,6 @@
 package dev.drydock.report.answer;
 
+import dev.drydock.record.Measures;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Measure;
 import dev.drydock.record.MeasureSummary;
@@ -46,7 +47,7 @@ final class SearchAnswer {
     /** Returns the boundaries, and then the points at which a time would never end. */
     List<String> sentences() {
         String idle = search.series().stream().allMatch(this::isUnmoved)
-                ? " The setting has no effect: all its values gave the same trials."
+                ? " The setting has no effect: all values gave identical results."
                 : "";
         List<String> sentences = new ArrayList<>(List.of(results() + "." + idle));
         for (Measure measure : MeasureOrder.searched(run)) {
@@ -62,10 +63,10 @@ final class SearchAnswer {
 
     private String results() {
         List<Series> all = search.series();
-        String conditions = String.join(" and ", search.conditions());
+        String conditions = String.join(" and ", search.conditions().stream().map(Words::code).toList());
         String subject = search.conditions().size() == 1 ? conditions : "The condition " + conditions;
         if (all.size() == 1) {
-            return subject + " " + clause(all.getFirst(), search.key() + " = ");
+            return subject + " " + clause(all.getFirst(), Words.code(search.key()) + " = ");
         }
         List<Series> found = all.stream()
                 .filter(each -> each.result() == Result.BOUNDARY)
@@ -85,7 +86,7 @@ final class SearchAnswer {
                     text.isEmpty()
                             ? "With " + words.label(series) + ", "
                                     + (search.conditions().size() == 1 ? "" : "the condition ") + conditions + " "
-                                    + clause(series, search.key() + " = ")
+                                    + clause(series, Words.code(search.key()) + " = ")
                             : ". With " + words.label(series) + ", it " + clause(series, ""));
         }
         if (found.size() > 2 && all.size() > MOST_NAMED) {
@@ -103,7 +104,7 @@ final class SearchAnswer {
         return text.toString();
     }
 
-    /** @param key stands before the first value */
+    /** @param key precedes the first value */
     private String clause(Series series, String key) {
         List<Point> points = series.points();
         String tried = points.size() == 1
@@ -121,14 +122,14 @@ final class SearchAnswer {
             case MET_EVERYWHERE ->
                 "holds at " + (points.size() == 1 ? "" : "each of ") + tried + ", so no boundary was found";
             case MET_NOWHERE ->
-                "is broken at " + (points.size() == 1 ? "" : "each of ") + tried + onlyGuards(series, " because of ")
+                "fails at " + (points.size() == 1 ? "" : "each of ") + tried + onlyGuards(series, " because of ")
                         + ", so no boundary was found";
             case NOT_CHECKED ->
                 "could not be checked at " + (points.size() == 1 ? "" : "any of ") + tried + ": "
                         + points.getFirst().reason();
             case UNDECIDED ->
-                "has no boundary that could be shown among " + tried + ": " + SearchWords.sides(series)
-                        + onlyGuards(series, "; where it is broken, that is because of ")
+                "has no clear boundary among " + tried + ": " + SearchWords.sides(series)
+                        + onlyGuards(series, "; its failures are due to ")
                         + whyNotChecked(series);
         };
     }
@@ -154,7 +155,7 @@ final class SearchAnswer {
                                 .filter(measure -> Bound.ofSearch(run).stream()
                                         .noneMatch(
                                                 bound -> bound.measure().name().equals(measure.name())))
-                                .map(Measure::name)
+                                .map(measure -> Words.code(Measures.suggested(measure.name())))
                                 .findFirst())
                         .map(cause -> ", limited by " + cause)
                         .orElse("");
@@ -201,17 +202,17 @@ final class SearchAnswer {
 
     private String range(Boundary boundary, String key) {
         String value = key + boundary.estimate().text();
-        String side = boundary.limitsFromAbove() ? "up to " + value : "from " + value + " on";
+        String side = boundary.limitsFromAbove() ? "up to " + value : "at " + value + " and above";
         if (SearchWords.isExact(boundary)) {
-            return side + " (" + boundary.breaks().text() + " breaks it)";
+            return side + " (it fails at " + boundary.breaks().text() + ")";
         }
         // What held in all trials may still fail in another, so its end of the interval has no confidence
         // level.
         return side
                 + (words.needsAllTrials()
-                        ? " (met in all trials at " + boundary.meets().text() + ", broken at "
+                        ? " (met in all trials at " + boundary.meets().text() + ", failed at "
                                 + boundary.breaks().text()
-                        : " (" + Quantities.percent(search.confidence()) + " interval "
+                        : " (" + Quantities.percent(search.confidence()) + " CI "
                                 + SearchWords.interval(boundary))
                 + ")";
     }

@@ -63,7 +63,7 @@ final class SweepAnswer {
             Effect.Kind strongest = KeyEffects.strongest(run, measure);
             (strongest.compareTo(Effect.Kind.UNDECIDED) < 0 ? clauses : details).addAll(effects);
             if (strongest == Effect.Kind.UNDECIDED) {
-                clauses.add("that may be chance");
+                clauses.add("the difference may be due to chance");
             }
             last = results.getLast().variants();
         }
@@ -102,7 +102,7 @@ final class SweepAnswer {
                 .filter(variant -> Variants.summary(variant, measure.name()).isEmpty())
                 .toList();
         if (!without.isEmpty()) {
-            clauses.add("it has no value with " + words.of(without));
+            clauses.add("it could not be measured with " + words.of(without));
         }
         return clauses;
     }
@@ -166,7 +166,7 @@ final class SweepAnswer {
                 .toList();
     }
 
-    /** Such as {@code the service recovered in 5 of 7 variants, but not with caller = three retries or backing off}. */
+    /** Such as {@code the service recovered in 5 of 7 variants, but not with three retries or back-off}. */
     private String indicator(List<String> details) {
         String event = Words.owned(measure, measure.traits().ifOne());
         List<VariantRecord> always = where(summary -> summary.min() == 1);
@@ -174,7 +174,7 @@ final class SweepAnswer {
         List<VariantRecord> sometimes = where(summary -> summary.min() < summary.max());
         int all = run.variants().size();
         if (always.size() == all || never.size() == all) {
-            return event + (never.isEmpty() ? " in every trial of all " : " in no trial of the ") + all + " variants";
+            return event + (never.isEmpty() ? " in every trial of all " : " in none of the ") + all + " variants";
         }
         Optional<String> exceptions = never.isEmpty() ? Optional.empty() : words.exactly(never);
         if (sometimes.isEmpty() && exceptions.isPresent()) {

@@ -62,7 +62,7 @@ public final class UpdateAnswer {
         Optional<String> late = verdict.late();
         if (late.isPresent()) {
             return "the update of " + late.get() + " exceeds its deadline in " + verdict.failedTrials(late.get())
-                    + " of " + variant.trialsDone() + " trials, and finishes only later";
+                    + " of " + variant.trialsDone() + " trials, but does finish";
         }
         Optional<String> broken = Failure.of(run).stream()
                 .filter(each -> run.variants().get(each.variant()).settings().equals(variant.settings()))
@@ -113,10 +113,10 @@ public final class UpdateAnswer {
             }
         }
         if (least == 0) {
-            return ", and for a time none of " + worst + " serves";
+            return ", and for a while none of " + worst + " is available";
         }
         return least == 1
-                ? ", and no replica is missing meanwhile"
-                : ", and at least " + Quantities.percent(least) + " of " + worst + " serve meanwhile";
+                ? ", and all replicas stay available"
+                : ", and at least " + Quantities.percent(least) + " of " + worst + " stay available";
     }
 }

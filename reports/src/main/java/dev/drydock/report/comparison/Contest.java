@@ -1,5 +1,6 @@
 package dev.drydock.report.comparison;
 
+import dev.drydock.report.wording.Words;
 import dev.drydock.record.Comparing;
 import dev.drydock.record.Estimate;
 import dev.drydock.record.MeasureSummary;
@@ -140,11 +141,10 @@ public record Contest(
 
     /** Returns a row under a name for sentences: a number gets its key, as in {@code timeout = 20ms}. */
     Row spelledOut(Row row) {
-        return !row.name().matches("\\d.*|true|false")
-                ? row
-                : new Row(
+        String key = Words.needsKey(row.name()) ? terms.keys().getFirst().replaceAll(".*\\.", "") : "";
+        return new Row(
                         row.at(),
-                        terms.keys().getFirst().replaceAll(".*\\.", "") + " = " + row.name(),
+                        Words.setting(key, row.name()),
                         row.rank(),
                         row.mean(),
                         row.againstBest(),

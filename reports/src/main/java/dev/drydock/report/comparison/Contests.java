@@ -46,7 +46,7 @@ final class Contests {
                 + " is better";
     }
 
-    /** Words such as {@code lowest share of errors}, or {@code lowest value for the longest outage}. */
+    /** Words such as {@code lowest error rate}, or {@code lowest value for the longest outage}. */
     static String best(Measure measure) {
         return (measure.better() == Better.HIGHER ? "highest " : "lowest ")
                 + (measure.phrase().matches("(longest|lowest|highest) .*") ? "value for the " : "")

@@ -1,5 +1,7 @@
 package dev.drydock.report.comparison;
 
+import dev.drydock.report.wording.SettingWords;
+import dev.drydock.record.Measures;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Circumstance;
 import dev.drydock.record.Comparing;
@@ -43,12 +45,12 @@ public final class RankingAnswer {
         Contest first = ranked.getFirst();
         return (ranked.size() > 1
                         ? several.sentences()
-                        : (first.label().isEmpty() ? "" : "With " + first.label() + ": ")
+                        : (first.label().isEmpty() ? "" : "With " + new SettingWords(run).of(first.records()) + ", ")
                                 + sentence(first, false)
                                 + TitleAnswer.of(run.title(), first))
                 + Circumstance.CURRENT_POLICY
                         .of(run)
-                        .map(policy -> " The current policy is " + policy + ".")
+                        .map(policy -> " The current policy is " + Words.code(policy) + ".")
                         .orElse("")
                 + (unranked.isEmpty() ? "" : " Nothing was ranked " + several.where(unranked) + why(run.comparing()));
     }
@@ -63,15 +65,22 @@ public final class RankingAnswer {
 
     /** Names the best of a comparison in a few words, such as {@code jsq}, {@code jsq or random} or {@code no clear best}. */
     public static String best(Contest contest) {
-        return RankingsAnswer.leader(contest);
+        return RankingsAnswer.leader(contest, Row::name);
+    }
+
+    /** Returns true if a variant ranks first in its comparison. */
+    public static boolean leads(RunRecord run, VariantRecord variant) {
+        return bestFirst(Contest.of(run)).stream()
+                .flatMap(contest -> contest.ranking().leader().map(first -> contest.records().get(first.variant())).stream())
+                .anyMatch(first -> first.settings().equals(variant.settings()));
     }
 
     private static String why(Comparing terms) {
-        return ": fewer than two variants have a value for " + terms.measure() + " in every trial.";
+        return ": fewer than two variants have a value for " + Words.code(Measures.suggested(terms.measure())) + " in every trial.";
     }
 
     /**
-     * Names the best variant, such as {@code jsq has the lowest mean sojourn time: 49.4 ms (95 % interval 47.1 to 51.7 ms).}, and
+     * Names the best variant, such as {@code `jsq` had the lowest mean latency: 49.4 ms (95 % CI 47.1–51.7 ms).}, and
      * then those that are ranked last whatever their value.
      *
      * @param alone false within an answer, where other findings name failures and the lack of a steady state
@@ -88,7 +97,7 @@ public final class RankingAnswer {
         List<String> sentences = new ArrayList<>();
         sentences.add(
                 competing.isEmpty()
-                        ? "No variant is the best."
+                        ? "There is no winner."
                         : best(contest, competing, competing.size() == ranked.size()));
         for (Drawback drawback : Drawback.values()) {
             List<Row> last = having(ranked, drawback).stream()
@@ -101,10 +110,10 @@ public final class RankingAnswer {
             }
         }
         List<String> without = contest.comparison().orElseThrow().leftOut().stream()
-                .map(contest.names()::get)
+                .map(at -> Words.setting("", contest.names().get(at)))
                 .toList();
         if (!without.isEmpty()) {
-            sentences.add("Not ranked, for want of a value: " + String.join(", ", without) + ".");
+            sentences.add("There is no value to rank for " + ListText.of(without, "or") + ".");
         }
         return String.join(" ", sentences);
     }
@@ -126,12 +135,12 @@ public final class RankingAnswer {
                         + ")";
             case REFUSED -> (one ? "is" : "are") + " ranked last: the real system refuses such a setting";
             case LOSES_MORE ->
-                (one ? "loses " : "lose ")
+                "lost "
                         + Quantities.range(
                                         rows.getFirst().lost(), rows.getLast().lost(), Measure.Unit.SHARE)
                                 .replace("–", "to")
                         + " of the " + things;
-            case NO_STEADY_STATE -> (one ? "has" : "have") + " no steady state";
+            case NO_STEADY_STATE -> "never reached a steady state";
             case LEAVES_UNFINISHED ->
                 (one ? "only looks" : "only look") + " better: most of the " + things
                         + " that no longer fail are never finished";
@@ -160,22 +169,22 @@ public final class RankingAnswer {
                         .orElse("")
                 + ".";
         if (competing.size() == 1) {
-            return best.name() + " ranks first: its " + measure.phrase() + " is " + value;
+            return best.name() + " ranked first: its " + Words.phrase(measure) + " was " + value;
         }
         Ranking ranking = contest.ranking();
         if (competing.stream()
                 .flatMap(row -> row.againstBest().stream())
                 .allMatch(pair -> pair.isIdentical() && ranking.relation(pair) == Relation.EQUAL)) {
-            return ListText.of(names(competing.stream()), "and") + " have the same " + measure.phrase() + ": " + value;
+            return ListText.of(names(competing.stream()), "and") + " had the same " + Words.phrase(measure) + ": " + value;
         }
-        String superlative = Contests.best(measure) + (ofAll ? "" : " of those that count") + ": " + value;
+        String superlative = Contests.best(measure) + (ofAll ? "" : " among eligible variants") + ": " + value;
         if (contest.winner().isPresent()) {
-            return best.name() + " has the " + superlative;
+            return best.name() + " had the " + superlative;
         }
         return (competing.getLast().rank() == 1
-                        ? ListText.of(names(competing.stream()), "and") + " are tied so far in the " + measure.phrase()
+                        ? ListText.of(names(competing.stream()), "and") + " are tied on " + Words.phrase(measure)
                                 + ": " + value
-                        : best.name() + " seems to have the " + superlative)
+                        : best.name() + " appeared to have the " + superlative)
                 + ties(ranking, competing, comparison.trials());
     }
 
@@ -191,7 +200,7 @@ public final class RankingAnswer {
                         .map(names -> " It is " + Contests.WITHIN + " of " + names + ".")
                         .orElse("")
                 + those.apply(Relation.TOO_FEW_TRIALS)
-                        .map(names -> " " + (trials == 1 ? "One trial" : trials + " trials") + " cannot tell " + it
+                        .map(names -> " " + (trials == 1 ? "One trial" : trials + " trials") + " cannot distinguish " + it
                                 + " from " + names + "; try "
                                 + MoreTrialsWords.option(
                                         ranking.trialsToDecide().orElseThrow()) + ".")

@@ -1,5 +1,6 @@
 package dev.drydock.report.comparison;
 
+import java.util.function.Function;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.Measure;
@@ -60,7 +61,7 @@ record RankingsAnswer(RunRecord run, List<Contest> contests, int all) {
 
     private String leads() {
         Map<String, List<Contest>> byLeader = new LinkedHashMap<>();
-        contests.forEach(contest -> byLeader.computeIfAbsent(leader(contest), key -> new ArrayList<>())
+        contests.forEach(contest -> byLeader.computeIfAbsent(leader(contest, row -> contest.spelledOut(row).name()), key -> new ArrayList<>())
                 .add(contest));
         List<String> parts = byLeader.entrySet().stream()
                 .limit(MOST_NAMED)
@@ -75,13 +76,12 @@ record RankingsAnswer(RunRecord run, List<Contest> contests, int all) {
     }
 
     /** Names the best variant, and those that the trials do not tell from it. */
-    static String leader(Contest contest) {
+    static String leader(Contest contest, Function<Row, String> name) {
         List<Row> competing = contest.rows().stream().filter(Row::competes).toList();
         List<String> best = competing.stream()
                 .filter(row -> row.isBesideBest()
                         || row.againstBest().map(contest.ranking()::relation).equals(Optional.of(Relation.EQUAL)))
-                .map(contest::spelledOut)
-                .map(Row::name)
+                .map(name)
                 .sorted()
                 .toList();
         if (best.isEmpty()) {
@@ -91,7 +91,7 @@ record RankingsAnswer(RunRecord run, List<Contest> contests, int all) {
         }
         return best.size() > 1 || contest.winner().isPresent()
                 ? ListText.of(best, "or")
-                : best.getFirst() + (competing.size() == 1 ? " (the only one that counts)" : " (not certain)");
+                : best.getFirst() + (competing.size() == 1 ? " (the only eligible one)" : " (not certain)");
     }
 
     /** Names the largest loss of a ranked variant, if it could affect the measure. */
@@ -104,13 +104,13 @@ record RankingsAnswer(RunRecord run, List<Contest> contests, int all) {
         return loser(worst)
                 .filter(row -> row.lost() > LeftOut.notable(measure()) || row.drawback() == Drawback.LOSES_MORE)
                 .map(row -> (rankedLast ? "variants that lose more " + measure().noun() + "s are ranked last: " : "")
-                        + where(List.of(worst)) + ", " + row.name() + " loses " + Contests.lost(row)
+                        + where(List.of(worst)) + ", " + row.name() + " lost " + Contests.lost(row)
                         + (rankedLast ? "" : " of the " + measure().noun() + "s")
                         + worst.rows().stream()
                                 .filter(Row::competes)
                                 .findFirst()
                                 .filter(best -> best.at() != row.at())
-                                .map(best -> " and " + worst.spelledOut(best).name() + " loses " + Contests.lost(best))
+                                .map(best -> " and " + worst.spelledOut(best).name() + " lost " + Contests.lost(best))
                                 .orElse(""));
     }
 

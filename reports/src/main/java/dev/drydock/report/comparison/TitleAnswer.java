@@ -1,5 +1,6 @@
 package dev.drydock.report.comparison;
 
+import dev.drydock.report.wording.Words;
 import dev.drydock.record.Measure;
 import dev.drydock.report.comparison.Contest.Drawback;
 import dev.drydock.report.comparison.Contest.Row;
@@ -45,13 +46,13 @@ final class TitleAnswer {
         return comparison
                 .pair(first.at(), second.at())
                 .filter(pair -> first.at() != second.at())
-                .map(pair -> " The value is " + value(first, measure) + ", against "
+                .map(pair -> " It was " + value(first, measure) + ", compared with "
                         + value(second, measure)
                         + (pair.finding() == Finding.CANNOT_TELL ? "; the difference is not significant." : "."))
                 .orElse("");
     }
 
     private static String value(Row row, Measure measure) {
-        return Quantities.format(row.mean().value(), measure.unit()) + " with " + row.name();
+        return Quantities.format(row.mean().value(), measure.unit()) + " for " + Words.setting("", row.name());
     }
 }

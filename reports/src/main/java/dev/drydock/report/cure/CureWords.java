@@ -1,5 +1,6 @@
 package dev.drydock.report.cure;
 
+import dev.drydock.report.wording.SettingWords;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.CommandLineText;
@@ -7,7 +8,6 @@ import dev.drydock.record.Cures;
 import dev.drydock.record.Measure;
 import dev.drydock.record.ProxyLines;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.VariantNames;
 import dev.drydock.report.proxy.ProxyAdvice;
 import dev.drydock.report.wording.Means;
 import dev.drydock.report.wording.Quantities;
@@ -47,7 +47,7 @@ public final class CureWords {
     public String variant() {
         return run.variants().size() == 1 || found.reruns() == 0
                 ? ""
-                : "The variant " + VariantNames.labels(run).get(found.variant()) + " was rerun.";
+                : "The reruns used " + new SettingWords(run).of(List.of(run.variants().get(found.variant()))) + ".";
     }
 
     /** Names the events that the failure is due to, and says why all cures add capacity; nothing if neither applies. */
@@ -61,19 +61,17 @@ public final class CureWords {
             return "";
         }
         String names = Words.few(events.stream()
-                .map(event -> joined(
-                        event.kind(),
-                        event.target(),
+                .map(event -> joined(Words.code(event.kind() + (event.target().isEmpty() ? "" : ": " + event.target())),
                         event.at().isEmpty() ? "" : "at " + event.at(),
-                        "(" + key(event.key()) + ")"))
+                        "(" + Words.code(key(event.key())) + ")"))
                 .toList());
         String without = "";
         if (events.stream().allMatch(Cures.Event::passes)) {
-            without = events.size() == 1 ? " A rerun without it passed." : " Removing just one was enough to pass.";
+            without = events.size() == 1 ? " Without it, the run passed." : " Removing any one was enough to pass.";
         } else if (events.size() == 1) {
             without = " Without it, " + effect(events.getFirst().shift(), "but") + "the run still failed.";
         }
-        return "To blame: " + names + "." + without;
+        return (events.size() == 1 ? "The cause is " : "The causes are ") + names + "." + without;
     }
 
     /** Returns the cures, best first, or else one item that says why there is none. */
@@ -93,15 +91,15 @@ public final class CureWords {
                 joined(
                         found.curedBySweep()
                                 ? "The variant " + change(cure.set(), List.of())
-                                        + " passed. Its margin was not checked."
+                                        + " passed. Its headroom was not checked."
                                 : Words.sentence(change(cure.set(), cure.proxyLines()) + ", "
                                         + effect(cure.shift(), "and") + "the run passed"),
-                        worse.isEmpty() ? "" : "But " + String.join(", and ", worse) + ".",
+                        worse.isEmpty() ? "" : "However, " + String.join(", and ", worse) + ".",
                         margin(cure),
                         cure.caveats().contains(Cures.Caveat.ENDS_AFFINITY)
                                 ? "Requests with the same key no longer go to the same server."
                                 : "",
-                        cure.caveats().contains(Cures.Caveat.NEEDS_CODE) ? "This needs a change to the program." : ""),
+                        cure.caveats().contains(Cures.Caveat.NEEDS_CODE) ? "This requires a code change." : ""),
                 run.command()
                         + lastOfEachKey(cure.set()).stream()
                                 .map(setting -> " --set " + CommandLineText.quoted(setting))
@@ -114,12 +112,12 @@ public final class CureWords {
 
     private String margin(Cures.Cure cure) {
         List<String> lacks = Stream.of(
-                        cure.caveats().contains(Cures.Caveat.NO_LOAD_MARGIN) ? "a fifth more load" : "",
-                        cure.caveats().contains(Cures.Caveat.NO_WORK_MARGIN) ? "a fifth more work" : "",
+                        cure.caveats().contains(Cures.Caveat.NO_LOAD_MARGIN) ? "20 % more load" : "",
+                        cure.caveats().contains(Cures.Caveat.NO_WORK_MARGIN) ? "20 % more work" : "",
                         cure.caveats().contains(Cures.Caveat.NO_TIMING_MARGIN) ? "later or longer events" : "")
                 .filter(each -> !each.isEmpty())
                 .toList();
-        return lacks.isEmpty() ? "" : "It has no margin for " + ListText.of(lacks, "or") + ".";
+        return lacks.isEmpty() ? "" : "This leaves no headroom for " + ListText.of(lacks, "or") + ".";
     }
 
     /** A cure may change the key that selects its variant. */
@@ -135,7 +133,7 @@ public final class CureWords {
     private Advice none() {
         String reruns = CountText.grouped(found.reruns(), "rerun");
         String result = switch (found.end()) {
-            case TOO_LARGE -> "This run is too large for a quick search for a cure.";
+            case TOO_LARGE -> "This run is too large for a quick cure search.";
             case STOPPED -> "The search for a cure was stopped after " + reruns + ".";
             case BUDGET -> "No cure was found within the budget (" + reruns + ").";
             case DONE ->
@@ -147,7 +145,7 @@ public final class CureWords {
                 ? ""
                 : "Tried: "
                         + Words.few(found.tried().stream()
-                                .map(each -> spelled(each).orElseGet(() -> key(each)))
+                                .map(each -> Words.code(spelled(each).orElseGet(() -> key(each))))
                                 .toList())
                         + ".";
         boolean goesOn = found.end() == Cures.End.STOPPED || (found.end() != Cures.End.DONE && !found.thorough());
@@ -163,7 +161,7 @@ public final class CureWords {
         if (miss == null) {
             return "";
         }
-        return (found.cures().isEmpty() ? "Closest: " : "Closest without more capacity: ")
+        return (found.cures().isEmpty() ? "Best attempt: " : "Best attempt without more capacity: ")
                 + change(miss.set(), List.of()) + ", "
                 + effect(miss.shift(), "but")
                 + switch (miss.flaw()) {
@@ -184,7 +182,7 @@ public final class CureWords {
         List<ProxyLines> written =
                 proxies.stream().filter(each -> each.lacking().isEmpty()).toList();
         List<String> words = new ArrayList<>(written.stream()
-                .map(each -> "the lines for " + each.proxy())
+                .map(each -> "these " + each.proxy() + " settings")
                 .distinct()
                 .toList());
         List<String> removed = new ArrayList<>();
@@ -199,9 +197,9 @@ public final class CureWords {
                     .orElse(null);
             if (edit != null) {
                 switch (edit.action()) {
-                    case REMOVES -> removed.add(key(edit.key()));
+                    case REMOVES -> removed.add(Words.code(key(edit.key())));
                     case ADDS_QUEUE ->
-                        words.add("a new queue named " + edit.key().substring("queues.".length()));
+                        words.add("a new queue named " + Words.code(edit.key().substring("queues.".length())));
                     default -> {}
                 }
                 continue;
@@ -209,10 +207,9 @@ public final class CureWords {
             String[] parts = setting.split("=", 2);
             String path = parts[0].substring(0, parts[0].lastIndexOf('.') + 1);
             String key = path.equals(lastPath) ? parts[0].substring(path.length()) : key(parts[0]);
-            words.add(spelled(setting).orElse(key + ": " + parts[1]));
+            Optional.of(spelled(setting).orElse(key + ": " + parts[1])).filter(text -> !text.isEmpty()).map(Words::code).ifPresent(words::add);
             lastPath = path;
         }
-        words.removeIf(String::isEmpty);
         String with = words.isEmpty() ? "" : "with " + ListText.of(words, "and");
         return removed.isEmpty()
                 ? with
@@ -242,7 +239,7 @@ public final class CureWords {
     }
 
     private static String moved(Cures.Shift shift) {
-        return "the " + shift.measure().phrase() + (shift.after() < shift.before() ? " fell" : " rose");
+        return "the " + Words.phrase(shift.measure()) + (shift.after() < shift.before() ? " fell" : " rose");
     }
 
     private static String value(Cures.Shift shift, double value) {

@@ -16,14 +16,14 @@ public final class LivenessAnswer {
                 .filter(variant -> Liveness.of(run, variant).recovers())
                 .toList();
         String group = run.variants().stream().anyMatch(Liveness::isOneOfMany)
-                ? "Judged by one trial of each case, the group"
+                ? "Based on one trial per case, the group"
                 : "The group";
         return recovered.size() == all
                 ? group + " recovers in all " + all + " cases."
                 : group + " recovers in " + recovered.size() + " of " + all + " cases"
                         + new SettingWords(run)
                                 .sufficient(recovered)
-                                .map(settings -> "; it always does with " + settings + ".")
+                                .map(settings -> "; it always recovers with " + settings + ".")
                                 .orElse(".");
     }
 }

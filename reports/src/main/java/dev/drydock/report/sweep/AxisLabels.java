@@ -1,5 +1,6 @@
 package dev.drydock.report.sweep;
 
+import dev.drydock.report.wording.Words;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.FigureOptions;
@@ -80,11 +81,10 @@ public record AxisLabels(SweptAxis axis) {
     /** Returns a clause that names the keys which change with this one; empty if there are none. */
     public Optional<String> together(RunRecord run) {
         List<String> names = axis.along().stream()
-                .map(other -> VariantNames.shortKey(run, other))
-                .toList();
+                .map(other -> Words.code(VariantNames.shortKey(run, other))).toList();
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of("along with " + axis.name() + ", " + ListText.of(names, "and") + " "
-                        + CountText.form(names.size(), "changes", "change") + " too");
+                : Optional.of(ListText.of(names, "and") + " "
+                        + CountText.form(names.size(), "changes", "change") + " along with " + Words.code(axis.name()));
     }
 }

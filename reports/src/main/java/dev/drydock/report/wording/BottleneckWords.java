@@ -9,7 +9,7 @@ import java.util.Optional;
 public final class BottleneckWords {
     private BottleneckWords() {}
 
-    /** Returns words such as {@code the leader's processor, 98 %} or {@code too few clients}. */
+    /** Returns words such as {@code the leader's CPU, 98 %} or {@code too few clients}. */
     public static String label(Bottleneck limit) {
         return name(limit) + (limit.isSaturated() ? ", " + Math.round(100 * limit.utilisation()) + " %" : "");
     }
@@ -18,9 +18,9 @@ public final class BottleneckWords {
     public static String name(Bottleneck limit) {
         return switch (limit.kind()) {
             case SHARED_CORES -> "the shared cores";
-            case PROCESSOR -> owned(limit.who(), "processor");
-            case CARD -> owned(limit.who(), "network card");
-            case LINK -> limit.who().equals(NodeResource.LEADER) ? "a link of the leader" : "a link";
+            case PROCESSOR -> owned(limit.who(), "CPU");
+            case CARD -> owned(limit.who(), "network interface");
+            case LINK -> limit.who().equals(NodeResource.LEADER) ? "one of the leader's links" : "a link";
             case DISK -> owned(limit.who(), "disk");
             case WINDOW -> "the leader's window";
             case CLIENTS -> "too few clients";
@@ -34,7 +34,7 @@ public final class BottleneckWords {
             case NodeResource.LEADER -> "the leader's " + resource;
             case NodeResource.FOLLOWER -> "a follower's " + resource;
             case NodeResource.CRITICAL -> "a node's " + resource;
-            case Bottleneck.SEVERAL -> "several nodes' " + resource + "s";
+            case Bottleneck.SEVERAL -> "the " + resource + " on several nodes";
             default -> who + "'s " + resource;
         };
     }

@@ -28,7 +28,16 @@ public final class CauseWords {
 
     /** Returns words such as {@code requests}, or {@code requests of db} if the run has several services. */
     public String things(Population of) {
-        return of.noun() + "s" + (namesOwner(of) ? " of " + of.owner() : "");
+        return things(of, of.owner());
+    }
+
+    /** Like {@link #things}, for a sentence. */
+    public String markedThings(Population of) {
+        return things(of, Words.code(of.owner()));
+    }
+
+    private String things(Population of, String owner) {
+        return of.noun() + "s" + (namesOwner(of) ? (of.noun().equals("message") ? " in " : " to ") + owner : "");
     }
 
     /** Returns true if the population needs its owner to be told from others. */
@@ -44,8 +53,8 @@ public final class CauseWords {
             case UNANSWERED -> message ? "never handled" : "never answered";
             case REPEATED ->
                 !message
-                        ? "sent again"
-                        : cause.measure().endsWith(QueueMeasures.DUPLICATES) ? "handled again" : "delivered again";
+                        ? "resent"
+                        : cause.measure().endsWith(QueueMeasures.DUPLICATES) ? "reprocessed" : "redelivered";
             case HAPPENED -> "";
         };
     }

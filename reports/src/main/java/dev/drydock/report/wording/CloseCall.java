@@ -6,7 +6,6 @@ import dev.drydock.record.Expectation;
 import dev.drydock.record.Grounds;
 import dev.drydock.record.Measure;
 import dev.drydock.record.RunRecord;
-import dev.drydock.record.VariantNames;
 import dev.drydock.record.VariantRecord;
 import dev.drydock.record.Verdict;
 import dev.drydock.verdict.RunVerdict;
@@ -37,7 +36,7 @@ record CloseCall(RunRecord run, int variant, Expectation expectation) {
                 .toList();
         return calls.stream()
                 .max(Comparator.comparingInt(call -> call.expectation.grounds().trialsToDecide()))
-                .map(closest -> "Too close to be sure: " + closest.words()
+                .map(closest -> "Too close to call: " + closest.words()
                         + (calls.size() == 1
                                 ? ""
                                 : "; " + CountText.grouped(calls.size() - 1, "other bound was", "other bounds were")
@@ -48,10 +47,8 @@ record CloseCall(RunRecord run, int variant, Expectation expectation) {
     private String words() {
         Grounds grounds = expectation.grounds();
         VariantRecord record = run.variants().get(variant);
-        String with = run.variants().size() == 1
-                ? ""
-                : "with " + VariantNames.labels(run).get(variant) + ", ";
-        return with + expectation.text() + " "
+        String with = new SettingWords(run).with(List.of(record));
+        return with + Words.code(expectation.text()) + " "
                 + switch (grounds.cause()) {
                     case FEW_REQUESTS -> "rests on too few requests";
                     case BACKLOG -> "had no steady state in " + value(Measure.Unit.SHARE, "of the trials");

@@ -26,13 +26,13 @@ public record HotMachineWords(HotMachine found, boolean stated) {
                     case EVEN ->
                         "the machines were about even: the busiest " + did(found.heat()) + average(found.heat());
                     case ALL_FULL ->
-                        (lost > 0 ? "all others" : "all machines") + " were about full" + when() + ", "
+                        (lost > 0 ? "all others" : "all machines") + " were nearly saturated" + when() + ", "
                                 + percent(found.usual(Quantity.BUSY)) + " busy on average" + resource();
                     case FULL_REPLICA ->
                         found.hasHotShard()
                                 ? found.shard().map(number -> "shard " + number).orElse("one shard") + hottest()
-                                        + ", and a replica filled the one core that it can use"
-                                : "a replica filled the one core that it can use, although the busiest machine was only "
+                                        + ", and a replica saturated its single core"
+                                : "a replica saturated its single core, although the busiest machine was only "
                                         + percent(found.hot(Quantity.BUSY)) + " busy";
                     case MANY_REPLICAS -> because(Quantity.REPLICAS);
                     case HEARTBEATS ->
@@ -63,7 +63,7 @@ public record HotMachineWords(HotMachine found, boolean stated) {
                         found.leadersStayedAway()
                                 ? "leaders did not move back: " + name() + " " + did(Quantity.LEADERS)
                                         + average(Quantity.LEADERS)
-                                        + (!stated && found.isSaturated() ? ", and was full" : "")
+                                        + (!stated && found.isSaturated() ? ", and was saturated" : "")
                                 : because(Quantity.LEADERS);
                     case MORE_OPERATIONS ->
                         because(Quantity.LOAD)
@@ -76,7 +76,7 @@ public record HotMachineWords(HotMachine found, boolean stated) {
     }
 
     private String name() {
-        return found.machine().map(name -> "machine " + name).orElse("the busiest machine (which varies)");
+        return found.machine().map(name -> "machine " + name).orElse("the busiest machine in each trial");
     }
 
     private String hot() {
@@ -85,7 +85,7 @@ public record HotMachineWords(HotMachine found, boolean stated) {
 
     /** Returns the words up to the verb of a cause. */
     private String subject() {
-        return stated ? name() : (found.areAllFull() ? name() + " filled up before the others" : hot()) + ": it";
+        return stated ? name() : (found.areAllFull() ? name() + " saturated first" : hot()) + ": it";
     }
 
     private String because(Quantity cause) {
@@ -104,21 +104,21 @@ public record HotMachineWords(HotMachine found, boolean stated) {
     }
 
     private String oneCore() {
-        return found.isOneCoreFull() ? ", and a replica filled the one core that it can use" : "";
+        return found.isOneCoreFull() ? ", and a replica saturated its single core" : "";
     }
 
     private String did(Quantity quantity) {
         String value = number(quantity, found.hot(quantity));
         return switch (quantity) {
             case BUSY -> "was " + value + " busy";
-            case LOAD -> "answered " + value + " operations a second";
+            case LOAD -> "served " + value + " operations per second";
             case REPLICAS -> "held " + value + " replicas";
             default -> "led " + value + (value.equals("1") ? " shard" : " shards");
         };
     }
 
     private String average(Quantity quantity) {
-        return ", against " + number(quantity, found.usual(quantity)) + " on average";
+        return ", versus an average of " + number(quantity, found.usual(quantity));
     }
 
     /** Returns a value of a machine in few digits; only shares have a unit. */

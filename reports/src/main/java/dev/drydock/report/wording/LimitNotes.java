@@ -17,7 +17,7 @@ public final class LimitNotes {
 
     /** Returns a paragraph about a limit. */
     public static String sentence(ModelLimit limit) {
-        return "Model limit" + (limit.where().isEmpty() ? "" : " (" + limit.where() + ")") + ": " + limit.text();
+        return "Caveat" + (limit.where().isEmpty() ? "" : " (" + limit.where() + ")") + ": " + limit.text();
     }
 
     /** Returns a sentence with the versions of real systems that a live run measured, or that the model follows; empty if there are none. */

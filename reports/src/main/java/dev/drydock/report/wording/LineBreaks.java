@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Where a line of text can end: not between a number and its unit or option, and not within an interval or a comparison. */
+/** Where a line of text can end: not between a number and its unit or option, and not within an interval, a comparison or a short setting. */
 public final class LineBreaks {
     private static final Pattern BREAK = Pattern.compile("(?<= )(?=[^ ])"
             + "(?!(?<=\\d )(?:(?:ns|µs|us|ms|s|min|[KMG]iB|B)(?!\\p{L})|%|–))(?<!\\d – )(?<![<>=] )(?![<>=])"
-            + "(?!(?<=--[a-z-]{1,30} )\\d)");
+            + "(?!(?<=--[a-z-]{1,30} )\\d)(?!(?<=: )[^ `(]{1,12}`)");
 
     private LineBreaks() {}
 

@@ -85,7 +85,7 @@ public final class RunOutcome {
         List<String> tiers =
                 Bottlenecks.of(variant).stream().map(Bottleneck::tier).toList();
         return Optional.of(
-                        "There is no steady state" + (tiers.isEmpty() ? "" : " in " + ListText.of(tiers, "and")) + ".")
+                        "No steady state was reached" + (tiers.isEmpty() ? "" : " in " + ListText.of(tiers, "and")) + ".")
                 .filter(any -> Overload.isAnywhere(variant));
     }
 

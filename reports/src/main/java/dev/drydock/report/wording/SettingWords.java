@@ -1,5 +1,7 @@
 package dev.drydock.report.wording;
 
+import java.util.Comparator;
+import dev.drydock.record.FigureOptions;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.protocol.text.ListText;
 import dev.drydock.record.RunRecord;
@@ -17,13 +19,12 @@ import java.util.stream.Stream;
 
 /** Names a set of variants by the settings that they have and no other variant does. */
 public final class SettingWords {
-    private static final String AND = " and ";
     private static final int MOST_VALUES = 3;
 
     private final RunRecord run;
 
-    /** @param key such as {@code load = }; empty if the value needs none */
-    private record Setting(String key, String value) {}
+    /** A key, and the values of which a variant has one. */
+    private record Setting(String key, List<String> values) {}
 
     /** Creates the words for the variants of a run. */
     public SettingWords(RunRecord run) {
@@ -35,28 +36,23 @@ public final class SettingWords {
         return text(naming(some)) + others(some);
     }
 
-    /** Returns the words for several sets. If they name one key and agree up to its value, only the first has that part. */
-    public List<String> ofEach(List<List<VariantRecord>> sets) {
-        List<String> leads =
-                sets.stream().map(some -> lead(naming(some))).distinct().toList();
-        int shared = leads.size() == 1 ? leads.getFirst().length() : 0;
-        return IntStream.range(0, sets.size())
-                .mapToObj(i -> of(sets.get(i)).substring(i == 0 ? 0 : shared))
-                .toList();
+    /** Returns the subject of a sentence, such as {@code EPaxos with 3 nodes}. */
+    public String subject(List<VariantRecord> some) {
+        List<Setting> all = naming(some);
+        return text(all.subList(0, 1)) + (all.size() == 1 ? "" : " with " + text(all.subList(1, all.size()))) + others(some);
     }
 
-    /** Returns the words before the value of the only key; none if a bare number would precede further settings. */
-    private static String lead(List<Setting> settings) {
-        List<Setting> keyed =
-                settings.stream().filter(each -> !each.key().isEmpty()).toList();
-        if (keyed.size() != 1) {
-            return "";
-        }
-        Setting only = keyed.getFirst();
-        int at = settings.indexOf(only);
-        return at < settings.size() - 1 && only.value().matches("\\d.*")
-                ? ""
-                : text(settings.subList(0, at)) + (at > 0 ? AND : "") + only.key();
+    /** Returns true if one value of one key names these variants. */
+    public boolean isShort(List<VariantRecord> some) {
+        return distinctive(some).filter(all -> all.size() == 1 && all.getFirst().values().size() == 1).isPresent();
+    }
+
+    /** Returns the words for several sets. If the run sweeps one key, only the first has it. */
+    public List<String> ofEach(List<List<VariantRecord>> sets) {
+        boolean oneKey = VariantNames.keys(run).size() == 1;
+        return IntStream.range(0, sets.size())
+                .mapToObj(i -> text(naming(sets.get(i)), i == 0 || !oneKey) + others(sets.get(i)))
+                .toList();
     }
 
     private List<Setting> naming(List<VariantRecord> some) {
@@ -76,14 +72,14 @@ public final class SettingWords {
         return text(settings(some.isEmpty() ? variant.settings() : some));
     }
 
-    /** Begins a clause with words such as {@code with count = 3, }; nothing for all variants. */
+    /** Begins a clause with words such as {@code with 3 nodes, }; nothing for all variants. */
     public String with(List<VariantRecord> some) {
         return some.size() == run.variants().size() ? "" : "with " + of(some) + ", ";
     }
 
-    /** Returns words such as {@code latency = 5ms} or {@code policy = a or b}; empty if no few words fit these alone. */
+    /** Returns words such as {@code `latency: 5ms`} or {@code Raft or EPaxos}; empty if no few words fit these alone. */
     public Optional<String> exactly(List<VariantRecord> some) {
-        return distinctive(some).map(SettingWords::text);
+        return distinctive(some).map(this::text);
     }
 
     private Optional<List<Setting>> distinctive(List<VariantRecord> some) {
@@ -101,14 +97,14 @@ public final class SettingWords {
                     && count(variant -> variant.settings().entrySet().containsAll(common.entrySet())
                                     && values.contains(value(variant, key)))
                             == some.size()) {
-                return Optional.of(Stream.concat(settings(common).stream(), Stream.of(alternatives(key, values)))
+                return Optional.of(Stream.concat(settings(common).stream(), Stream.of(new Setting(key, values)))
                         .toList());
             }
         }
         return Optional.empty();
     }
 
-    /** Returns the values all of whose variants are among these, such as {@code load = 20% or 30%}; empty if there are none. */
+    /** Returns the values all of whose variants are among these, such as {@code `load: 20%` or `30%`}; empty if there are none. */
     public Optional<String> sufficient(List<VariantRecord> some) {
         List<String> keys = new ArrayList<>();
         for (String key : VariantNames.keys(run)) {
@@ -119,7 +115,7 @@ public final class SettingWords {
                                     .count())
                     .toList();
             if (!values.isEmpty() && values.size() <= MOST_VALUES) {
-                keys.add(text(List.of(alternatives(key, values))));
+                keys.add(text(List.of(new Setting(key, values))));
             }
         }
         return keys.isEmpty() ? Optional.empty() : Optional.of(String.join(", and with ", keys));
@@ -137,14 +133,53 @@ public final class SettingWords {
         return variant.settings().getOrDefault(key, "–");
     }
 
-    private Setting alternatives(String key, List<String> values) {
-        return new Setting(
-                VariantNames.named(run, key, ""),
-                ListText.of(values.stream().map(VariantNames::shown).toList(), "or"));
+    private String text(List<Setting> settings) {
+        return text(settings, true);
     }
 
-    private static String text(List<Setting> settings) {
-        return settings.stream().map(each -> each.key() + each.value()).collect(Collectors.joining(AND));
+    private String text(List<Setting> settings, boolean withKeys) {
+        return settings.stream()
+                .map(each -> ListText.of(
+                        IntStream.range(0, each.values().size())
+                                .mapToObj(i -> name(each.key(), each.values().get(i), withKeys && i == 0))
+                                .toList(),
+                        "or"))
+                .collect(Collectors.joining(" and "));
+    }
+
+    private String name(String key, String value, boolean withKey) {
+        if (key.equals("nodes.group.count") && value.matches("\\d{1,9}") && title(key, value).isEmpty()) {
+            return CountText.of(Integer.parseInt(value), "node");
+        }
+        String brief = withoutRemark(whole(key, value));
+        boolean unique = count(other -> !value(other, key).equals(value) && withoutRemark(whole(key, value(other, key))).equals(brief)) == 0;
+        String name = unique ? brief : whole(key, value);
+        if (title(key, value).isPresent()) {
+            return name;
+        } else if (key.equals(VariantNames.POINT) || count(other -> Words.isLabel(withoutRemark(VariantNames.shown(value(other, key))))) > 0) {
+            return Words.quoted(name);
+        }
+        boolean keyed = withKey && (Words.needsKey(name) || !VariantNames.named(run, key, "").isEmpty());
+        return Words.setting(keyed ? VariantNames.shortKey(run, key) : "", name);
+    }
+
+    private String whole(String key, String value) {
+        return title(key, value).orElse(VariantNames.shown(value));
+    }
+
+    /** A sentence with the results needs no remark such as that of {@code 15s (cure)}. */
+    private static String withoutRemark(String name) {
+ return name.replaceFirst(" \\([a-z]+\\)$", "");
+    }
+
+    /** A policy keeps its own name, which is what users set. */
+    private Optional<String> title(String key, String value) {
+        FigureOptions options = run.figures() == null ? FigureOptions.DEFAULTS : run.figures();
+        return VariantWords.title(VariantNames.isPolicy(key) ? FigureOptions.DEFAULTS : options, options.names(), key, value);
+    }
+
+    private static boolean isMain(String key) {
+        return VariantNames.isPolicy(key) || key.equals("nodes.group.protocol");
     }
 
     /** A named point needs only its name. */
@@ -152,7 +187,8 @@ public final class SettingWords {
         List<String> implied = settings.containsKey(VariantNames.POINT) ? VariantNames.impliedByPoint(run) : List.of();
         return settings.entrySet().stream()
                 .filter(setting -> !implied.contains(setting.getKey()))
-                .map(setting -> alternatives(setting.getKey(), List.of(setting.getValue())))
+                .sorted(Comparator.comparing(setting -> !isMain(setting.getKey())))
+                .map(setting -> new Setting(setting.getKey(), List.of(setting.getValue())))
                 .toList();
     }
 }

@@ -25,7 +25,7 @@ public final class Titles {
 
     /** Returns true if the title of a scenario has the name of a variant. */
     public static boolean names(String title, String variant) {
-        return variant.matches("[A-Za-z].{2,}") && words(title).contains(words(variant));
+        return variant.matches("[`\"]?[A-Za-z].{2,}") && words(title).contains(words(variant));
     }
 
     private static String words(String text) {

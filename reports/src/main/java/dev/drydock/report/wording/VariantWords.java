@@ -1,5 +1,9 @@
 package dev.drydock.report.wording;
 
+import java.util.Optional;
+import java.util.Map;
+import dev.drydock.record.VariantNames;
+import dev.drydock.record.FigureOptions;
 import dev.drydock.protocol.text.CountText;
 import dev.drydock.record.RunRecord;
 import dev.drydock.record.VariantRecord;
@@ -9,6 +13,23 @@ import java.util.function.IntFunction;
 /** Describes the variants of a run in a few words. */
 public final class VariantWords {
     private VariantWords() {}
+
+    /**
+     * Returns what figures and sentences call a swept value, such as {@code EPaxos}; empty if it has no name.
+     *
+     * @param names from the user, which come before those that the code declares
+     */
+    public static Optional<String> title(FigureOptions options, Map<String, String> names, String key, String value) {
+        String shown = VariantNames.shown(value);
+        int brace = shown.indexOf(" {");
+        String name = brace < 0 ? shown : shown.substring(0, brace);
+        String with = brace < 0
+                ? ""
+                : " (" + shown.substring(brace + 2, shown.length() - 1).replace(": ", " = ") + ")";
+        return Optional.ofNullable(names.getOrDefault(value, names.get(shown)))
+                .or(() -> Optional.ofNullable(names.getOrDefault(name, options.declared().get(key + "=" + name)))
+                        .map(title -> title + with));
+    }
 
     /** Shortens a long name in the middle, because options differ at its beginning or end. */
     public static String shortened(String name, int longest) {

@@ -1,5 +1,6 @@
 package dev.drydock.record;
 
+import java.util.function.Function;
 import dev.drydock.record.cause.CauseTrait;
 import dev.drydock.record.cause.Term;
 import dev.drydock.record.cause.TermText;
@@ -77,8 +78,17 @@ public record Cause(
 
     /** Returns the reason without its key; the whole reason if it has only words, or a kind that this version does not know. */
     public String clause() {
+        return worded(TermText::clause);
+    }
+
+    /** Returns the reason or the clause for a sentence, with keys and names in backticks. */
+    public String marked(boolean withKey) {
+        return worded(known -> TermText.marked(known, withKey));
+    }
+
+    private String worded(Function<Term, String> words) {
         try {
-            return term == null ? reason : TermText.clause(term);
+            return term == null ? reason : words.apply(term);
         } catch (IllegalArgumentException unknownKind) {
             return reason;
         }

@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
  *
  * <pre>{@code
  * Measure.share("errors", "Errors", "Share of requests that ended without success.")
- *         .stated("%s of the requests failed")
+ *         .stated("%s of requests failed")
  *         .tolerating(0.02)
  * }</pre>
  *
@@ -147,7 +147,7 @@ public record Measure(String name, Unit unit, Better better, String about, Strin
         return owner.isEmpty() ? traits.title() : owner + ": " + traits.title();
     }
 
-    /** Returns the name within a sentence, to follow an article, such as {@code share of errors in db}. */
+    /** Returns the name within a sentence, to follow an article, such as {@code error rate in db}. */
     public String phrase() {
         return owner.isEmpty() ? traits.phrase() : traits.phrase() + " in " + owner;
     }

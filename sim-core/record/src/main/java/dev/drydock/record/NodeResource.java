@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** What a node of a group can run out of. Its measures, such as {@code utilisation.cpu.leader}, are absent if it costs no time. */
 public enum NodeResource {
-    CPU("cpu", "Processor", "processor utilisation", "computed"),
+    CPU("cpu", "CPU", "CPU utilisation", "computed"),
     CPU_WAIT(
             "cpuWait",
             "Waiting for a core",
@@ -14,10 +14,10 @@ public enum NodeResource {
             "had work, but was throttled or lacked a core"),
     CPU_SYNC(
             "cpuSync",
-            "Processor for syncs",
+            "CPU for syncs",
             "share of time computing for syncs",
             "computed for syncs, each at the mean of nodes.cpu.perSync; larger batches would save this"),
-    CARD("card", "Network card", "network card utilisation", "was sending through its network card"),
+    CARD("card", "Network interface", "network interface utilisation", "was sending through its network interface"),
     LINK("link", "Fullest link", "link utilisation", "kept the fullest of its limited links busy"),
     DISK("disk", "Disk", "disk utilisation", "was writing to its disk"),
     /** With group commit a disk is busy at almost any load, and only the time for the bytes limits it. */
@@ -103,6 +103,6 @@ public enum NodeResource {
                         title + ", " + node.replace("the ", ""),
                         "Share of the time " + (who.equals(LEADER) || who.equals(FOLLOWER) ? "with a leader " : "")
                                 + "in which " + node + definition + " " + activity + ".")
-                .phrased(phrase + " of " + node);
+                .phrased(node.replace("the ", "") + "'s " + phrase);
     }
 }

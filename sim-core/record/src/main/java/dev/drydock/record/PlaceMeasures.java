@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  */
 public final class PlaceMeasures {
     /** Ends a clause about lost operations. Their place goes before it. */
-    public static final String GIVEN_UP = " were given up";
+    public static final String GIVEN_UP = " were abandoned";
 
     /** The largest number of places that get measures. */
     public static final int MOST_PLACES = 32;

@@ -111,13 +111,13 @@ public final class ShardMeasures {
                                     max(),
                                     ", busiest machine",
                                     "the running machine with the highest value, as a mean over short periods")
-                            .phrased(phrase() + " of the busiest machine")
+                            .phrased("busiest machine's " + phrase())
                             .ranked(this == LOAD ? 0 : rank),
                     declare(
                                     min(),
                                     ", idlest machine",
                                     "the running machine with the lowest value, as a mean over short periods")
-                            .phrased(phrase() + " of the idlest machine")
+                            .phrased("idlest machine's " + phrase())
                             .preferring(Measure.Better.HIGHER),
                     Measure.count(
                                     imbalance(),
@@ -139,12 +139,12 @@ public final class ShardMeasures {
                                 LEADERS_MAX_AT_END,
                                 "Leaders at the end, max",
                                 "Most shards that a running machine led at the end.")
-                        .phrased("highest number of leaders on a machine at the end"),
+                        .phrased("busiest machine's final leader count"),
                 Measure.count(
                                 LEADERS_MIN_AT_END,
                                 "Leaders at the end, min",
                                 "Fewest shards that a running machine led at the end.")
-                        .phrased("lowest number of leaders on a machine at the end")
+                        .phrased("idlest machine's final leader count")
                         .preferring(Measure.Better.HIGHER),
                 Measure.share(
                                 LEADERLESS_MEAN,
@@ -172,17 +172,17 @@ public final class ShardMeasures {
                         .with(traits -> traits.rank(285).kind(Traits.Kind.OCCASIONAL)),
                 Measure.share(HOTTEST, "Hottest shard", "Share of the operations that went to the shard with the most.")
                         .phrased("share of the hottest shard")
-                        .stated("the hottest shard got %s of the operations"),
+                        .stated("the hottest shard got %s of operations"),
                 Measure.count(
                                 LEADER_CHANGES,
                                 "Changes of leader",
                                 "Number of times that a shard's leader moved to another machine, for any reason.")
-                        .phrased("number of changes of leader"),
+                        .phrased("number of leader changes"),
                 Measure.count(
                                 TRANSFERS,
                                 "Transfers of leaders",
                                 "Number of transfers that the leader policy asked for and that succeeded.")
-                        .phrased("number of transfers")
+                        .phrased("number of leadership transfers")
                         .with(traits -> traits.rank(286).kind(Traits.Kind.OCCASIONAL))));
         return Measure.group("Shards", all.toArray(new Measure[0]));
     }

@@ -7,8 +7,8 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * In clauses, {@code %s} is replaced by a value.
  *
  * @param title in tables, such as {@code Write latency, p99}
- * @param phrase within a sentence, to follow an article, such as {@code share of errors}
- * @param clause states a value, such as {@code %s of the requests failed}; the value is a mean over trials
+ * @param phrase within a sentence, to follow an article, such as {@code error rate}
+ * @param clause states a value, such as {@code %s of requests failed}; the value is a mean over trials
  * @param ifZero states that it was 0 in every trial, such as {@code there was always a leader}
  * @param ifOne states of an indicator that it was 1, such as {@code the service recovered}
  * @param ifUnended states that a time ended in no trial, such as {@code there was no leader within %s}

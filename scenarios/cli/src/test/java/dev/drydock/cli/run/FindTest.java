@@ -67,7 +67,7 @@ class FindTest {
         assertThat(boundary.meets().number()).isBetween(35.0, 50.0);
         assertThat(boundary.breaks().number()).isBetween(50.0, 65.0);
         String answer = "sojourn.mean < 20ms holds up to " + RATE + " = "
-                + boundary.estimate().text() + " (95 % interval "
+                + boundary.estimate().text() + " (95 % CI "
                 + boundary.meets().text() + " to " + boundary.breaks().text() + ").";
         assertThat(found.status()).isZero();
         assertThat(found.answer()).startsWith(answer);

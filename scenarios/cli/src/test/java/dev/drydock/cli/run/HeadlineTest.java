@@ -204,7 +204,7 @@ class HeadlineTest {
 
         assertThat(run.answer())
                 .matches(
-                        "The longest outage was \\d+ ms on average \\(95 % interval \\d+ to \\d+ ms\\) and \\d+ ms at worst\\. Most of it .* Every history was linearizable.*");
+                        "The longest outage was \\d+ ms on average \\(95 % CI \\d+ to \\d+ ms\\) and \\d+ ms at worst\\. Most of it .* Every history was linearizable.*");
         assertThat(run.cause().key()).isEqualTo("electionTimeout");
         assertThat(run.answer())
                 .contains(Math.round(run.measure("outage").path("max").doubleValue() / 1e6) + " ms at worst");

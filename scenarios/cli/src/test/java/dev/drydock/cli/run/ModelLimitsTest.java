@@ -44,7 +44,7 @@ class ModelLimitsTest {
 
         assertThat(limits(Done.drydock("run", scenario, "--out", out))).hasSize(3);
         assertThat(Files.readString(out.resolve("report.html")))
-                .contains("Model limit (jobs): The broker takes no time", "Kubernetes 1.34, RabbitMQ 4.2.5");
+                .contains("Caveat (jobs): The broker takes no time", "Kubernetes 1.34, RabbitMQ 4.2.5");
         assertThat(limits(Done.inTerminal(80, 24, "run", scenario, "--out", out, "--no-report")))
                 .satisfiesExactly(first -> assertThat(first).contains("All of work counts"));
     }

@@ -92,7 +92,7 @@ class RankingHeadlineTest {
                 "duration: 10s\nmeasure: { trials: 6 }\n"
                         + service("300/s", "balancer: { policy: [random, jsq] }, servers: { count: 4 }"));
 
-        assertThat(run.answer()).startsWith("jsq has the lowest p99").contains("(95 % interval ");
+        assertThat(run.answer()).startsWith("jsq has the lowest p99").contains("(95 % CI ");
         assertThat(run.text()).contains("1 ★ jsq", "gap closed");
     }
 

@@ -68,8 +68,8 @@ final class MachineUpgrades {
                                 Measures.UPGRADE,
                                 "Machine upgrade",
                                 "Time from the request to upgrade machines until all of them were in use again; the longest, including the warm-up.")
-                        .phrased("time of the machine upgrade")
-                        .stated("the upgrade of all machines took %s")
+                        .phrased("machine upgrade time")
+                        .stated("upgrading all machines took %s")
                         .with(traits -> traits.ifUnended("the longest upgrade took %s or more, and one did not end"))
                         .ranked(10),
                 Measure.time(

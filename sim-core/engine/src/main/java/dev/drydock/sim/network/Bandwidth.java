@@ -169,7 +169,7 @@ public final class Bandwidth {
         return node < cards.length ? cards[node].busyNanos() : 0;
     }
 
-    /** Returns the size of all messages of a node whose last bit has left its card; 0 without a bandwidth. */
+    /** Returns the total message volume of a node whose last bit has left its card; 0 without a bandwidth. */
     public long sentBytes(int node) {
         return node < cards.length ? sentBytes[node] : 0;
     }

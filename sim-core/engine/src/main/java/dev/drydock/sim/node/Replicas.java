@@ -153,7 +153,7 @@ public final class Replicas {
                                 Measures.FOLLOWER_LAG,
                                 "Follower lag, largest",
                                 "Most log entries that some node had applied and a running or paused member had not. Only in simulations in which a leader was elected and an entry applied.")
-                        .phrased("largest lag of a follower"),
+                        .phrased("largest follower lag"),
                 Measure.count(
                                 Measures.FOLLOWER_LAG_AT_END,
                                 "Follower lag at the end",

@@ -63,7 +63,7 @@ public enum GroupKind implements CauseKind {
     HANDOVER(
             "handover",
             "operations during handovers|handover",
-            "the leadership or the members changed on request|on a handover and the clients' wait to try again",
+            "the leadership or the members changed on request|waiting for a handover and the clients' retries",
             "workload.timeout: {timeout}"),
     LAGGING_TARGET(
             "lagging-target",
@@ -89,17 +89,17 @@ public enum GroupKind implements CauseKind {
     NODE_DOWN(
             "node-down",
             "operations at nodes that were down|timeout at a node that was down",
-            "the node that was asked was down|waiting for a node that was down",
+            "the contacted node was down|waiting for a node that was down",
             "workload.timeout: {timeout}"),
     NODE_FROZEN(
             "node-frozen",
             "operations at frozen nodes|frozen node",
-            "the node that was asked was frozen|waiting for a frozen node",
+            "the contacted node was frozen|waiting for a frozen node",
             "workload.timeout: {timeout}"),
     NODE_CUT_OFF(
             "node-cut-off",
             "operations at cut-off nodes|cut-off node",
-            "the node that was asked was cut off|waiting for a node that was cut off",
+            "the contacted node was cut off|waiting for a node that was cut off",
             "workload.timeout: {timeout}"),
     NODE_STALLED(
             "node-stalled",
@@ -125,7 +125,7 @@ public enum GroupKind implements CauseKind {
     REDIRECT(
             "redirect",
             "redirected operations|redirects and back-off",
-            "the node that was asked did not lead|being redirected to the leader",
+            "the contacted node was not the leader|being redirected to the leader",
             ""),
     REFUSED(
             "refused",
@@ -145,12 +145,12 @@ public enum GroupKind implements CauseKind {
     CONNECTION_CLOSED(
             "connection-closed",
             "operations with a closed connection|closed connections and back-off",
-            "the node that was asked had stopped|trying other nodes after one had stopped",
+            "the contacted node had stopped|trying other nodes after one had stopped",
             "faults"),
     SHORT_TIMEOUT(
             "short-timeout",
             "operations that outlasted the timeout|timeout at a working node",
-            "the group worked, but needed longer than clients wait|on attempts that timed out at a working node",
+            "the group took longer than the client timeout|on attempts that timed out at a working node",
             "workload.timeout: {timeout}"),
     STALLED(
             "stalled",
@@ -164,8 +164,8 @@ public enum GroupKind implements CauseKind {
             ""),
     BANDWIDTH(
             "bandwidth",
-            "operations behind a full link|cards and links",
-            "the nodes had more to send than their links carry|waiting for full links",
+            "operations behind a full link|interfaces and links",
+            "the links between the nodes were saturated|waiting for saturated links",
             ""),
     THROTTLED(
             "throttled",
@@ -181,28 +181,28 @@ public enum GroupKind implements CauseKind {
             CauseTrait.LACK_OF_CPU),
     SLOW_PROCESSOR(
             "slow-processor",
-            "operations at slowed processors|slowed processors",
-            "a fault slowed the processor|waiting for the processor, slowed",
+            "operations at slowed CPUs|slowed CPUs",
+            "a fault slowed the CPU|waiting for the CPU, which was slowed",
             "faults: slow"),
     SLOW_DISK(
             "slow-disk",
             "operations at slowed disks|slowed disks",
-            "a fault slowed the disk|waiting for the disk, slowed",
+            "a fault slowed the disk|waiting for the disk, which was slowed",
             "faults: slowDisk"),
     SLOW_NETWORK(
             "slow-network",
             "operations in a slowed network|slowed network",
-            "a fault slowed the network|in the network, slowed",
+            "a fault slowed the network|in the network, which was slowed",
             "faults: slower"),
     PROCESSOR(
             "processor",
-            "operations at a busy processor|processors",
-            "the processors of the nodes were too busy|waiting for the processors of the nodes",
+            "operations at a busy CPU|CPU",
+            "the nodes' CPUs were too busy|waiting for the nodes' CPUs",
             ""),
     DISK(
             "disk",
             "operations at a slow disk|disks",
-            "the disks of the nodes were too slow|waiting for the disks of the nodes",
+            "the nodes' disks were too slow|waiting for the nodes' disks",
             ""),
     WINDOW(
             "window",
@@ -217,28 +217,28 @@ public enum GroupKind implements CauseKind {
     STORM(
             "storm",
             "operations in a retry storm",
-            "a retry storm kept the group overloaded: clients resend after each workload.timeout",
+            "a retry storm kept the group overloaded: clients resend after each `workload.timeout`",
             "workload.resend",
             CauseTrait.STORM),
     SNAPSHOT_LOOP(
             "snapshot-loop",
             "snapshots in a loop",
-            "a follower was in a snapshot loop: each was outdated before it caught up",
+            "a follower was in a snapshot loop, falling behind again during each transfer",
             ""),
     REPLICATION(
             "replication",
             "operations in replication|replication",
-            "the answer was still under way|waiting for messages between the nodes",
+            "the response was still in flight|on round trips between nodes",
             ""),
     CLIENT_NETWORK(
             "client-network",
             "operations in the network|network to the client",
-            "the answer was still under way|in the network between client and node",
+            "the response was still in flight|in the network between client and node",
             ""),
     UNCONTROLLED(
             "uncontrolled",
             "operations in uncontrolled nodes|nodes and Drydock's own delay",
-            "the answer was still under way|in the nodes, or waiting for Drydock to collect their output",
+            "the response was still in flight|in the nodes, or waiting for Drydock to collect their output",
             "",
             CauseTrait.OWN_DELAY),
     NO_FREE_CLIENT(
@@ -263,31 +263,31 @@ public enum GroupKind implements CauseKind {
             "workload.timeout: {timeout}"),
     BUSY_LEADER(
             "processor",
-            "operations at a busy processor|processors",
-            "the leader's processor was too busy|waiting for the leader's processor",
+            "operations at a busy CPU|CPU",
+            "the leader's CPU was too busy|waiting for the leader's CPU",
             ""),
 
     FULL_CARD(
             "bandwidth",
-            "operations behind a full link|cards and links",
-            "a node had more to send than its network card carries|waiting for the network cards of the nodes",
+            "operations behind a full link|interfaces and links",
+            "a node's network interface was saturated|waiting for the nodes' network interfaces",
             ""),
     LEADERS_CARD(
             "bandwidth",
-            "operations behind a full link|cards and links",
-            "the leader had more to send than its network card carries|waiting for the leader's network card",
+            "operations behind a full link|interfaces and links",
+            "the leader's network interface was saturated|waiting for the leader's network interface",
             ""),
 
     // For nodes that can answer alone.
     IN_NODE(
             "replication",
             "operations in replication|in the node",
-            "the answer was still under way|in the node that was asked, or in those that it asked",
+            "the response was still in flight|in the contacted node or the nodes that it called",
             ""),
     SILENT_NODE(
             "stalled",
             "operations that the protocol left open|waits in the protocol",
-            "the node that was asked was running, but did not answer|waiting in the protocol, for longer than the network explains",
+            "the contacted node was running, but did not answer|waiting in the protocol, for longer than the network explains",
             ""),
 
     // How the leader was lost.
@@ -299,8 +299,8 @@ public enum GroupKind implements CauseKind {
     FAILED("failed", ""),
 
     // Why nodes were not heard in time.
-    SNAPSHOT_STALL(": snapshots blocked it for nodes.cpu.perSnapshot", ""),
-    BUSY(": its processor was busy for too long", ""),
+    SNAPSHOT_STALL(": snapshots blocked it for `nodes.cpu.perSnapshot`", ""),
+    BUSY(": its CPU was busy for too long", ""),
     BLOCKED(": its blocking disk held it up", ""),
     LONG_ROUND(": a round of votes takes {time}", ""),
     UNDER_FAULT(" under the fault {kind}", ""),
@@ -318,7 +318,7 @@ public enum GroupKind implements CauseKind {
 
     // Other details.
     MISSING_NODES(": it may need the missing nodes", "faults"),
-    CONFLICTS(", with further rounds where commands conflict on workload.keys", ""),
+    CONFLICTS(", including extra rounds for conflicting commands", ""),
     SMALL_BATCHES(", with batches limited by {option}", ""),
     WITH_ELECTIONS(", which caused elections", ""),
     ON_NODES(" on {nodes:node}", ""),
@@ -328,7 +328,7 @@ public enum GroupKind implements CauseKind {
     IN_SHARD(", mostly in {shards:shard}", ""),
     ON_DEPOSED(" on {nodes:node}, which deposed it as leader", ""),
     BY_FACTOR(" by a factor of {factor}", ""),
-    BLOCKING(", with nodes.disk.blocking", "");
+    BLOCKING(", with `nodes.disk.blocking`", "");
 
     private final Row row;
 

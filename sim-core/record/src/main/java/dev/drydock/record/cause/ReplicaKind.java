@@ -6,32 +6,32 @@ import java.util.List;
 @SuppressWarnings("ImmutableEnumChecker") // The list in a row cannot be modified.
 public enum ReplicaKind implements CauseKind {
     // What became of the requests.
-    ARRIVING("{state}", "requests to {state} {pod}s", "they went to {pod}s of {workload} that {state}", ""),
+    ARRIVING("{state}", "requests to {state} {pod}s", "they went to {pod}s of `{workload}` that {state}", ""),
     ACCEPTED(
             "in-progress-{state}",
             "requests lost in {state} {pod}s",
-            "they were at {pod}s of {workload} that {state}",
+            "they were at {pod}s of `{workload}` that {state}",
             ""),
     AFTER_GRACE(
             "killed-after-grace",
             "requests lost in killed {pod}s",
-            "{pod}s of {workload} were killed before finishing them",
+            "{pod}s of `{workload}` were killed before finishing them",
             "grace: {time}"),
-    ABSENT("none-ready-{state}", "requests while all {pod}s were {state}", "all {pod}s of {workload} {state}", ""),
+    ABSENT("none-ready-{state}", "requests while all {pod}s were {state}", "all {pod}s of `{workload}` {state}", ""),
     UNSCHEDULED(
             "none-ready-unscheduled",
             "requests while all {pod}s were pending",
-            "no {pod} of {workload} could be scheduled",
+            "no {pod} of `{workload}` could be scheduled",
             "machines"),
     NOT_LISTED_YET(
             "not-listed-yet",
             "requests before {pod}s of {workload} were listed",
-            "{registry} did not list working {pod}s of {workload} {until}",
+            "{registry} did not list working {pod}s of `{workload}` {until}",
             ""),
     REPLACED(
             "replaced-before-listed",
             "requests before new {pod}s of {workload} were listed",
-            "old {pod}s of {workload} left before {registry} listed the new ones",
+            "old {pod}s of `{workload}` left before {registry} listed the new ones",
             ""),
 
     // The state of the replicas. Its title is an adjective.
@@ -43,7 +43,7 @@ public enum ReplicaKind implements CauseKind {
     RESTARTED(
             "restarted-by-probe",
             "restarted",
-            "were restarted as their checks waited behind requests",
+            "were restarted when their probes got stuck behind requests",
             "{check}.queued"),
     RESTARTED_THROTTLED(
             "throttled-restarted-by-probe",
@@ -79,7 +79,7 @@ public enum ReplicaKind implements CauseKind {
     // Details.
     UNFINISHED(" without finishing them", "stop"),
     TOO_SOON(" before others had started", "{key}"),
-    STILL_ROUTED(", as routes lag by {proxySync}", "preStop: {time}"),
+    STILL_ROUTED(", as routing updates take {proxySync}", "preStop: {time}"),
     NO_OTHER(", while no other was ready", "replicas"),
     CUT_SHORT(", with {delay} cut short", "grace: {time}"),
     TOO_LARGE(": each requests {request}{limit}, but machines have {largest}", "{resource}"),

@@ -77,7 +77,7 @@ public enum ScalingKind implements CauseKind {
     UNREADY(
             "held-by-unready-pods",
             "evaluations held back by unready pods",
-            "the autoscaler left out the CPU use of unready pods",
+            "the autoscaler ignored the CPU use of unready pods",
             "probes.readiness",
             CauseTrait.SHORTAGE),
     PARTITIONS(
@@ -89,13 +89,13 @@ public enum ScalingKind implements CauseKind {
     PERSISTENT_LAG(
             "held-by-persistent-lag",
             "evaluations held back by excludePersistentLag",
-            "the autoscaler left out the lag of partitions without a recent commit",
+            "the autoscaler ignored the lag of partitions without a recent commit",
             "autoscale.excludePersistentLag",
             CauseTrait.SHORTAGE),
     CPU_LIMIT(
             "held-by-cpu-limit",
             "evaluations held back by the CPU limit",
-            "the autoscaler added few replicas at a time, with CPU use capped at {use}",
+            "the autoscaler scaled up slowly with CPU use capped at {use}",
             "cpuLimit",
             CauseTrait.SHORTAGE),
     LOW_CPU(
@@ -107,7 +107,7 @@ public enum ScalingKind implements CauseKind {
     NO_REQUEST(
             "held-by-no-request",
             "evaluations held back by a missing request",
-            "{workload} has no {resource} request, so its autoscaler cannot act{on}",
+            "`{workload}` has no {resource} request, so its autoscaler cannot act{on}",
             "{key}",
             CauseTrait.SHORTAGE),
     NO_METRIC(
@@ -125,10 +125,10 @@ public enum ScalingKind implements CauseKind {
 
     // Details.
     MILLICORES("{millicores}m", ""),
-    CONTAINER("container {container} of {workload}", ""),
+    CONTAINER("container {container} of `{workload}`", ""),
     ON_METRIC(" on {metric}", ""),
-    CAPPED("a cpuLimit of {limit} caps it", ""),
-    FEW_THREADS("{key} gives a replica {threads:thread}", ""),
+    CAPPED("a `cpuLimit` of {limit} caps it", ""),
+    FEW_THREADS("`{key}` gives a replica {threads:thread}", ""),
     FEW_CORES("the machines have too few cores", ""),
     THREADS_WAIT("the threads wait for {callees:service}", "");
 

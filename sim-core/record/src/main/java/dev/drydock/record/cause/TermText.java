@@ -12,7 +12,8 @@ import java.util.Locale;
  *
  * <p>The placeholder <code>{x}</code> is a plain value, or the same column of another kind. <code>{x:noun}</code> counts or
  * names things, as in "a server". A template can have a second form after a bar, which <code>{x:alt}</code> chooses. In the name
- * of a cause, values are in lower case with hyphens, unless they are <code>{x:exact}</code>.
+ * of a cause, values are in lower case with hyphens, unless they are <code>{x:exact}</code>. Backticks mark
+ * keys and names; only {@link #marked} keeps them.
  */
 public final class TermText {
     private static final long MILLISECOND = 1_000_000;
@@ -22,6 +23,7 @@ public final class TermText {
         NAME,
         TITLE,
         REASON,
+        MARKED,
         KEY
     }
 
@@ -47,13 +49,22 @@ public final class TermText {
 
     /** Returns what happened, followed by the key and its value in brackets. */
     public static String reason(Term term) {
-        Setting setting = setting(term);
-        String owner = setting.owner.isEmpty() ? "" : " of " + setting.owner;
+        return withKey(clause(term), setting(term), "");
+    }
+
+    /** Returns the clause or the reason for a sentence, with keys and names in backticks. */
+    public static String marked(Term term, boolean withKey) {
+        String clause = text(term, Column.MARKED, "");
+        return withKey && !reason(term).equals(clause(term)) ? withKey(clause, setting(term), "`") : clause;
+    }
+
+    private static String withKey(String clause, Setting setting, String mark) {
+        String owner = setting.owner.isEmpty() ? "" : mark + " of " + mark + setting.owner;
         String value = setting.value.isEmpty() ? "" : ": " + setting.value;
-        String key = setting.key.isEmpty() ? "" : " (" + setting.key + owner + value + ")";
-        String clause = clause(term);
+        boolean unset = !mark.isEmpty() && setting.value.equals(CommonKind.UNSET.row().reason());
+        String key = " (" + mark + setting.key + owner + (unset ? mark + " is " + setting.value : value + mark) + ")";
         // The quoted words of a protocol may end with the key already.
-        return clause.endsWith(key) ? clause : clause + key;
+        return setting.key.isEmpty() || clause.endsWith(key) ? clause : clause + key;
     }
 
     /** Returns the key of a cause's own kind, or else that of its last argument with a key. */
@@ -78,13 +89,19 @@ public final class TermText {
             return value(term, column, form);
         }
         CauseKind.Row row = term.row();
-        String template = column == Column.NAME ? row.name() : column == Column.TITLE ? row.title() : row.reason();
+        String template = switch (column) {
+            case NAME -> row.name();
+            case TITLE -> row.title();
+            case MARKED -> row.reason();
+            case REASON, KEY -> row.reason().replace("`", "");
+        };
+        boolean isReason = column == Column.REASON || column == Column.MARKED;
         if (template.contains("|")) {
             return fill(form.equals("alt") ? after(template, "|") : before(template, "|"), term, column, "");
         }
         String text = fill(template, term, column, form);
         for (Term argument : term.arguments()) {
-            text = text.isEmpty() && column != Column.REASON && argument.hasRow() ? text(argument, column, form) : text;
+            text = text.isEmpty() && !isReason && argument.hasRow() ? text(argument, column, form) : text;
         }
         return text;
     }

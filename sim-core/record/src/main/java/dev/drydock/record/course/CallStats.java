@@ -124,11 +124,11 @@ public final class CallStats {
                                 "Rejected",
                                 "Share of requests that were rejected, by a server or by their caller.")
                         .phrased("share of rejected requests")
-                        .stated("%s of the requests were rejected")
+                        .stated("%s of requests were rejected")
                         .tolerating(0.02),
                 Measure.share(Measures.TIMED_OUT, "Timed out", "Share of requests that timed out at their caller.")
                         .phrased("share of requests that timed out")
-                        .stated("%s of the requests timed out")
+                        .stated("%s of requests timed out")
                         .with(traits -> traits.leavesOut(Measures.UNFINISHED))
                         .tolerating(0.02),
                 Measure.share(

@@ -39,7 +39,7 @@ public final class CalledGroupMeasures {
                 .ranked(rank == 0 ? 0 : Math.max(rank, LAST_OF_SERVICE + 1));
         return measure.name().equals(Measures.OUTAGE)
                 ? own.with(traits -> traits.ifUnended(
-                        "the longest outage of the group was %s or more, and one had not ended with the trial"))
+                        "the longest outage of the group was %s or more, and one outlasted its trial"))
                 : own;
     }
 }

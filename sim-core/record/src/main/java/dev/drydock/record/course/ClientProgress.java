@@ -74,6 +74,6 @@ public record ClientProgress(long lastDisturbance, boolean hindered, String dist
     /** Says that operations of a kind were given up after the last answer to one. */
     static String stalled(String kind, long lastAnswer, long count) {
         return "no " + kind + " was answered after " + TimeText.seconds(lastAnswer / 1_000_000 * 1_000_000) + "; "
-                + count + " more were given up";
+                + count + " more were abandoned";
     }
 }

@@ -190,7 +190,7 @@ public final class ConnectionStats {
                                 Event.FAILED.measure,
                                 "Failures to connect",
                                 "Number of attempts to connect that were refused, timed out or found no server.")
-                        .phrased("number of failures to connect"),
+                        .phrased("number of connection failures"),
                 Measure.count(
                                 Event.BROKEN.measure,
                                 "Broken connections",
@@ -201,7 +201,7 @@ public final class ConnectionStats {
                                 Event.LOOKUP.measure,
                                 "Look-ups of addresses",
                                 "Number of times that gRPC clients got the addresses of the servers.")
-                        .phrased("number of look-ups of addresses")
+                        .phrased("number of address look-ups")
                         .preferring(Measure.Better.NEITHER),
                 Measure.time(
                                 WAIT,

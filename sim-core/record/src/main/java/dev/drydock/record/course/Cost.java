@@ -103,7 +103,7 @@ public record Cost(
                                 "Number of rejections between nodes, at most one for each earlier message that varying latencies let overtake another on that link; no value if none overtook, or on links that lose or reorder messages.")
                         .phrased("number of messages rejected out of order"),
                 Measure.bytes(Measures.BYTES_SENT, "Bytes", "Total size of the messages between nodes.")
-                        .phrased("size of all messages"),
+                        .phrased("total message volume"),
                 Measure.count(
                                 Measures.MESSAGES_PER_OPERATION,
                                 "Messages per operation",
@@ -115,7 +115,7 @@ public record Cost(
                                 Measures.BYTES_PER_OPERATION,
                                 "Bytes per operation",
                                 "Size of the messages between nodes per successful operation.")
-                        .phrased("size of the messages per operation")
+                        .phrased("message volume per operation")
                         .ranked(400)
                         .tolerating(0.25),
                 Measure.count(
@@ -136,7 +136,7 @@ public record Cost(
                                 Measures.JOURNAL_BYTES,
                                 "Bytes written to journals",
                                 "Amount of data that all nodes appended to their journals.")
-                        .phrased("size of what was written to journals"),
+                        .phrased("journal write volume"),
                 Measure.bytes(
                                 Measures.CHECKPOINT_BYTES,
                                 "Checkpoint bytes",

@@ -1,7 +1,7 @@
 package dev.drydock.record.course;
 
 /**
- * Determines when the first lasting leader was elected: one that leads for at least {@value #LASTS_NANOS} nanoseconds,
+ * Determines when the first stable leader was elected: one that leads for at least {@value #LASTS_NANOS} nanoseconds,
  * or until the end of the load. A leader that is deposed at once, by a candidate that had not yet heard of it, has no
  * followers. Ongaro's AvailSim, which produced the figures in chapter 9 of his dissertation, does not count such a
  * leader either.

@@ -347,7 +347,7 @@ public final class Leadership {
                                                 "Leaderless time, mean",
                                                 "Mean time without a leader per loss of a leader, including the warm-up.")
                                         .phrased("mean leaderless time")
-                                        .stated("a period without a leader lasted %s")
+                                        .stated("leaderless periods lasted %s")
                                         .ranked(320)
                                         .tolerating(0.2),
                                 Measure.count(
@@ -360,7 +360,7 @@ public final class Leadership {
                                                 Measures.LEADERLESS_BYTES,
                                                 "Bytes without a leader",
                                                 "Size of messages between nodes without a leader, per loss of a leader during the warm-up or the load.")
-                                        .phrased("size of the messages without a leader")
+                                        .phrased("message volume during elections")
                                         .ranked(330)
                                         .tolerating(0.5)),
                         Measure.group(
@@ -387,9 +387,9 @@ public final class Leadership {
                                                 "First lasting leader",
                                                 "Time from the start of the nodes until the election of the first"
                                                         + " lasting leader, which led for at least a second or to the end of the load. Leaders of one ballot round that overlap count as one.")
-                                        .phrased("time until the first lasting leader")
-                                        .stated("the first lasting leader was elected after %s")
-                                        .with(traits -> traits.ifUnended("there was no lasting leader within %s"))
+                                        .phrased("time until the first stable leader")
+                                        .stated("the first stable leader was elected after %s")
+                                        .with(traits -> traits.ifUnended("there was no stable leader within %s"))
                                         .ranked(360),
                                 Measure.count(
                                                 Measures.ELECTIONS,

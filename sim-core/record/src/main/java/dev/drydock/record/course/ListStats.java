@@ -313,7 +313,7 @@ public final class ListStats {
                                         + " request: mean over these faults and the balancers. Pauses for garbage collection"
                                         + " do not count, nor does a container that deregisters and is dropped within 100 ms"
                                         + " of its end.")
-                        .phrased("time for which a dead server was listed")
+                        .phrased("time to deregister a dead server")
                         .stated("a dead server was listed for %s")
                         .ranked(191)
                         .answering(5)
@@ -322,7 +322,7 @@ public final class ListStats {
                                 Mistake.DEAD_LISTED.measure + LONGEST,
                                 "Dead server listed, longest",
                                 "Longest time from a server's death until no balancer listed it, or it answered again.")
-                        .phrased("longest time for which a dead server was listed"),
+                        .phrased("longest time to deregister a dead server"),
                 Measure.period(
                                 Mistake.NEW_UNLISTED.measure,
                                 "Wait of a new server",
@@ -342,7 +342,7 @@ public final class ListStats {
                                 "Living servers removed",
                                 "Number of times that a balancer's list lost a server that could answer and was not draining: mean over the"
                                         + " balancers.")
-                        .phrased("number of living servers removed")
+                        .phrased("number of healthy servers removed")
                         .tolerating(0.25),
                 Measure.count(
                                 Mistake.DEAD_LISTED.lost,
@@ -365,7 +365,7 @@ public final class ListStats {
                                 "Requests lost to removals",
                                 "Number of requests that found no server while a living one was removed, and did not"
                                         + " succeed.")
-                        .phrased("number of requests lost to the removal of living servers")
+                        .phrased("number of requests lost to the removal of healthy servers")
                         .tolerating(0.25),
                 LookupStats.declared());
     }

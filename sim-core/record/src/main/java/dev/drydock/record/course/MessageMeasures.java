@@ -20,17 +20,17 @@ public final class MessageMeasures {
                 about(
                                 measure,
                                 "Share of messages that were refused, vanished, or became dead letters that can reach no consumer.")
-                        .stated("%s of the messages failed")
+                        .stated("%s of messages failed")
                         .with(traits -> traits.ifZero("no message failed"));
             case Measures.UNFINISHED ->
                 about(measure, "Share of messages that had not been handled when the trial ended.")
                         .phrased("share of unhandled messages")
-                        .stated("%s of the messages were never handled")
+                        .stated("%s of messages were never handled")
                         .with(traits -> traits.title("Never handled"));
             case Measures.LOST ->
                 about(measure, "Share of messages that failed or were never handled.")
                         .phrased("share of lost messages")
-                        .stated("%s of the messages failed or were never handled")
+                        .stated("%s of messages failed or were never handled")
                         .with(traits -> traits.title("Lost messages").ifZero("every message was handled"));
             case Measures.IN_SYSTEM ->
                 about(measure, "Mean number of messages that were published and not yet handled.")

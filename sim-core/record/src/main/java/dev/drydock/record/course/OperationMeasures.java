@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 public final class OperationMeasures {
     private OperationMeasures() {}
 
-    /** Returns the name of the measure with the share of the operations of a kind that were given up. */
+    /** Returns the name of the measure with the share of the operations of a kind that were abandoned. */
     public static String lostOf(String kind) {
         return kind.equals("all") ? Measures.LOST_OPERATIONS : "lost." + (kind.equals("cas") ? kind : kind + "s");
     }
@@ -51,7 +51,7 @@ public final class OperationMeasures {
                 Measure.count(
                                 Measures.OPERATIONS_UNKNOWN,
                                 "Unknown outcomes",
-                                "Number of operations that were given up and may have taken effect.")
+                                "Number of operations that were abandoned and may have taken effect.")
                         .phrased("number of unknown outcomes")
                         .with(traits -> traits.rank(50).kind(Traits.Kind.OCCASIONAL)),
                 lostMeasure("all", "operations").ranked(40).tolerating(0.02),
@@ -73,8 +73,8 @@ public final class OperationMeasures {
                         lostOf(kind),
                         "Given-up " + what,
                         "Share of " + what + " that clients gave up without an answer.")
-                .phrased("share of " + what + " that were given up")
-                .stated("%s of the " + what + PlaceMeasures.GIVEN_UP)
+                .phrased("share of abandoned " + what)
+                .stated("%s of " + what + PlaceMeasures.GIVEN_UP)
                 .with(traits -> traits.kind(Traits.Kind.LOSS).ifZero("no " + what + PlaceMeasures.GIVEN_UP));
     }
 
@@ -90,7 +90,7 @@ public final class OperationMeasures {
                         .answering(50)
                         .tolerating(0.25)
                         .with(traits -> traits.ifUnended(
-                                "the longest outage was %s or more, and one had not ended with the trial")),
+                                "the longest outage was %s or more, and one outlasted its trial")),
                 Measure.period(
                                 Measures.UNAVAILABILITY,
                                 "Unavailability",
@@ -98,7 +98,7 @@ public final class OperationMeasures {
                         .phrased("longest gap between successes")
                         .with(
                                 traits -> traits.ifUnended(
-                                        "the longest gap between successes was %s or more, and one had not ended with the trial"))
+                                        "the longest gap between successes was %s or more, and one outlasted its trial"))
                         .ranked(295)
                         .answering(95)
                         .tolerating(0.25),

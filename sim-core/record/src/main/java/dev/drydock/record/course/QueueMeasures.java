@@ -59,10 +59,10 @@ public final class QueueMeasures {
                                 "Queue length, mean",
                                 "Mean number of messages that wait at the broker: ready in RabbitMQ, due and not yet taken by a handler in Kafka.")
                         .preferring(Measure.Better.NEITHER)
-                        .phrased("mean length of the queue"),
+                        .phrased("mean queue length"),
                 Measure.count(LENGTH_MAX, "Queue length, max", "Max number of messages that waited at the broker.")
                         .preferring(Measure.Better.NEITHER)
-                        .phrased("max length of the queue")
+                        .phrased("peak queue length")
                         .ranked(122),
                 Measure.time(
                                 AGE,
@@ -90,7 +90,7 @@ public final class QueueMeasures {
                                 "Mean of Kafka's lag: the end of the log minus the committed offset, over all partitions.")
                         .phrased("mean lag"),
                 Measure.count(LAG_MAX, "Lag, max", "Max of Kafka's lag, over all partitions together.")
-                        .phrased("max lag")
+                        .phrased("peak lag")
                         .ranked(121),
                 Measure.period(
                                 CATCH_UP,
@@ -176,12 +176,12 @@ public final class QueueMeasures {
                                 PAUSE_MAX,
                                 "Partition paused, longest",
                                 "Longest time in which a partition had no consumer, or one that was dead, frozen or hung. A lower bound if any partition is paused when the load ends.")
-                        .phrased("longest pause of a partition")
+                        .phrased("longest partition pause")
                         .ranked(127),
                 Measure.time(
                                 PAUSE_TOTAL,
                                 "Partition paused, total",
                                 "Total time in which a partition had no working consumer; the mean over partitions. A lower bound if any is paused when the load ends.")
-                        .phrased("total pause of a partition"));
+                        .phrased("total pause per partition"));
     }
 }

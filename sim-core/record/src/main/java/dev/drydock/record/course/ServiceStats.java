@@ -416,7 +416,7 @@ public final class ServiceStats {
                 "Service",
                 Measure.rate(Measures.ARRIVALS, "Arrivals", "Requests per second that arrived at the service.")
                         .preferring(Better.NEITHER)
-                        .phrased("rate of arrivals"),
+                        .phrased("arrival rate"),
                 Measure.rate(Measures.GOODPUT, "Goodput", "Requests per second that were answered successfully.")
                         .ranked(60)
                         .answering(30)
@@ -425,8 +425,8 @@ public final class ServiceStats {
                                 Measures.ERRORS,
                                 "Errors",
                                 "Share of requests that ended without success, for whatever reason.")
-                        .phrased("share of errors")
-                        .stated("%s of the requests failed")
+                        .phrased("error rate")
+                        .stated("%s of requests failed")
                         .ranked(70)
                         .tolerating(0.02)
                         .with(traits -> traits.ifZero("no request failed").leavesOut(Measures.UNFINISHED)),
@@ -435,12 +435,12 @@ public final class ServiceStats {
                                 "Never answered",
                                 "Share of requests that had not ended when the trial ended.")
                         .phrased("share of unanswered requests")
-                        .stated("%s of the requests were never answered")
+                        .stated("%s of requests were never answered")
                         .ranked(72)
                         .with(traits -> traits.kind(Traits.Kind.LOSS)),
                 Measure.share(Measures.LOST, "Lost requests", "Share of requests that failed or were never answered.")
                         .phrased("share of lost requests")
-                        .stated("%s of the requests failed or were never answered")
+                        .stated("%s of requests failed or were never answered")
                         .tolerating(0.02)
                         .with(traits -> traits.kind(Traits.Kind.LOSS).ifZero("every request succeeded")),
                 Measure.period(
@@ -452,7 +452,7 @@ public final class ServiceStats {
                         .answering(5)
                         .tolerating(0.25)
                         .with(traits -> traits.ifUnended(
-                                "the longest outage for users was %s or more, and one had not ended with the trial")),
+                                "the longest outage for users was %s or more, and one outlasted its trial")),
                 Measure.count(Measures.IN_SYSTEM, "Requests in progress", "Mean number of requests under way.")
                         .phrased("number of requests in progress")
                         .tolerating(0.25),

@@ -135,7 +135,7 @@ public final class Staleness {
                         "Stale reads",
                         "With reads: stale, the share of successful reads whose value an acknowledged write had replaced before they began. A write replaces only values that were acknowledged, or else read, before it began.")
                 .phrased("share of stale reads")
-                .stated("%s of the reads were stale")
+                .stated("%s of reads were stale")
                 .ranked(252)
                 .with(traits -> traits.ifZero("no read was stale"));
         Stream<Measure> times = FIGURES.stream()

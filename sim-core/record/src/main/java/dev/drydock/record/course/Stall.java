@@ -72,7 +72,7 @@ final class Stall {
     /** Describes the run. */
     String words() {
         return lastReply < 0
-                ? "no " + kind + " was answered; all " + run + " were given up"
+                ? "no " + kind + " was answered; all " + run + " were abandoned"
                 : ClientProgress.stalled(kind, lastReply, run);
     }
 }

@@ -52,7 +52,7 @@ public final class WorkloadMeasures {
                         "Of libraries and programs: share of the operations, final reads included, that succeeded. A poll and its commit are one operation.")
                 .preferring(Measure.Better.HIGHER)
                 .phrased("share of operations that succeeded")
-                .stated("%s of the operations succeeded"));
+                .stated("%s of operations succeeded"));
         all.add(Measure.count(
                         SERVER_MESSAGES,
                         "Server messages per operation",
