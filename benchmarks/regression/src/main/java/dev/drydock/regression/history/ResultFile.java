@@ -1,5 +1,6 @@
 package dev.drydock.regression.history;
 
+import java.util.regex.Pattern;
 import dev.drydock.protocol.InputException;
 import dev.drydock.record.files.FullDisk;
 import dev.drydock.record.files.Gzip;
@@ -32,6 +33,9 @@ public final class ResultFile {
 
     /** Java refuses a process a second lock on the same file instead of waiting for the first. */
     private static final ReentrantLock PROCESS = new ReentrantLock();
+
+    /** A file of accepted counts names benchmarks too, but in a list. */
+    private static final Pattern COUNTS = Pattern.compile("\"counts\"\\s*:\\s*\\[");
 
     private final Path path;
 
@@ -243,7 +247,7 @@ public final class ResultFile {
             throw new InputException(path + " is JMH's own report, which contains no comparisons: use a file"
                     + " written by 'drydock bench --against BASELINE --save FILE'");
         }
-        if (!beginning.isEmpty() && !(beginning.startsWith("{") && beginning.contains("\"benchmark\""))) {
+        if (!beginning.isEmpty() && !(beginning.startsWith("{") && beginning.contains("\"benchmark\"") && !COUNTS.matcher(beginning).find())) {
             throw new InputException(path + " is not a results file: it must contain one line of JSON for each"
                     + " result, as written by 'drydock bench --against BASELINE --save FILE'");
         }

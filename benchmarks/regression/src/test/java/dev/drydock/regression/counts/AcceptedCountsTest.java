@@ -1,5 +1,6 @@
 package dev.drydock.regression.counts;
 
+import dev.drydock.regression.history.ResultFile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -41,6 +42,7 @@ class AcceptedCountsTest {
                 .hasSize(5)
                 .contains("{\"benchmark\":\"org.example.B.b\",\"counts\":{\"bytes\":2,\"events\":2.5},"
                         + "\"varying\":[\"commits\"]},");
+        assertThatThrownBy(() -> ResultFile.of(file)).hasMessageContaining("is not a results file");
         assertThat(AcceptedCounts.read(file)).isEqualTo(counts);
         assertThat(counts.all().getLast().isScenario()).isTrue();
     }
