@@ -72,12 +72,21 @@ public final class CountsCheck {
     }
 
     private CountFinding compared(Supplier<Counts> measure, Benchmark benchmark, Counts before, Counts first) {
+        double margin = AllocatedBytes.margin(benchmark);
         Counts now = first;
-        SortedSet<String> names = first.changesSince(before, AllocatedBytes.margin(benchmark));
+        SortedSet<String> names = first.changesSince(before, margin);
         for (int i = 1; i < PROCESSES && !names.isEmpty(); i++) {
             Counts again = measure.get();
-            names.retainAll(again.changesSince(before, AllocatedBytes.margin(benchmark)));
-            now = now.and(again, AllocatedBytes.margin(benchmark));
+            names.retainAll(again.changesSince(before, margin));
+            now = now.and(again, margin);
+        }
+        if (accepting && names.isEmpty()) {
+            // An improvement passes the check, but must be accepted too, or its reversal would pass as well.
+            names = before.changesSince(now, margin);
+            for (int i = 1; i < PROCESSES && !names.isEmpty(); i++) {
+                now = now.and(measure.get(), margin);
+                names.retainAll(before.changesSince(now, margin));
+            }
         }
         if (!names.isEmpty()) {
             return new Changed(benchmark, before, now, names);

@@ -48,6 +48,22 @@ class CountsCheckTest {
     }
 
     @Test
+    void acceptingGuardsAsMuchAsANewFile() {
+        Counts today = new Counts(
+                new TreeMap<>(Map.of("bytes", 0.0, "events", 7.0)), new TreeSet<>(), OptionalDouble.of(0));
+        Counts bursts = new Counts(today.exact(), today.varying(), OptionalDouble.of(900));
+        Counts varied = new Counts(new TreeMap<>(Map.of("bytes", 0.0)), new TreeSet<>(List.of("events")));
+        for (Counts before : List.of(today, bursts, varied, today.withoutBytes())) {
+            for (int i = 0; i < 3; i++) {
+                forkWarmingUp(0, 0, 0, 0);
+            }
+            AcceptedCounts file = new AcceptedCounts(25, List.of(new Counted(STEP, before)));
+
+            assertThat(file.accepting(List.of(check(file, true)), 25).of(STEP)).contains(today);
+        }
+    }
+
+    @Test
     void theFewestBytesAfterTheWarmupCount() {
         fork(216, 7);
         assertThat(check(accepted(216, 7), false)).isInstanceOf(Same.class);

@@ -70,9 +70,10 @@ final class BenchCountsText {
 
     private static String change(Changed changed, String name) {
         if (name.equals(Counts.MEAN_BYTES)) {
-            return "allocates more on average: about "
-                    + Quantities.count(changed.before().meanBytes().orElseThrow()) + " bytes before, "
-                    + Quantities.count(changed.now().meanBytes().orElseThrow()) + " now";
+            double before = changed.before().meanBytes().orElseThrow();
+            double now = changed.now().meanBytes().orElseThrow();
+            return "allocates " + (now > before ? "more" : "less") + " on average: about " + Quantities.count(before)
+                    + " bytes before, " + Quantities.count(now) + " now";
         }
         Double before = changed.before().exact().get(name);
         Double now = changed.now().exact().get(name);
@@ -80,7 +81,8 @@ final class BenchCountsText {
             Count count = new Count(before, now);
             return name.equals(AllocatedBytes.NAME) ? BenchWords.bytes(count) : BenchWords.count(name, count);
         }
-        return value(name, before) + " before, "
+        return (changed.before().varying().contains(name) ? "different in each run" : value(name, before))
+                + " before, "
                 + (now == null && changed.now().varying().contains(name) ? "different in each run" : value(name, now))
                 + " now";
     }
