@@ -7,7 +7,6 @@ import dev.drydock.regression.ComparedBenchmark.Count;
 import dev.drydock.regression.Race;
 import dev.drydock.regression.Round;
 import dev.drydock.regression.comparison.BenchmarkOutcome.Compared;
-import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -84,6 +83,6 @@ final class CountMeasurement implements Measurement {
                         changed,
                         times.counted(),
                         Optional.empty(),
-                        List.of()));
+                        counts.remarks()));
     }
 }

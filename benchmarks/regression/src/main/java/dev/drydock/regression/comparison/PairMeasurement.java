@@ -150,7 +150,8 @@ final class PairMeasurement implements Measurement {
             progress.countsChanged(benchmark, changed);
         }
         boolean before = perEvent;
-        perEvent = changed.containsKey(ProcessTurn.EVENTS);
+        Count events = changed.get(ProcessTurn.EVENTS);
+        perEvent = events != null && events.before() > 0 && events.after() > 0;
         return perEvent != before;
     }
 
@@ -248,7 +249,7 @@ final class PairMeasurement implements Measurement {
     }
 
     private List<String> remarks(boolean unconfirmed) {
-        List<String> remarks = new ArrayList<>();
+        List<String> remarks = new ArrayList<>(counts.remarks());
         if (times.counted() == 0) {
             remarks.add("its operations are so long that the budget had no time for a whole pair");
         } else if (cutInWarmup) {

@@ -89,6 +89,20 @@ class BuildComparisonTest {
     private String savedAt = "";
 
     @Test
+    void aCountOfZeroIsDifferentWorkToo() {
+        race.with("a", pair(1, 8, 8, 0, 5)).with("b", pair(1, 8, 8, 5, 0));
+
+        assertThat(run()).extracting(BuildComparisonTest::verdict).containsExactly("a OTHER_WORK", "b OTHER_WORK");
+    }
+
+    @Test
+    void aCountThatIsNoLongerExactIsNamed() {
+        race.with("a", pair(1, 8, 8, 5, 5), pair(1, 8, 8, 5, 50));
+
+        assertThat(only().reasons()).containsExactly("events: not checked, because the new build has no exact count");
+    }
+
+    @Test
     void stopsAsSoonAsThereIsAnAnswer() {
         race.with("a", SAME);
 

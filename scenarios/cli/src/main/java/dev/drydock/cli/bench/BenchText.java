@@ -113,7 +113,8 @@ final class BenchText {
         }
         if (result.time().isEmpty()) {
             return "time not checked"
-                    + (result.counts().isEmpty() || !compared.changed().isEmpty() ? "" : "; identical counts");
+                    + (result.counts().isEmpty() || !compared.changed().isEmpty() || !compared.reasons().isEmpty()
+                            ? "" : "; identical counts");
         }
         return decidingPart(result)
                 .map(name -> part(compared, name))
