@@ -103,7 +103,7 @@ public record ResultHistory(List<Curve> curves, int results, Optional<String> wa
                     .addTime(oldBuild, newBuild, result.at(), time));
             result.counts()
                     .forEach((name, count) -> quantities
-                            .computeIfAbsent(name, any -> new Levels())
+                            .computeIfAbsent(Curve.isTime(name) ? "counted " + name : name, any -> new Levels())
                             .addCount(
                                     oldBuild,
                                     newBuild,

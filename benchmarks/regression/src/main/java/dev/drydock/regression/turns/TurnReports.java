@@ -1,5 +1,6 @@
 package dev.drydock.regression.turns;
 
+import dev.drydock.regression.AllocatedBytes;
 import dev.drydock.regression.ProcessTurn;
 import java.util.Collections;
 import java.util.List;
@@ -23,7 +24,9 @@ final class TurnReports {
         }
         Map<String, Double> counts = new TreeMap<>();
         for (int i = firstCount; i < words.size(); i += 2) {
-            counts.put(words.get(i), Double.valueOf(words.get(i + 1)));
+            // Allocated bytes are stored among the counts, so their name is taken.
+            String name = words.get(i);
+            counts.put(name.equals(AllocatedBytes.NAME) ? "counted " + name : name, Double.valueOf(words.get(i + 1)));
         }
         return new ProcessTurn(
                 side,

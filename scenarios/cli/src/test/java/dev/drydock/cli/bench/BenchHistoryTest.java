@@ -50,6 +50,18 @@ public class BenchHistoryTest {
     }
 
     @Test
+    void eachCountHasItsOwnCurve() throws Exception {
+        Files.writeString(file, """
+                {"benchmark":"A.a","verdict":"other work","change":0,"old":"a","new":"b",\
+                "bytes":{"old":2,"new":4},"counts":{"time":{"old":0,"new":7}}}
+                """);
+
+        print(List.of(), false);
+
+        assertThat(out.toString()).contains("4 bytes instead of 2 since b", "7 counted time instead of 0 since b");
+    }
+
+    @Test
     void printsACurveAndTheStepsOfEachBenchmark() {
         assertThat(print(List.of(), false)).isEqualTo(Exit.OK);
 
