@@ -149,7 +149,7 @@ public final class Calibration {
     }
 
     private boolean isSwept(String path) {
-        return given.swept().stream().anyMatch(key -> (key + ".").startsWith(path + "."));
+        return given.swept().stream().anyMatch(key -> (key + ".").startsWith(path + ".") || path.startsWith(key + "."));
     }
 
     private void nodeCosts() {
@@ -214,7 +214,7 @@ public final class Calibration {
                 FEWEST,
                 () -> own.isEmpty()
                         ? Fit.of(beyond.orElseThrow())
-                        : Fit.of(own.get(), Double::sum, beyond.orElseThrow().values(), count));
+                        : Fit.of(own.get(), Double::sum, beyond.orElseThrow().shuffled(), count));
     }
 
     private void fit(String path, long count, String about, int fewest, Supplier<Fitted> fit) {

@@ -13,12 +13,10 @@ import org.apache.commons.math3.distribution.ExponentialDistribution;
 import org.apache.commons.math3.distribution.GammaDistribution;
 import org.apache.commons.math3.distribution.LogNormalDistribution;
 import org.apache.commons.math3.distribution.NormalDistribution;
-import org.apache.commons.math3.random.Well19937c;
 import org.apache.commons.math3.special.Gamma;
 import org.apache.commons.math3.stat.StatUtils;
 import org.apache.commons.math3.stat.inference.KolmogorovSmirnovTest;
 import org.apache.commons.math3.util.FastMath;
-import org.apache.commons.math3.util.MathArrays;
 
 /** Fits distributions to durations by maximum likelihood and selects the best. */
 public final class Fit {
@@ -66,17 +64,15 @@ public final class Fit {
         return new Fit(Arrays.stream(values).map(each -> Math.max(0.5, each)).toArray(), count).fitted();
     }
 
-    /** Fits the times of a scenario, each combined with a random one of the values that represent {@code count} measured ones. */
+    /** Fits a scenario's times, shortest first, combined in order with values that represent {@code count} measured ones. */
     static Fitted of(Delays own, DoubleBinaryOperator combine, double[] measured, long count) {
         long[] times = own.quantiles();
         double[] values = new double[PooledDurations.VALUES];
-        int[] order = MathArrays.natural(values.length);
-        MathArrays.shuffle(order, new Well19937c(1));
         Arrays.setAll(
                 values,
                 i -> combine.applyAsDouble(
-                        (double) times[i * times.length / order.length],
-                        measured[order[i] * measured.length / order.length]));
+                        (double) times[i * times.length / values.length],
+                        measured[i * measured.length / values.length]));
         Arrays.sort(values);
         // The scenario's shape is known exactly, so few measurements do not excuse a poor fit.
         Fitted fitted = of(values, values.length);

@@ -1,5 +1,7 @@
 package dev.drydock.live.calibration;
 
+import org.apache.commons.math3.random.Well19937c;
+import org.apache.commons.math3.util.MathArrays;
 import dev.drydock.record.LiveRecord.Kind;
 import dev.drydock.record.LiveRecord.Sampled;
 import java.util.Arrays;
@@ -70,6 +72,13 @@ public final class PooledDurations {
         int below = (int) place;
         double low = values[below];
         return low + (place - below) * (values[Math.min(below + 1, values.length - 1)] - low);
+    }
+
+    /** Returns the representative values in an order that is independent of their size. */
+    double[] shuffled() {
+        int[] order = MathArrays.natural(values.length);
+        MathArrays.shuffle(order, new Well19937c(1));
+        return Arrays.stream(order).mapToDouble(i -> values[i]).toArray();
     }
 
     /** Returns the representative values, ascending, in nanoseconds. */

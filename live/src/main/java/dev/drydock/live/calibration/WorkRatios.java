@@ -42,6 +42,7 @@ final class WorkRatios {
 
     /**
      * Returns about {@link PooledDurations#VALUES} ratios, less the share of strays and of health checks, which take no time.
+     * Those of the shortest times come first.
      *
      * @param simulated by the name of the server's process, for every measured one
      * @param faulted the processes that a fault can hit; on the others, a long time is work
@@ -69,6 +70,7 @@ final class WorkRatios {
         double usual = alike.stream().mapToDouble(Pair::measured).sum()
                 / alike.stream().mapToDouble(Pair::simulated).sum();
         return pairs.stream()
+                .sorted(Comparator.comparingDouble(Pair::share))
                 .flatMapToDouble(pair -> DoubleStream.of(pair.ratioNear(usual))
                         .filter(ratio -> apart(ratio, usual) < STRAY || (ratio > usual && !pair.faulted())))
                 .toArray();

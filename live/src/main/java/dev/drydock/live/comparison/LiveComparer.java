@@ -112,7 +112,7 @@ public final class LiveComparer {
                 tolerances,
                 CONFIDENCE,
                 store.isPresent(),
-                input.measured().durationOf(measured));
+                Math.min(input.measured().durationOf(measured), input.simulated().durationOf(simulated)));
         String label = VariantMatching.label(input.measured(), measured);
         incomplete.addAll(IncompleteMeasures.notes(label, simulated, measured, tolerances));
         List<Suggestion> reasons = new ArrayList<>(suggestions);

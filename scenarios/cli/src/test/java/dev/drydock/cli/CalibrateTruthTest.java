@@ -88,6 +88,8 @@ class CalibrateTruthTest {
     void aSweptKeyIsLeftToTheSweep() throws Exception {
         assertThat(check(SLOW + "sweep: { services.api.work: [5ms, 20ms] }", SLOW_TRUTH, 0))
                 .containsExactly("latency");
+        assertThat(check(SLOW + "sweep: { services.api.balancer: [{ policy: random, latency: 9ms }] }", SLOW_TRUTH, 0))
+                .containsExactly("work");
     }
 
     @Test
@@ -194,6 +196,22 @@ class CalibrateTruthTest {
                 .contains("work");
         assertThat(folder.resolve("model1.yaml")).content().doesNotContain("leaves out");
         assertThat(folder.resolve("model2.yaml")).content().containsPattern("work leaves out 4\\d\\.\\d %");
+        for (String real : List.of(truth, truth.replace("200us", "100us").replace("10.1ms", "25ms"))) {
+            assertThat(check(SERVICE.formatted("{ poisson: 300/s }", work, drift, "random"), real, 0))
+                    .contains("work");
+        }
+    }
+
+    @Test
+    @Tag("simulation")
+    void aServiceThatNeverAnswersLiveIsInTheVerdict() throws Exception {
+        String text = HEAD.replace("trials: 2", "trials: 3") + SLOW;
+        String web = SLOW.replace("services:\n  api", "  web");
+        Path dead = file("scenario", text + web.replace("slow: all, factor: 4", "crash: all"));
+        LiveFiles live = PretendedLiveRun.write(dead, file("truth", "{}"), folder.resolve("live"), 0);
+
+        assertThat(compare(live, file("other", text + web), "{}").out())
+                .containsIgnoringWhitespaces("is off for the goodput in web");
     }
 
     @Test
@@ -254,6 +272,14 @@ class CalibrateTruthTest {
                         each -> each.simulated().value(),
                         each -> each.measured().value())
                 .containsOnly(tuple(2e9, 2e9));
+
+        String unswept = text.substring(0, text.indexOf("sweep"));
+        Path longer = file("scenario", unswept.replace("5s", "9s"));
+        live = PretendedLiveRun.write(longer, folder.resolve("truth.yaml"), folder.resolve("longer"), 0);
+        compare(live, file("other", unswept), "{}");
+        assertThat(live.comparison().orElseThrow().variants().getFirst().faults())
+                .extracting(each -> each.simulated().value())
+                .containsExactly(1e9);
     }
 
     private List<String> causes(String text, String truth, String model) throws Exception {

@@ -38,7 +38,8 @@ public record LiveMeasure(Measure measure, List<Compared> variants, boolean ever
             "discovery.lost.removed");
 
     /** Of further services and of workloads, whose names come before these. */
-    private static final List<String> OWNED = List.of("sojourn.p50", "sojourn.p99", Measures.CPU, Measures.THROTTLED);
+    private static final List<String> OWNED =
+            List.of("sojourn.p50", "sojourn.p99", Measures.GOODPUT, Measures.CPU, Measures.THROTTLED);
 
     /**
      * Returns the measures that the run asks about, those of discovery, the usual ones, then those of
