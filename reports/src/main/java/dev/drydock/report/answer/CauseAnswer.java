@@ -59,6 +59,15 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
                 .isPresent();
     }
 
+    /** Returns true if the result has just said that no other variant has any of what this explains. */
+    private boolean isOnlyCase() {
+        return continues
+                && after.filter(result -> result.kind() == Finding.Kind.VALUE)
+                        .map(result -> result.found(Finding.Explanation.Value.class).measure())
+                        .filter(measure -> Variants.summaries(run, measure.name()).filter(each -> each.max() > 0).count() == finding.variants().size())
+                        .isPresent();
+    }
+
     private Stream<String> clauses(Blame blame) {
         CauseSummary cause = blame.cause();
         String opening = cause.fate() == Fate.HAPPENED
@@ -76,7 +85,7 @@ record CauseAnswer(RunRecord run, Finding finding, String where, Optional<Findin
                         + amount(cause.amount(), cause) + " to " + amount(other.amount(), cause));
         // Too few replicas are only a symptom if something kept the autoscaler from adding more.
         return Stream.of(
-                        Stream.of((followsItsVariants() ? "" : where) + opening + held.orElse(reason(cause.cause())) + winner.orElse("")),
+                        Stream.of((followsItsVariants() || isOnlyCase() ? "" : where) + opening + held.orElse(reason(cause.cause())) + winner.orElse("")),
                         held
                                 .map(any -> "with too few replicas, "
                                         + (cause.fate() == Fate.HAPPENED ? "" : what(cause) + " because ")

@@ -253,12 +253,13 @@ record FindingWords(Question question, Selection chosen) {
     private Statement statement(Finding value) {
         RunRecord run = question.run();
         Measure measure = value.found(Explanation.Value.class).measure();
+        boolean whole = isFirst(value) || !chosen.results().contains(value);
         return run.variants().size() > 1
                 ? CurveAnswer.of(run, measure).orElseGet(() -> new SweepAnswer(run, measure).statement())
                 : new Statement(
-                        MeasureWords.clause(value.variant(), value.summary(), isFirst(value)),
+                        MeasureWords.clause(value.variant(), value.summary(), whole),
                         MeasureWords.worst(value.summary())
-                                .filter(any -> !isFirst(value) || !Means.isExtreme(measure))
+                                .filter(any -> !whole || !Means.isExtreme(measure))
                                 .stream()
                                 .toList(),
                         List.of());
@@ -270,7 +271,7 @@ record FindingWords(Question question, Selection chosen) {
         String first = Words.sentence((value.successesOnly() ? "excluding failures, " : "") + values.clause());
         return values.details().isEmpty()
                 ? List.of(first)
-                : List.of(first, value.measure().title() + ": " + String.join("; ", values.details()) + ".");
+                : List.of(first, "For the " + Words.phrase(value.measure()) + ", " + String.join("; ", values.details()) + ".");
     }
 
     private List<String> bottleneck(Finding finding) {

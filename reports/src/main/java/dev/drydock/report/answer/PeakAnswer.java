@@ -48,7 +48,7 @@ record PeakAnswer(RunRecord run, LoadCurves curves) {
 
     private static String unit(VariantRecord variant) {
         List<String> kinds = Measures.OPERATION_KINDS.stream()
-                .filter(kind -> Variants.summary(variant, kind + ".mean").isPresent())
+                .filter(kind -> !kind.equals("all") && Variants.summary(variant, kind + ".mean").isPresent())
                 .toList();
         return List.of(List.of("read"), List.of("write")).contains(kinds) ? kinds.getFirst() + "s/s" : "ops/s";
     }

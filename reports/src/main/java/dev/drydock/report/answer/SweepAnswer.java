@@ -180,7 +180,7 @@ final class SweepAnswer {
         if (sometimes.isEmpty() && exceptions.isPresent()) {
             return event + " in " + always.size() + " of " + all + " variants, but not with " + exceptions.get();
         }
-        words.sufficient(always).ifPresent(settings -> details.add("always with " + settings));
+        words.sufficient(always).ifPresent(settings -> details.add("the result was 100 % with " + settings));
         return event + " in " + always.size() + " of " + all + " variants"
                 + (sometimes.isEmpty() ? "" : ", and sometimes in " + sometimes.size() + " more");
     }
