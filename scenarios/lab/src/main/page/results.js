@@ -67,12 +67,12 @@ class Results {
     const before = this.#before(run);
     return [
       ...run.edits ?? [],
-      ...choiceChanges(before?.choices ?? {}, run.choices),
+      ...choiceChanges(before ?? { ...run, choices: {} }, run),
       ...run.stopped ? [`stopped after ${run.done} of ${run.all} trials`] : [],
     ];
   }
 
-  /** Adds a run: {name, opened, text, edits, choices, html, head, measures, record, stopped, done, all, answer, picture, inherited}. */
+  /** Adds a run: {name, opened, text, edits, choices, fileTrials, html, head, measures, record, stopped, done, all, answer, picture, inherited}. */
   async add(run) {
     Object.assign(run, {
       number: this.#runs.length + 1,
@@ -137,8 +137,8 @@ class Results {
   #lead(title, changes, answer) {
     element('glance').hidden = false;
     element('glance-title').textContent = title;
-    element('changed').textContent = changes.length ? `Changed: ${changes.join('; ')}` : '';
-    element('answer').textContent = answer;
+    element('changed').textContent = changes.join('; ');
+    element('answer').replaceChildren(...withCode(answer));
   }
 
   /** The picture is HTML from the simulator, which has escaped the scenario's texts. */
@@ -191,7 +191,7 @@ class Results {
         make('th', { scope: 'row' }, this.#choice(run)),
         make('td', { className: 'changes' }, ...changeTexts(run)),
         ...comparable ? tiles.map(({ name }) => figureCell(run, name))
-          : [make('td', { className: 'answer' }, run.answer ?? run.figures.answer)]))));
+          : [make('td', { className: 'answer' }, ...withCode(run.answer ?? run.figures.answer))]))));
     return table;
   }
 
@@ -222,10 +222,21 @@ function changeTexts(run) {
   return [run.before ? `same as run ${run.before.number}` : 'nothing'];
 }
 
-/** What differs between the choices beside the editor, such as "trials: 20 → 5". */
-function choiceChanges(before, now) {
-  const changes = ['trials', 'seed'].filter(key => before[key] !== now[key])
-    .map(key => `${key}: ${before[key] ?? 'as in the file'} → ${now[key] ?? 'as in the file'}`);
+/**
+ * The parts of a sentence, with what is between two backticks as code.
+ *
+ * @param {string} text
+ */
+function withCode(text) {
+  return text.split(/`([^`]*)`/).map((piece, i) => (i % 2 ? make('code', {}, piece.replaceAll('\u00a0', ' ')) : piece));
+}
+
+/** What differs between the choices of two runs, such as "Trials: 20 → 5". */
+function choiceChanges({ choices: before, fileTrials: trialsBefore }, { choices: now, fileTrials }) {
+  const changes = [
+    ...before.trials === now.trials ? [] : [['Trials', before.trials ?? trialsBefore, now.trials ?? fileTrials]],
+    ['Seed', before.seed, now.seed],
+  ].filter(([, from, to]) => String(from) !== String(to)).map(([name, from, to]) => `${name}: ${from ?? 'default'} → ${to ?? 'default'}`);
   return before.compare === now.compare ? changes : [...changes, now.compare ? 'variants ranked' : 'variants not ranked'];
 }
 

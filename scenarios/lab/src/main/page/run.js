@@ -82,6 +82,7 @@ class Run {
     const isLatest = () => turn === this.#turn;
     const { text, name, replaced } = this.#scenario;
     const run = { text, name, choices, opened: replaced ? text : this.#scenario.opened, update: replaced ? '' : this.#scenario.update };
+    run.fileTrials = this.#scenario.fileTrials;
     this.#setRunning(true);
     this.#isStopped = false;
     this.#notice.remove();
@@ -139,6 +140,7 @@ class Run {
       return 0;
     }
     await this.#cures.close();
+    run.fileTrials = this.#scenario.fileTrials;
     run.edits = await describeChanges(this.#engine, this.#results.textBefore(run), run.text);
     this.#styles ??= document.head.appendChild(make('style', {}, await this.#engine.call('pictureStyles')));
     if (!isLatest() || this.#isStopped) {

@@ -156,6 +156,11 @@ class Scenario {
     element('about').lastElementChild.replaceChildren(...withLinks(about ?? ''));
   }
 
+  /** @returns {string | undefined} the number of trials in the text, as of its last check */
+  get fileTrials() {
+    return element('trials').placeholder || undefined;
+  }
+
   #show({ title, about, trials, variants = [], compares, mistakes, remarks = [], unchecked = false }) {
     if (title) {
       this.#describe({ title, about });

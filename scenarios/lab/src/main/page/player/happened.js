@@ -27,7 +27,7 @@ class PlayerHappened {
       ...laws.map(law => make('p', { className: 'law' }, law)),
       make('p', { className: 'title' }, title),
       ...why.map(reason => make('p', { className: 'why' }, reason)),
-      stderr.length ? make('pre', { className: 'stderr', title: `Standard error of ${last.node}` }, stderr.join('\n')) : '',
+      stderr.length ? make('pre', { className: 'stderr', title: `Log of ${last.node}` }, stderr.join('\n')) : '',
       changes.length ? make('ul', { className: 'changes', ariaLabel: `What changed in ${last.node}` }, ...changes.map(changeItem)) : '',
       does.length ? make('ul', { className: 'does', ariaLabel: `What ${last.node} does` }, ...does.map(each => make('li', {}, each))) : '',
       whole.length ? this.#whole(whole) : '');

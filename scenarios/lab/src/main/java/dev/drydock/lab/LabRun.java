@@ -1,5 +1,6 @@
 package dev.drydock.lab;
 
+import dev.drydock.report.wording.LineBreaks;
 import dev.drydock.lab.containers.Containers;
 import dev.drydock.lab.controls.Controls;
 import dev.drydock.lab.json.JsonObject;
@@ -109,7 +110,7 @@ final class LabRun {
         List<VariantRecord> unjudged = record.variants().stream()
                 .map(VariantRecord::withoutExpectations)
                 .toList();
-        return Answer.of(judged ? record : record.withVariants(unjudged)).orElse("");
+        return Answer.of(judged ? record : record.withVariants(unjudged)).map(LineBreaks::unbroken).orElse("");
     }
 
     /** Returns the report of a run that has ended with at least one trial. */

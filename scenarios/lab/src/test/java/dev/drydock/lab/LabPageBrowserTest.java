@@ -110,7 +110,7 @@ class LabPageBrowserTest {
         browser.evaluate("document.querySelector('[aria-label=\"Grace period\"]').focus()");
         press("Home", 36);
         awaitRun(2);
-        assertThat(text("changed")).isEqualTo("Changed: Grace period: 60s → 6s");
+        assertThat(text("changed")).isEqualTo("Grace period: 60s → 6s");
         assertThat(text("standing")).contains("expectations of the original");
         assertThat(browser.evaluate("document.activeElement.ariaValueText").asString())
                 .isEqualTo("6s");
