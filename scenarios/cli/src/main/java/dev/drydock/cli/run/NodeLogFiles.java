@@ -51,7 +51,7 @@ record NodeLogFiles(NodeLogs logs, List<Variant> variants) {
     /** Prints the lines of all nodes in the order of their times. */
     void print(PrintWriter out) {
         List<TraceEvent> lines = new ArrayList<>();
-        out.println("Standard error in " + trial() + ":");
+        out.println("Node logs of " + trial() + ":");
         logs.byNode().forEach((node, log) -> {
             lines.addAll(log.head());
             lines.addAll(log.tail());

@@ -66,6 +66,6 @@ record RunLogs(boolean prints, RunResults results) {
     }
 
     static String where(Path folder) {
-        return "Standard error of the nodes: " + folder;
+        return "Node logs: " + folder;
     }
 }

@@ -71,11 +71,11 @@ class ProgramLogsTest {
         Done first = run("echo", "--log-stderr");
         List<String> lines = Files.readAllLines(log);
 
-        assertThat(lines.get(0)).isEqualTo("# Standard error of n0 in trial 1, with simulated time");
+        assertThat(lines.get(0)).isEqualTo("# Log of n0 in trial 1, with simulated time");
         assertThat(lines.get(1)).matches(" +[0-9.]+ s  I am n0 \\\\u001b\\[2J");
         assertThat(lines.get(2)).endsWith(" s  echoing");
         assertThat(first.err())
-                .contains("n0  I am n0", "Standard error of the nodes:")
+                .contains("n0  I am n0", "Node logs:")
                 .doesNotContain("\u001b");
 
         Path own = Files.writeString(out.resolve("node-logs/trial-1/n7.log"), "mine");

@@ -112,7 +112,7 @@ class ProgramRunsTest {
 
         assertThat(done.status()).isEqualTo(1);
         assertThat(done.err().replaceAll("\\s+", " "))
-                .containsSubsequence("Failed: trial 1 stopped at", "Standard error of the nodes:", "Repeat:")
+                .containsSubsequence("Failed: trial 1 stopped at", "Node logs:", "Repeat:")
                 .contains(CONSENT, "n0 exited with status 7 before it answered init", "standard error: no luck");
     }
 

@@ -41,7 +41,7 @@ final class FileSignatures {
             new Signature("trace.*", "\\{\"timeNanos\":-?\\d+,\"node\":\"[^\"]*\",\"what\":", ""),
             new Signature("(failure|exception).txt", "# title: How [^\\n]*\\n# regression: ", ""),
             new Signature("failure.yaml", Pattern.quote(ShortStory.SCENARIO_MARK), ""),
-            new Signature("n\\d+.log", NodeLogFolder.MARK, ""),
+            new Signature("n\\d+.log", "(" + NodeLogFolder.MARK + "|# Standard error of )", ""),
             new Signature("drydock-inputs.json", "(?s)\\{\\s*\"files\":.*(\"sha256\":.*\"kept\"|\"absent\"):", ""),
             new Signature("live.json", "\\{\\s*\"engine\": .*\\s*\"means\":", ""),
             new Signature("blocks.hlog", "#\\[Histogram log format", LiveFiles.LIVE),

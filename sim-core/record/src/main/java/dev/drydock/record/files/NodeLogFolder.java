@@ -11,7 +11,7 @@ public final class NodeLogFolder {
     public static final String STOPPED = "stopped";
 
     /** The beginning of each file. */
-    static final String MARK = "# Standard error of ";
+    static final String MARK = "# Log of ";
 
     private final Path path;
 
